@@ -14,18 +14,18 @@ export function designs() {
     return join(folder, 'design.yaml');
   };
   /** Runs a command on a file with this text. Returns the status, the output as one line, and the parsed result.json. */
-  const ask = (command: string, text: string, ...args: readonly string[]) => {
+  const runCommand = (command: string, text: string, ...args: readonly string[]) => {
     const done = foretell(command, write(text), '--jobs', '1', '--no-report', ...args);
     const json: unknown =
       done.status > 2
         ? done.stderr
         : JSON.parse(readFileSync(join(folder, 'out/design/latest/result.json'), 'utf8'));
-    return { status: done.status, said: `${done.stdout}${done.stderr}`.replace(/\s+/g, ' '), json };
+    return { status: done.status, output: `${done.stdout}${done.stderr}`.replace(/\s+/g, ' '), json };
   };
   /** The Markdown report of `foretell run` for a file with this text. */
   const report = (text: string): string => {
     foretell('run', write(text), '--jobs', '1');
     return readFileSync(join(folder, 'out/design/latest/report.md'), 'utf8');
   };
-  return { write, ask, report };
+  return { write, runCommand, report };
 }

@@ -1,8 +1,4 @@
-/**
- * A copy of the sources with one rule removed, transpiled and loaded; what is not changed is the build's own.
- *
- * Knows nothing of hunting.
- */
+/** Loads a mutant: a temporary copy of the build in which one source file is patched and transpiled. */
 import {
   cpSync,
   mkdirSync,
@@ -20,7 +16,7 @@ import { transformSync } from 'rolldown/utils';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Loads the mutant's models and the parts of a hunt. `remove` clears up. */
+/** Loads the mutant's models and hunt functions. Call `remove` to delete the temporary copy. */
 export async function loadMutant(mutant) {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-zoo-'));
   const dist = join(folder, 'dist');
@@ -29,7 +25,7 @@ export async function loadMutant(mutant) {
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
     mkdirSync(join(dist, 'models'), { recursive: true });
-    // What does not import the file is shared with all other mutants.
+    // Folders that may import the patched file are copied. All others are symbolic links to the build.
     const [part, family] = mutant.file.split('/');
     const isWide = part === 'src' || SHARED.includes(family);
     share('src', part === 'src', dist);
@@ -55,7 +51,7 @@ function share(entry, isCopied, dist) {
   else symlinkSync(from, to);
 }
 
-/** Everything that a hunt needs, from a build. */
+/** Loads the models and the hunt functions from a build. */
 export async function loadParts(dist = join(ROOT, 'dist')) {
   const load = (path) => import(pathToFileURL(join(dist, path)).href);
   const { builtinFamilies: families, builtinModels } = await load('models/index.js');

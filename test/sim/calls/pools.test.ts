@@ -19,18 +19,18 @@ nodes: { db: { model: queueing/station, params: { servers: unlimited, service: e
 clients: { app: { target: db, arrivals: poisson(${rate}/s), operations: { read: 100% }, timeout: 100s, limit: "pool(${pool})" } }`,
     {},
     ({ operations }) => {
-      const answered = operations.filter(({ outcome }) => outcome !== 'fail');
+      const admitted = operations.filter(({ outcome }) => outcome !== 'fail');
       return {
         refused: share(
           operations.filter(({ invokedAt }) => invokedAt > 1e9).map(({ outcome }) => outcome === 'fail'),
         ),
-        wait: average(latencies(answered, [1, 10])) - SERVICE,
+        wait: average(latencies(admitted, [1, 10])) - SERVICE,
       };
     },
   );
 
-test('with a short queue it is an M/M/c/K', () => {
-  const seen = pooled(600, `${SIZE}, queue=4`);
+test('a pool with a bounded queue matches M/M/c/K', () => {
+  const seen = pooled(600, `${SIZE}, queueLimit=4`);
   const theory = (queue: number) => {
     const of = mmck({ arrivals: 600, service: SERVICE, servers: SIZE, capacity: SIZE + queue }, []);
     return { refused: statistic(of, 'loss probability'), wait: statistic(of, 'wait') };
@@ -39,8 +39,8 @@ test('with a short queue it is an M/M/c/K', () => {
   expect(misfits(seen, theory(8))).toHaveLength(2);
 });
 
-test('with a queue timeout it is an M/M/c+D', () => {
-  const seen = pooled(600, `${SIZE}, patience=10ms`);
+test('a pool with a queue timeout matches M/M/c+D', () => {
+  const seen = pooled(600, `${SIZE}, queueTimeout=10ms`);
   expect(misfits(seen, impatient(600, 0.01))).toEqual([]);
   expect(misfits(seen, impatient(600, 0.02))).toHaveLength(2);
 });
@@ -49,23 +49,23 @@ test('with a queue timeout it is an M/M/c+D', () => {
  * The virtual waiting time x of an arrival has density v(x) = rate p exp(-c x / S + rate min(x, timeout)), where p is the
  * chance that one connection is free. F. Baccelli and G. Hebuterne, "On queues with impatient customers", Performance 1981.
  */
-function impatient(rate: number, patience: number) {
+function impatient(rate: number, queueTimeout: number) {
   const load = rate * SERVICE;
   /** Unnormalised probabilities that 0 to c - 1 connections are in use. */
   const free = [1];
   for (let n = 1; n < SIZE; n++) free.push((free[n - 1]! * load) / n);
   const leaving = SIZE / SERVICE;
   const density = (x: number) =>
-    rate * free[SIZE - 1]! * Math.exp(-leaving * x + rate * Math.min(x, patience));
-  const gaveUp = density(patience) / leaving;
+    rate * free[SIZE - 1]! * Math.exp(-leaving * x + rate * Math.min(x, queueTimeout));
+  const timedOut = density(queueTimeout) / leaving;
   // Midpoint rule up to the queue timeout.
   const steps = 10_000;
   let [waits, time] = [0, 0];
   for (let i = 0; i < steps; i++) {
-    const x = ((i + 0.5) * patience) / steps;
-    waits += (density(x) * patience) / steps;
-    time += (x * density(x) * patience) / steps;
+    const x = ((i + 0.5) * queueTimeout) / steps;
+    waits += (density(x) * queueTimeout) / steps;
+    time += (x * density(x) * queueTimeout) / steps;
   }
   const served = free.reduce((sum, chance) => sum + chance, waits);
-  return { refused: gaveUp / (served + gaveUp), wait: time / served };
+  return { refused: timedOut / (served + timedOut), wait: time / served };
 }

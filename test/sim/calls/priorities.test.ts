@@ -5,7 +5,7 @@ import { statistic } from '../../analysis/stats/theory/metrics.js';
 import { average, misfits } from '../../models/queueing/simulated.js';
 import { latencies, over } from './running.js';
 
-/** In seconds; services and links take no time. */
+/** Returns the mean latency of each client group in seconds. Only the station takes time. */
 const means = (discipline: string) =>
   over(
     6,
@@ -25,16 +25,16 @@ clients:
       ),
   );
 
-/** Cobham's formula for non-preemptive service, otherwise Kleinrock's. */
+/** Returns the theoretical means, from Cobham's formula without preemption and Kleinrock's with it. */
 function theory(preemptive: boolean) {
   const service = { kind: 'exponential', mean: 0.002 } as const;
   const classes = [
     { name: 'urgent', rate: 150, service, priority: 1 },
     { name: 'patient', rate: 200, service, priority: 2 },
   ];
-  const sojourn = (of: string) =>
+  const responseTime = (of: string) =>
     statistic(priorities({ classes, servers: 1, preemptive })!, 'sojourn', { of });
-  return { urgent: sojourn('urgent'), patient: sojourn('patient') };
+  return { urgent: responseTime('urgent'), patient: responseTime('patient') };
 }
 
 test.each(['priority', 'preemptive'])('%s', (discipline) => {

@@ -46,7 +46,7 @@ export function followed(...parts: Parameters<typeof scenarioWith>) {
   return { ...system!, exported: traces!, record };
 }
 
-/** Milliseconds by hop, to the microsecond. */
+/** Returns the mean time of each hop on the critical path in ms, rounded to microseconds. */
 export const hopsOf = ({ paths }: System, among: CriticalPath['among'] = 'all') =>
   Object.fromEntries(
     paths

@@ -88,7 +88,7 @@ test.each(Array.from({ length: effort(3, 200) }, (_, i) => `${i}`))(
   },
 );
 
-test('the median, the p99, the slowest and the slowest 1 % are those of the history', () => {
+test('the median, p99, slowest operation and slowest 1 % match the history', () => {
   const nodes = { a: station({ service: 'exponential(3ms)' }) };
   const { traces, paths, record } = followed(nodes, {
     arrivals: 'poisson(250/s)',

@@ -82,7 +82,7 @@ test('a fault without consequences has no symptoms in nine of ten runs', () => {
   const runs = Array.from({ length: effort(10, 200) }, (_, seed) =>
     kinds(followed(nodes, LOAD, { duration: '30s', seed, faults })).join(),
   );
-  expect(runs.filter((told) => told !== 'fault,unnoticed').slice(runs.length / 10)).toEqual([]);
+  expect(runs.filter((sequence) => sequence !== 'fault,unnoticed').slice(runs.length / 10)).toEqual([]);
 });
 
 test('without a baseline period, no fault is reported as having no effect', () => {
@@ -91,7 +91,7 @@ test('without a baseline period, no fault is reported as having no effect', () =
   ).toEqual(['fault']);
 });
 
-test('the size that a pool needs is not capped by the threads before it', () => {
+test('the estimated pool size is not capped by the thread limit of the caller', () => {
   const nodes = {
     a: service(['call b'], { calls: { b: { limit: 'pool(2)' } } }, { threads: 4 }),
     b: service(['wait 10ms']),
@@ -108,7 +108,7 @@ test('the size that a pool needs is not capped by the threads before it', () => 
   ).toBeCloseTo(5, 0);
 });
 
-test('of several faults, the recovery names the one that it follows', () => {
+test('with several faults, the recovery entry names the fault that it follows', () => {
   const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
   expect(followed(SERVER, LOAD, { faults }).timeline.at(-1)!.text).toContain('the fault that began at 7');
 });
@@ -117,7 +117,7 @@ test.each([
   ['remedies', { remedy: 'LIFO' }, 30, /^The clients recover.*still saturated at api/],
   ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system recovers/],
 ])(
-  'users are back in spite of a backlog, or of a scraper that always fails: %s',
+  'recovery is reported despite a remaining backlog or a client group that always fails: %s',
   (name, settings, by, text) => {
     const scenario = scenarioOf(`overload/${name}.yaml`, settings);
     const last = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!.timeline.at(-1)!;
@@ -139,7 +139,7 @@ test.each([
   expect(timeline.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
 });
 
-test('a system is back to normal when its last operation has succeeded and no more arrive', () => {
+test('a system has recovered if its last operation succeeded and no more arrive', () => {
   const calls = { b: { attempts: 'unlimited', backoff: 'constant(200ms)' } };
   const nodes = { a: service(['call b'], { calls }), b: service(['wait 1ms']) };
   const last = (client: object, fault: object) =>
@@ -154,7 +154,7 @@ test('a system is back to normal when its last operation has succeeded and no mo
   expect(last({ until: '6s' }, {}).kind).toBe('not recovered');
 });
 
-test('without a tested cause, a fault of an unused group is not named', () => {
+test('a fault in an unused group is not named as the cause, even if causes are not verified by reruns', () => {
   const nodes = {
     a: service(['call b'], { calls: { b: { timeout: '1s' } } }),
     b: service(['wait 1ms']),

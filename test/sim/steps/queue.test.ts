@@ -23,5 +23,5 @@ clients: { app: { target: api, arrivals: poisson(300/s), operations: { read: 100
   const expected = (servers: number) => 0.01 + (erlangC(servers, 3) * 0.01) / (servers - 3);
   expect(mean / expected(4)).toBeGreaterThan(0.92);
   expect(mean / expected(4)).toBeLessThan(1.08);
-  expect(mean / expected(5)).toBeGreaterThan(1.2); // it tells four from five
+  expect(mean / expected(5)).toBeGreaterThan(1.2); // control: M/M/5 does not match
 });

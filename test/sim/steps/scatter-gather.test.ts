@@ -12,7 +12,7 @@ const quantileOf = quantile(shard.value);
 /** The quantile of the maximum of n samples. */
 const ofSlowest = (n: number, q: number) => quantileOf(Math.exp(Math.log(q) / n));
 
-test('pages of the scenario are as slow as the slowest of fifty draws', () => {
+test('the latency of a page is the maximum of fifty shard latencies', () => {
   const scenario = scenarioOf('services/scatter-gather.yaml', {
     'network.latency': '0ms',
     'clients.readers.history': 'true',

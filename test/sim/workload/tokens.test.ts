@@ -5,14 +5,14 @@ import type { AnyModel } from '../../../src/model/index.js';
 import { defineModel } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.js';
 
-interface SearchInput {
+interface ReceivedRequest {
   readonly session: number;
   readonly sequence: number;
   readonly token: unknown;
 }
 
 /** Responds to each request with a token that identifies it. Every fifth request gets no response. */
-function tokens(asked: SearchInput[], hands: boolean): AnyModel {
+function tokens(received: ReceivedRequest[], issuesTokens: boolean): AnyModel {
   return defineModel({
     name: 'test/tokens',
     about: 'Hands out tokens.',
@@ -23,19 +23,19 @@ function tokens(asked: SearchInput[], hands: boolean): AnyModel {
     on: {
       request(state, request, ctx) {
         const { session, sequence } = request;
-        asked.push({ session, sequence, token: ctx.token(request) });
+        received.push({ session, sequence, token: ctx.token(request) });
         state.count += 1;
         if (state.count % 5 === 0) return;
-        if (hands) ctx.ok(request, null, [session, sequence]);
+        if (issuesTokens) ctx.ok(request, null, [session, sequence]);
         else ctx.ok(request, null);
       },
     },
   }) as AnyModel;
 }
 
-function ask(hands: boolean): readonly SearchInput[] {
-  const asked: SearchInput[] = [];
-  const model = tokens(asked, hands);
+function runWith(issuesTokens: boolean): readonly ReceivedRequest[] {
+  const received: ReceivedRequest[] = [];
+  const model = tokens(received, issuesTokens);
   const client = clientGroup({
     name: 'app',
     target: 'db',
@@ -47,24 +47,24 @@ function ask(hands: boolean): readonly SearchInput[] {
   simulate(scenario({ duration: S, nodes, clients: [client] }), new Map([[model.name, model]]), {
     seed: '1',
   });
-  return asked;
+  return received;
 }
 
 test('each request carries the token of the last response in its session', () => {
-  const asked = ask(true);
-  const later = asked.filter(({ sequence }) => sequence > 1);
+  const received = runWith(true);
+  const later = received.filter(({ sequence }) => sequence > 1);
   expect(later.length).toBeGreaterThan(100);
   for (const { session, sequence, token } of later) expect(token).toEqual([session, sequence - 1]);
 });
 
 test('the first request of a session carries no token, even after a session that got no response', () => {
-  const first = ask(true).filter(({ sequence }) => sequence === 1);
+  const first = runWith(true).filter(({ sequence }) => sequence === 1);
   expect(first.length).toBeGreaterThan(50);
   expect(first.filter(({ token }) => token !== undefined)).toEqual([]);
 });
 
 test('requests carry no token if the server issues none', () => {
-  const asked = ask(false);
-  expect(asked.length).toBeGreaterThan(300);
-  expect(asked.filter((each) => 'token' in each && each.token !== undefined)).toEqual([]);
+  const received = runWith(false);
+  expect(received.length).toBeGreaterThan(300);
+  expect(received.filter((each) => 'token' in each && each.token !== undefined)).toEqual([]);
 });

@@ -23,16 +23,16 @@ nodes: { db: { model: transactions/store, params: { isolation: ${isolation}, rou
 clients: { app: { target: db, count: 4, arrivals: closed(think=5ms), keys: uniform(5), transactions: { ${transactions} }, restarts: 2 } }
 expect: [${expectations}]`;
 
-/** Runs one transaction against a model that gives these responses in order. */
+/** Runs one transaction against a model that calls `respond` for each attempt. */
 function scripted(
   policy: string,
-  answer: (request: Request, ctx: Pick<Context<ModelTypes>, 'ok' | 'no' | 'abort'>, nth: number) => void,
+  respond: (request: Request, ctx: Pick<Context<ModelTypes>, 'ok' | 'no' | 'abort'>, nth: number) => void,
   expectations = '',
 ) {
   const own = defineModel({
     ...{ name: 'own', about: '', source: '', leavesOut: '', params: {} },
     init: () => ({ count: 0 }),
-    on: { request: (state, request, ctx) => answer(request, ctx, ++state.count) },
+    on: { request: (state, request, ctx) => respond(request, ctx, ++state.count) },
   });
   const text = `
 duration: 1s
@@ -44,7 +44,7 @@ expect: [${expectations}]`;
   return {
     ...run,
     history: run.record.clients[0]!.operations,
-    tally: statsOf(run.metrics, 'app', 't', 'always'),
+    counts: statsOf(run.metrics, 'app', 't', 'always'),
   };
 }
 
@@ -54,16 +54,19 @@ describe('restarts', () => {
       ? ctx.abort(request, 'conflict', nth === 1 ? 'deadlock' : 'aborted')
       : ctx.ok(request, runBuffered(request, () => null)!.results);
 
-  test.each([true, false])('count once, with all their time; history: %s', (history) => {
-    const expectations = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';
-    const { tally, evaluations } = scripted(
-      `restarts: 2, backoff: constant(10ms), history: ${history}`,
-      thirdCommits,
-      expectations,
-    );
-    expect(tally).toMatchObject({ ok: 1, fail: 0, no: 0 });
-    expect(evaluations.map(({ value }) => value)).toEqual([26 * MS, 2 / 3, 1 / 3]);
-  });
+  test.each([true, false])(
+    'count as one operation whose latency includes all attempts (history: %s)',
+    (history) => {
+      const expectations = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';
+      const { counts, evaluations } = scripted(
+        `restarts: 2, backoff: constant(10ms), history: ${history}`,
+        thirdCommits,
+        expectations,
+      );
+      expect(counts).toMatchObject({ ok: 1, fail: 0, no: 0 });
+      expect(evaluations.map(({ value }) => value)).toEqual([26 * MS, 2 / 3, 1 / 3]);
+    },
+  );
 
   test('write new values', () => {
     const { history } = scripted('restarts: 2', thirdCommits);
@@ -75,14 +78,14 @@ describe('restarts', () => {
   });
 
   test.each(['restarts: 1', 'restarts: unlimited, backoff: constant(10ms), deadline: 20ms'])(
-    'end with a failure: %s',
+    'end in a failure when they are exhausted: %s',
     (policy) => {
-      expect(scripted(policy, thirdCommits).tally).toMatchObject({ ok: 0, no: 0, fail: 1, aborted: 2 });
+      expect(scripted(policy, thirdCommits).counts).toMatchObject({ ok: 0, no: 0, fail: 1, aborted: 2 });
     },
   );
 
-  test('do not follow a rejection, or an attempt that may have committed', () => {
-    expect(scripted('restarts: 2', (request, ctx) => ctx.no(request, 'sold out')).tally).toMatchObject({
+  test('do not happen after a rejection, or after an attempt that may have committed', () => {
+    expect(scripted('restarts: 2', (request, ctx) => ctx.no(request, 'sold out')).counts).toMatchObject({
       no: 1,
       aborted: 0,
     });
@@ -100,7 +103,7 @@ test.each([
   ['snapshot-isolation', 't: list-append', 'never-shows(app.G-single)', 'never-shows(app.write-skew)'],
   ['snapshot-isolation', 't: read-modify-write(forUpdate=true)', 'serializable(app)', 'shows(app.G2-item)'],
   ['two-phase-locking', 't: registers, u: read-only', 'strict-serializable(app)', 'deadlocks(app) <= 0%'],
-])('%s with %s keeps %s, and not %s', (isolation, transactions, kept, broken) => {
+])('%s with %s passes %s, and fails %s', (isolation, transactions, kept, broken) => {
   expect(evaluated(store(isolation, transactions, `${kept}, ${broken}`)).verdicts).toEqual(['pass', 'fail']);
 });
 
@@ -120,10 +123,10 @@ test.each([
 
 test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1,7],["append",1,1]]'])(
   'the response %s is malformed',
-  (answer) => {
+  (response) => {
     const { evaluations } = scripted(
       '',
-      (request, ctx) => ctx.ok(request, JSON.parse(answer)),
+      (request, ctx) => ctx.ok(request, JSON.parse(response)),
       'serializable(app), shows(app.G0)',
     );
     for (const each of evaluations)
@@ -131,7 +134,7 @@ test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1
   },
 );
 
-test('groups share short lists and unique values, and their history can be checked as a file', () => {
+test('client groups share keys and write unique values, so their exported history can be checked', () => {
   const text = store('snapshot-isolation', 't: list-append, u: list-append(forUpdate=true)').replace(
     /app: (.*) }\n/,
     'app: $1, more: $1 }\n',

@@ -122,7 +122,7 @@ describe('limits and model errors', () => {
           lax.list.push(2);
         },
       });
-      expect(blamed(unfrozen, { freeze: false }).violations).toEqual([]); // that is what freezing is for
+      expect(blamed(unfrozen, { freeze: false }).violations).toEqual([]); // without freezing, the change is not detected
     }
   });
 });

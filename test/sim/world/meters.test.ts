@@ -6,7 +6,7 @@ import { Meters } from '../../../src/sim/world/meters.js';
 
 const S = 1e9;
 
-/** Two nodes, and a run of 10 s with a warm-up of 2 s and windows of 5 s. */
+/** Creates meters for two nodes in a run of 10 s, with a warm-up of 2 s and windows of 5 s. */
 function rig(spec: Omit<MeterSpec, 'name'>) {
   const clock = { now: 0 };
   const meters = new Meters();

@@ -10,7 +10,7 @@ import { all, type Ctx, constant, fault, modelOf, ofGroup, random } from '../../
 const models = new Map<string, AnyModel>([station, frontend].map((m) => [m.name, m]));
 const exponential = (mean: number) => ({ distribution: { kind: 'exponential', mean } as const });
 
-/** A service that calls two others over a bad network, with every kind of fault. */
+/** A scenario in which a service calls two others over an unreliable network, with many kinds of fault. */
 function everything() {
   const params = { servers: 2, service: exponential(MS), queueLimit: 10, reply: true };
   return scenario({
@@ -91,7 +91,7 @@ describe('a scenario and a seed determine the record', () => {
   });
 
   test.each<[string, Partial<SimulateOptions>]>([
-    ['again', {}],
+    ['when repeated', {}],
     ['with the other queue', { queue: 'heap' }],
     ['with messages frozen', { freeze: true }],
     ['while it is traced', { trace: { from: S, to: 2 * S } }],
@@ -141,11 +141,11 @@ describe('a run that ends early reports why', () => {
 
   test('a complete run reports no reason', () => {
     const { stopped, endedAt } = ends(modelOf({ request: () => {} }));
-    // The last request sent within the duration waits for a second.
+    // The run continues until the last request times out after one second.
     expect([stopped, endedAt]).toEqual([undefined, 11 * S]);
   });
 
-  test('points of series beyond the maximum are counted', () => {
+  test('series points beyond the maximum are dropped and counted', () => {
     const model = modelOf(
       {
         request(state: { n: number }, _m: unknown, ctx: Ctx) {
@@ -156,9 +156,9 @@ describe('a run that ends early reports why', () => {
     );
     const { series, counters, clients } = ends(model);
     expect(series).toHaveLength(200_000);
-    const asked = clients[0]!.operations.filter(({ invokedAt }) => invokedAt < 10 * S).length * 3000;
+    const tracked = clients[0]!.operations.filter(({ invokedAt }) => invokedAt < 10 * S).length * 3000;
     expect(counters).toMatchObject([
-      { node: 'db/1', name: expect.stringContaining('not kept'), value: asked - 200_000 },
+      { node: 'db/1', name: expect.stringContaining('not kept'), value: tracked - 200_000 },
     ]);
   });
 });

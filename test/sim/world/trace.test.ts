@@ -61,10 +61,10 @@ describe('a trace', () => {
     send(3 * MS, 1); // arrives before the window
     send(6 * MS, 2); // arrives in it
     at(world, 7 * MS, () => world.network.rules.push(rule));
-    send(8 * MS, 3); // let go in time to arrive in it
+    send(8 * MS, 3); // released in time to arrive in the window
     at(world, 12 * MS, () => world.network.lift(rule));
     at(world, 22 * MS, () => world.network.rules.push(rule));
-    send(23 * MS, 4); // sent in it, and still held at the end
+    send(23 * MS, 4); // sent in the window, and still held at the end
     world.run(40 * MS, 1000);
     const seen = trace.messages.map(({ sentAt, receivedAt, fate }) => [
       sentAt / MS,

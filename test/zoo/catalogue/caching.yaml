@@ -35,7 +35,7 @@ mutants:
     replace: "results.some("
     scenario: scenarios/caching/leases-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: a replica of the cache that answers with an error counts as empty
+  - name: an error from a cache replica counts as a miss
     source: 'Gray and Cheriton, "Leases", SOSP 1989, §2'
     file: models/caching/cache/replicas.ts
     find: "each.code === 'refused'"

@@ -1,6 +1,6 @@
-about: "Chains: each node has what its successor has, the tail answers under a lease, and who joins has it all first."
+about: "Chain replication: each node has all writes of its successor, the tail serves reads under a lease, and a new node catches up first."
 mutants:
-  - name: a tail that was dropped goes on answering
+  - name: a removed tail keeps serving reads
     source: 'Gray and Cheriton, "Leases", SOSP 1989'
     file: models/replication/chain/node.ts
     scenario: scenarios/replication/chain-hunt.yaml
@@ -14,14 +14,14 @@ mutants:
     find: Math.ceil((lease * (1 + driftBound)) / (1 - driftBound))
     replace: Math.ceil((lease * (1 + driftBound)) / 4)
     foundBy: [linearizable(app), committed-by-all]
-  - name: a read of a dirty key is answered before the tail has the write
+  - name: a dirty key is read before the tail has the write
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3'
     file: models/replication/chain/node.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: if (JSON.stringify(log[at]!.operation.key) === text) return false;
     replace: if (JSON.stringify(log[at]!.operation.key) === '') return text === '';
     foundBy: [linearizable(app)]
-  - name: a node that joins answers before it has caught up
+  - name: a joining node serves reads before it has caught up
     source: 'van Renesse and Schneider, OSDI 2004, §3'
     file: models/replication/chain/state.ts
     scenario: scenarios/replication/chain-hunt.yaml
@@ -35,14 +35,14 @@ mutants:
     find: log.slice(from, durableIndex)
     replace: log.slice(from, Math.max(log.length, durableIndex))
     foundBy: [predecessor-has-more, committed-by-all, same-entry-same-past]
-  - name: the tail answers before the write is on its disk
+  - name: the tail responds before the write is on its disk
     source: 'van Renesse and Schneider, OSDI 2004, §2'
     file: models/replication/chain/links.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: const index = Math.min(state.matched, state.durableIndex);
     replace: const index = state.matched;
     foundBy: [committed-by-all]
-  - name: a node that joins keeps what the chain never had
+  - name: a joining node keeps writes that the chain never had
     source: 'van Renesse and Schneider, OSDI 2004, §3'
     file: models/replication/chain/links.ts
     scenario: scenarios/replication/chain-hunt.yaml

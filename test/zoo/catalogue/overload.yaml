@@ -1,13 +1,13 @@
 about: "Rate limits and overload control: each algorithm has a test that fails if it is broken."
 mutants:
-  - name: a token bucket saves without bound
+  - name: a token bucket has no capacity limit
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
     find: "Math.max(0, cells[at]! - Math.max"
     replace: "(cells[at]! - Math.max"
     foundBy: ["a token bucket"]
-  - name: a leaky bucket holds nobody
+  - name: a leaky bucket delays no request
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
@@ -42,7 +42,7 @@ mutants:
     find: "! <= now"
     replace: "! < now"
     foundBy: ["a sliding log"]
-  - name: a sliding counter weighs by the time gone
+  - name: a sliding counter weights the previous window by the elapsed time
     source: Cloudflare 2017
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
@@ -97,7 +97,7 @@ mutants:
     test: test/sim/world/resource/overload.test.ts
     find: "<= priority"
     replace: "< priority"
-    foundBy: ["a more urgent job"]
+    foundBy: ["a higher-priority job"]
   - name: AIMD grows while it is unused
     source: Netflix concurrency-limits
     file: src/sim/calls/limit/adaptive.ts

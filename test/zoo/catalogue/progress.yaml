@@ -1,6 +1,6 @@
-about: "Progress: when a majority is up and connected, somebody is answered again, soon."
+about: "Progress: operations succeed again soon after a majority is up and connected."
 mutants:
-  - name: a sticky client never moves on
+  - name: a sticky client never switches to another node
     source: Raft §8
     file: src/sim/calls/balance.ts
     find: members.indexOf(member) + 1
@@ -33,7 +33,7 @@ mutants:
           ctx.cancelTimer('heartbeat');
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: an election that nobody wins is not tried again
+  - name: an election without a winner is not retried
     source: Raft §5.2
     file: models/kit/raft/election.ts
     find: |2-
@@ -45,14 +45,14 @@ mutants:
         if (!mayCampaign
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: a leader waits for ever for the one that it handed over to
+  - name: a leadership transfer never times out
     source: Ongaro, dissertation, §3.10
     file: models/kit/raft/leader.ts
     find: expireTransfer(state, ctx);
     replace: ''
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: a node that is to leave does not stand for election while that is not committed
+  - name: a node does not stand for election while its removal is uncommitted
     source: Ongaro, dissertation, §4.2.2 and figure 4.6
     seen: this model, until this hunt found it (scenarios/regressions/raft-leaving-node-stands.yaml)
     file: models/kit/raft/election.ts

@@ -42,7 +42,7 @@ mutants:
     find: "(item) => ({ ...item }))"
     replace: "(item) => ({ ...item })).filter(({ status }) => status !== 'blocked')"
     foundBy: [at-least-once(orders), in-order(orders)]
-  - name: a dead letter loses the original before its target has it
+  - name: a message is deleted before the dead-letter queue has it
     source: docs/how-to/queues.md
     file: models/messaging/queue/dead-letters.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
@@ -56,7 +56,7 @@ mutants:
     find: "dead: [...dead]"
     replace: "dead: []"
     foundBy: [at-least-once(jobs)]
-  - name: a full queue confirms what it refuses
+  - name: a full queue confirms messages that it rejects
     source: docs/how-to/queues.md
     file: models/messaging/queue/effects.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml

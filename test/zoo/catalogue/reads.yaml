@@ -1,4 +1,4 @@
-about: "Reads that do not go through the log: by a leader that knows it still leads, of a state that is new enough."
+about: "Reads that bypass the log: the leader confirms its leadership, and reads a sufficiently recent state."
 mutants:
   - name: ReadIndex without the round of heartbeats
     source: Ongaro, dissertation, §6.4
@@ -8,7 +8,7 @@ mutants:
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a read waits for a round that had begun before it came
+  - name: a read uses a heartbeat round that began before it arrived
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/reads.ts
     find: 'round: state.round + 1 });'
@@ -29,7 +29,7 @@ mutants:
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a deposed leader answers reads
+  - name: a deposed leader serves reads
     source: Raft §8
     seen: 'hashicorp/consul issue 54, etcd (Kingsbury, Jepsen, 2014)'
     file: models/kit/raft/reads.ts
@@ -42,7 +42,7 @@ mutants:
         if (leaseHolds(state, ctx) && knowsCommits(state)) {
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: any node answers reads
+  - name: any node serves reads
     source: Raft §8
     seen: 'Redis-Raft (Kingsbury, Jepsen, 2020), databendlabs/openraft issue 157'
     file: models/kit/raft/client.ts
@@ -63,7 +63,7 @@ mutants:
     replace: lease + 0 * driftBound
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a lease counts from the answer instead of the question
+  - name: a lease starts at the response instead of the request
     source: Ongaro, dissertation, §6.4.1
     file: models/kit/raft/rounds.ts
     find: 'state.quorumAt = state.roundBegan[newer - 1]!;'
@@ -78,7 +78,7 @@ mutants:
     replace: ''
     foundBy: [undisturbed-leader, linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a refusal of a past term answers a round
+  - name: a rejection from a past term counts for a heartbeat round
     source: Ongaro, dissertation, §6.4
     seen: 'willemt/raft pull request 97 (in its discussion, for appends)'
     file: models/kit/raft/replication.ts
@@ -86,7 +86,7 @@ mutants:
     replace: sendDurably(state, from, reply(state, false, 0, 0, 0, 1e9), ctx);
     foundBy: [check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
-  - name: servers without a vote answer rounds
+  - name: non-voters count for heartbeat rounds
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/state.ts
     find: quorumReached(configOf(state), state, roundOf);

@@ -1,4 +1,4 @@
-about: "Snapshots: the state with all that is needed to go on from it."
+about: "Snapshots: a snapshot contains all the state that is needed to continue from it."
 mutants:
   - name: a snapshot without its last term
     source: Raft §7 and figure 12
@@ -19,7 +19,7 @@ mutants:
     find: sessions.set(client, session);
     replace: void client;
     foundBy: [snapshot-complete]
-  - name: a snapshot of a past leader is taken
+  - name: a snapshot from a deposed leader is accepted
     source: Raft figure 13
     file: models/kit/raft/follower.ts
     find: |-
@@ -37,7 +37,7 @@ mutants:
     find: if (termAt(state.log, snapshot.index) === snapshot.term) storeSnapshot
     replace: if (termAt(state.log, snapshot.index) >= 0) storeSnapshot
     foundBy: [log-matching, snapshot-complete]
-  - name: a snapshot goes back behind what is committed
+  - name: a snapshot older than the commit index is installed
     source: Raft §7 and figure 13
     file: models/kit/raft/follower.ts
     find: 'if (snapshot.index > state.commitIndex) {'

@@ -1,4 +1,4 @@
-about: "Transactions: locks, snapshots and validation keep each level, and all shards of a transaction decide alike."
+about: "Transactions: locks, snapshots and validation provide each isolation level, and all shards reach the same decision."
 mutants:
   - name: a participant votes before its prepare is synced
     source: 'Mohan, Lindsay and Obermarck 1986'
@@ -63,7 +63,7 @@ mutants:
     find: "startSync(this.commit, this.ctx);"
     replace: "startSync(this.commit, { self: this.ctx.self, monotonicClock: () => this.ctx.monotonicClock(), disk: { sync: (done) => this.ctx.after(0, done) } });"
     foundBy: [strict-serializable(app), atomic-commit]
-  - name: a shared lock is upgraded beside other readers
+  - name: a shared lock is upgraded while other readers hold it
     source: 'Gray and Reuter 1993'
     file: models/transactions/store/locks.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
@@ -77,7 +77,7 @@ mutants:
     find: "else remember(data, record.response);"
     replace: "else if (record.kind === 'abort') remember(data, record.response);"
     foundBy: [strict-serializable(app)]
-  - name: read uncommitted writes at once and without locks
+  - name: read uncommitted writes immediately and without locks
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-read-uncommitted.yaml
@@ -119,7 +119,7 @@ mutants:
     find: "witness(leader, snapshot);"
     replace: ""
     foundBy: [strong-session-snapshot-isolation(app)]
-  - name: a pivot is looked for in each shard alone
+  - name: pivots are detected only within each shard
     source: 'Ports and Grittner 2012, §3.3'
     file: models/transactions/store/coordinator.ts
     scenario: scenarios/transactions/hunt-serializable-snapshot.yaml

@@ -1,8 +1,7 @@
-/** The AWS SDK against what @smithy/core 3.43.2 and 3.39.0 did in December 2026. */
+/** Compares the AWS SDK policy with measurements of @smithy/core 3.43.2 and 3.39.0 from December 2026. */
 import { expect, test } from 'vitest';
 import { Pace } from '../../../../src/sim/calls/pace.js';
 import {
-  type Answer,
   attempts,
   type Call,
   every,
@@ -10,6 +9,7 @@ import {
   expectWithin,
   once,
   replay,
+  type ScriptedResponse,
   times,
 } from './replay.js';
 
@@ -35,13 +35,13 @@ test('pauses match the measurement, in which each call had a new client and a fu
 });
 
 test('the tokens run out, and time does not refill them', () => {
-  const later: Call = { at: 3_600_000, answers: ['error'] };
+  const later: Call = { at: 3_600_000, responses: ['error'] };
   expect(attempts(DYNAMO, [...times(13, 'error'), later]).join('')).toBe(`${'4'.repeat(11)}311`);
   expect(attempts(DYNAMO, times(36, 'throttled')).join('')).toBe(`${'4'.repeat(33)}211`);
   expect(attempts(BEFORE, times(27, 'error')).join('')).toBe(`${'3'.repeat(25)}11`);
 });
 
-test.each<[string, Answer[], number]>([
+test.each<[string, ScriptedResponse[], number]>([
   [S3, ['error'], 472],
   [DYNAMO, ['error'], 458],
   [DYNAMO, ['silence'], 458],
@@ -49,10 +49,10 @@ test.each<[string, Answer[], number]>([
   [DYNAMO, ['error', 'ok'], 500],
   [DYNAMO, ['error', 'error', 'ok'], 486],
   [DYNAMO, ['error', 'error', 'error', 'ok'], 472],
-])('%s: %j leaves %i tokens', (policy, answers, tokens) => {
+])('%s: %j leaves %i tokens', (policy, responses, tokens) => {
   // Throttled retries cost one token each, so their number equals the remaining tokens.
   const [, ...rest] = attempts(`${policy}, timeout: 100ms, budget: tokens(throttled=1)`, [
-    { answers },
+    { responses },
     ...times(260, 'throttled'),
   ]);
   expect(rest.reduce((sum, count) => sum + count - 1, 0)).toBe(tokens);
@@ -71,17 +71,20 @@ test.each([
   [10, 1.97],
   [100, 4.22],
   [1000, 9.08],
-])('adaptive mode at %i/s falls to 0.7 of it, and is back after %f s', (perS, backS) => {
-  let now = 0;
-  const pace = new Pace({ kind: 'cubic', keep: 0.7, growth: 0.4 }, () => now);
-  for (; now < 10e9; now += 1e9 / perS) pace.ended(undefined);
-  expect(pace.limitPerS).toBe(Infinity);
-  pace.ended('throttled');
-  expect(pace.limitPerS / perS).toBeCloseTo(0.7, 3);
-  for (; pace.limitPerS < perS; pace.ended(undefined)) now += 1e9 / pace.limitPerS;
-  // The limit changes only when a response arrives, and the measured times are rounded.
-  expect(Math.abs(now / 1e9 - 10 - backS)).toBeLessThan(1 / perS + 0.01);
-});
+])(
+  'after throttling at %i/s, adaptive mode drops to 70 percent of that rate and recovers in %f s',
+  (perS, backS) => {
+    let now = 0;
+    const pace = new Pace({ kind: 'cubic', keep: 0.7, growth: 0.4 }, () => now);
+    for (; now < 10e9; now += 1e9 / perS) pace.ended(undefined);
+    expect(pace.limitPerS).toBe(Infinity);
+    pace.ended('throttled');
+    expect(pace.limitPerS / perS).toBeCloseTo(0.7, 3);
+    for (; pace.limitPerS < perS; pace.ended(undefined)) now += 1e9 / pace.limitPerS;
+    // The limit changes only when a response arrives, and the measured times are rounded.
+    expect(Math.abs(now / 1e9 - 10 - backS)).toBeLessThan(1 / perS + 0.01);
+  },
+);
 
 const throttledOnce = [...every(10, times(1000, 'ok')), ...every(0, times(1, 'throttled'), 10_000)];
 

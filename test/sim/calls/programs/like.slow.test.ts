@@ -1,4 +1,4 @@
-/** The `like` keyword: parsing, printing, shrinking and use by clients and models. Also the failures that faults cause. */
+/** Tests how `like` is parsed, printed, shrunk and used, and which errors faults cause in client libraries. */
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/host/builtin.js';
 import type { Policy } from '../../../../src/model/index.js';
@@ -18,8 +18,9 @@ clients:
   users: { target: web, arrivals: constant(1/s), operations: { get: 100% }, ${policy} }
 faults: [ ${faults} ]`;
 
-/** A backoff, a budget and pushback can be written only with retries. */
-const retrying = (words: string) => (/attempts|hedge/.test(words) ? words : `attempts: 3, ${words}`);
+/** Enables retries, because a backoff, a budget and pushback are rejected without them. */
+const retrying = (settings: string) =>
+  /attempts|hedge/.test(settings) ? settings : `attempts: 3, ${settings}`;
 
 function parse(text: string) {
   const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
@@ -30,10 +31,10 @@ function parse(text: string) {
 test.each(PROGRAMS)(
   '$name: each documented option parses, and prints to the same scenario',
   ({ name, options }) => {
-    for (const words of ['', ...Object.values(options)]) {
+    for (const settings of ['', ...Object.values(options)]) {
       const scenario = parse(
         file(
-          `like: ${name}, ${words && retrying(words)}`,
+          `like: ${name}, ${settings && retrying(settings)}`,
           '{ at: 1s, fail: api, as: throttled, retryAfter: 2s }',
         ),
       );
@@ -42,11 +43,14 @@ test.each(PROGRAMS)(
   },
 );
 
-test.each(PROGRAMS)('$name: its words mean the same without like, as shrinking needs', ({ name, policy }) => {
-  const words = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
-  expect(parse(file(retrying(words.join(', ')))).clients[0]).toMatchObject({ ...policy, like: 'none' });
-  expect(printPolicy(parse(file(`like: ${name}`)).nodes[0]!.calls.api!)).toEqual({ like: name });
-});
+test.each(PROGRAMS)(
+  '$name: its settings have the same meaning without like, which shrinking relies on',
+  ({ name, policy }) => {
+    const settings = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
+    expect(parse(file(retrying(settings.join(', ')))).clients[0]).toMatchObject({ ...policy, like: 'none' });
+    expect(printPolicy(parse(file(`like: ${name}`)).nodes[0]!.calls.api!)).toEqual({ like: name });
+  },
+);
 
 test.each([
   ['like: oposum@10', 'did you mean opossum@10?'],
@@ -65,7 +69,7 @@ test('a model can name a library in its call, and settings of the model and the 
   expect(() => gaps('', { like: 'undicci' })).toThrow('did you mean undici@8?');
 });
 
-/** One operation of a client with axios-retry, to a faulty server or to a proxy before it. */
+/** Runs one operation of an axios-retry client against a faulty server, directly or through a proxy. */
 function through(target: string, f: string, fault: string) {
   const api = server((request, ctx) => ctx.ok(request, null));
   const { operations } = run(
@@ -89,7 +93,7 @@ test('a POST whose connection is reset is executed four times, with four identit
   expect(through('api', 'post', 'fail: api, as: reset').executed).toBe(4);
 });
 
-test('a proxy passes on Retry-After, but no connection error', () => {
+test('a proxy forwards Retry-After, but not connection errors', () => {
   expect(through('proxy', 'get', 'fail: api, as: throttled, retryAfter: 2s')).toEqual({
     ms: 6016,
     executed: 0,

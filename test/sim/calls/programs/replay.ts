@@ -7,15 +7,17 @@ import { run } from '../running.js';
 const MS = 1e6;
 
 type Kind = 'ok' | 'silence' | Failure['kind'];
-/** All times in this folder are in ms. */
-export type Answer = Kind | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
+/** The scripted response of a server to one attempt. All times in this folder are in ms. */
+export type ScriptedResponse =
+  | Kind
+  | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
 
 export interface Call {
   /** The start time. If absent, the call starts when the previous call has ended. */
   readonly at?: number;
   readonly f?: string;
   /** One response per attempt. The last one repeats. */
-  readonly answers: readonly Answer[] | ((server: number) => Answer);
+  readonly responses: readonly ScriptedResponse[] | ((server: number) => ScriptedResponse);
 }
 
 interface Setup {
@@ -26,7 +28,10 @@ interface Setup {
   readonly given?: Partial<Policy>;
 }
 
-/** For each call: when its requests arrived and where (from 1), the gaps between them, and how and when it ended. */
+/**
+ * Runs the calls. Returns, for each call, when its attempts arrived, at which servers (numbered from 1), the gaps
+ * between attempts, and how and when the call ended.
+ */
 export function replay(
   policy: string,
   calls: readonly Call[],
@@ -56,13 +61,13 @@ export function replay(
   );
   const server = modelOf({
     *request(_: unknown, request: Request, ctx: Ctx) {
-      const { answers } = calls[request.key as number]!;
+      const { responses } = calls[request.key as number]!;
       const { sent, to } = seen[request.key as number]!;
-      const answer =
-        typeof answers === 'function' ? answers(ctx.self) : (answers[sent.length] ?? answers.at(-1)!);
+      const response =
+        typeof responses === 'function' ? responses(ctx.self) : (responses[sent.length] ?? responses.at(-1)!);
       sent.push(nowOf(ctx));
       to.push(ctx.self);
-      const { is, after = 0, retryAfter } = typeof answer === 'string' ? { is: answer } : answer;
+      const { is, after = 0, retryAfter } = typeof response === 'string' ? { is: response } : response;
       if (after > 0) yield* ctx.sleep(after * MS);
       if (is === 'ok') ctx.ok(request, null);
       else if (is === 'reset') ctx.unknown(request, is, { kind: is });
@@ -89,21 +94,29 @@ faults: [ ${faults} ]`,
   }));
 }
 
-/** Calls one after the other. */
-export const times = (count: number, ...answers: Answer[]): Call[] => Array(count).fill({ answers });
+/** Builds calls that each start when the previous one has ended. */
+export const times = (count: number, ...responses: ScriptedResponse[]): Call[] =>
+  Array(count).fill({ responses });
 
-/** Calls at fixed intervals. */
+/** Schedules the calls at fixed intervals. */
 export const every = (gap: number, calls: readonly Call[], from = 0): Call[] =>
   calls.map((call, i) => ({ ...call, at: from + i * gap }));
 
-export const once = (policy: string, ...answers: Answer[]) => replay(policy, [{ answers }])[0]!;
+export const once = (policy: string, ...responses: ScriptedResponse[]) => replay(policy, [{ responses }])[0]!;
 
 export const attempts = (policy: string, calls: readonly Call[]) =>
   replay(policy, calls).map(({ sent }) => sent.length);
 
-/** The pauses of 300 failing calls lie within the ranges, and come within 5 % of both ends (missed by chance: 2e-7). */
-export function expectPauses(policy: string, answer: Answer, ...ranges: (readonly [number, number])[]): void {
-  const calls = replay(policy, every(1, times(300, answer)));
+/**
+ * Expects the pauses of 300 failing calls to lie within the ranges, and to come within 5 % of both ends. A correct
+ * policy misses a given end with probability 2e-7.
+ */
+export function expectPauses(
+  policy: string,
+  response: ScriptedResponse,
+  ...ranges: (readonly [number, number])[]
+): void {
+  const calls = replay(policy, every(1, times(300, response)));
   expect(new Set(calls.map(({ gaps }) => gaps.length))).toEqual(new Set([ranges.length]));
   for (const [i, [least, most]] of ranges.entries()) {
     const pauses = calls.map(({ gaps }) => gaps[i]!);

@@ -1,11 +1,11 @@
-/** A node with one resource, driven by a script, that notes what happens and when. */
+/** A scripted node with one resource. It logs each event with its time. */
 import type { AnyModel, Resource, ServeOptions } from '../../../../src/model/index.js';
 import { type Ctx, MS, modelOf, pair } from '../../../support/world.js';
 
 export interface Driven {
   /** Runs `act` in a handler of the node at that instant, in ms. */
   readonly at: (ms: number, act: (ctx: Ctx) => unknown) => void;
-  /** `12 done 1`: what was delivered, when in ms. */
+  /** The delivered messages. The entry `12 done 1` means that job 1 completed at 12 ms. */
   readonly log: string[];
   readonly world: ReturnType<typeof pair>['world'];
   readonly node: ReturnType<typeof pair>['db'];
@@ -14,7 +14,7 @@ export interface Driven {
   readonly run: (ms: number) => readonly string[];
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: messages are whatever the tests make up
+// biome-ignore lint/suspicious/noExplicitAny: tests use arbitrary messages
 export type Options = ServeOptions<any>;
 
 export function driven(spec: Partial<Resource>, options: object = {}): Driven {
@@ -54,9 +54,9 @@ export function driven(spec: Partial<Resource>, options: object = {}): Driven {
   };
 }
 
-/** The messages of job `n`. */
+/** The completion message of job `n`. */
 export const done = (n: number) => ({ kind: 'done', n });
-export const told = (n: number, queueTimeout?: number): Options => ({
+export const notifying = (n: number, queueTimeout?: number): Options => ({
   started: { kind: 'began', n },
   dropped: { kind: 'dropped', n },
   ...(queueTimeout === undefined ? {} : { queueTimeout: queueTimeout * MS }),

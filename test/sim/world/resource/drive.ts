@@ -38,7 +38,7 @@ export interface DriveOptions {
   readonly events?: readonly Event[];
 }
 
-/** All arrivals are scheduled beforehand, so at the same instant they come before departures. */
+/** Runs the jobs. All arrivals are scheduled first, so they precede departures at the same instant. */
 export function drive(spec: Resource, jobs: readonly Job[], options: DriveOptions = {}): Drive {
   const until = options.until ?? 1_000_000;
   const fates: Fate[] = jobs.map(() => ['never', Number.NaN]);
