@@ -122,7 +122,7 @@ const calledIfMissing = ({ params }: NodeGroup): readonly string[] =>
 
 function clientMetrics(of: string, window: OperationStats | undefined) {
   if (window === undefined || countOf(window.latency) === 0)
-    return { answered: null, max_ms: null, p99_ms: null };
+    return { succeeded: null, max_ms: null, p99_ms: null };
   const metric = { kind: 'quantile', quantile: 0.99 } as const;
   const p99 = measureQuantile(window, metric.quantile, {
     metric,
@@ -131,10 +131,10 @@ function clientMetrics(of: string, window: OperationStats | undefined) {
     during: 'always',
     station: undefined,
   });
-  const answered = finiteCountOf(window.latency) / countOf(window.latency);
+  const succeeded = finiteCountOf(window.latency) / countOf(window.latency);
   return {
-    answered,
-    max_ms: answered < metric.quantile ? null : maxOf(window.latency)! / MILLISECOND,
+    succeeded,
+    max_ms: succeeded < metric.quantile ? null : maxOf(window.latency)! / MILLISECOND,
     p99_ms: p99.kind === 'measured' ? p99.value / MILLISECOND : null,
   };
 }

@@ -35,7 +35,7 @@ export const cacheOverTime = record(
         fetches: number('Number of reads that caused a fetch.'),
         waited_ms: number('Total waiting time of the reads that finished waiting in this window.'),
         atStore: numberOrNull('Mean number of requests at the store, queued or in service.'),
-        answered: numberOrNull('Share of the client operations that succeeded.'),
+        succeeded: numberOrNull('Share of the client operations that succeeded.'),
         max_ms: numberOrNull('Highest latency of a successful operation; null if over 1 % did not succeed.'),
         p99_ms: numberOrNull(
           'p99 latency of the client operations; null if over 1 % did not succeed or there were too few.',

@@ -28,7 +28,7 @@ import type { CacheOverTime } from './cache-definition.js';
 const COLUMNS_MAX = 6;
 const FAULTS_MAX = 4;
 const GAP = 16;
-const ROW = { hits: 0, latency: 2, answered: 3 };
+const ROW = { hits: 0, latency: 2, succeeded: 3 };
 
 export type Variant = CacheOverTime & { readonly name: string };
 type Window = CacheOverTime['windows'][number];
@@ -87,7 +87,7 @@ export function cachesOf(result: SweepResult): readonly Variant[] {
 export const measuredOf = ({ windows, warmUp_s }: Variant): readonly Window[] =>
   windows.filter(({ time_s }, i) => time_s >= warmUp_s || i === windows.length - 1);
 
-const isFailing = ({ answered }: Window): boolean => answered !== null && answered < 0.99;
+const isFailing = ({ succeeded }: Window): boolean => succeeded !== null && succeeded < 0.99;
 
 function remarks(variants: readonly Variant[]): Remarks {
   const faults = [...new Set(variants.flatMap((each) => each.faults.map(({ text }) => text)))];
@@ -124,7 +124,7 @@ const metricsOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): 
   { title: [`${latency} latency`, `of ${clients} (ms)`], of: (each) => each[`${latency}_ms`] },
   {
     title: [`requests of ${clients}`, 'that succeeded'],
-    of: (each) => each.answered,
+    of: (each) => each.succeeded,
     isShare: true,
   },
 ];
@@ -186,7 +186,7 @@ function layers(variant: Variant, metric: Metric, y: Spec, row: number): Spec[] 
   const windows = measuredOf(variant);
   const step = windowStep(variant.windows);
   const span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)] as const;
-  const axis = { title: row === ROW.answered ? 'time (s)' : null, tickCount: 4, grid: false };
+  const axis = { title: row === ROW.succeeded ? 'time (s)' : null, tickCount: 4, grid: false };
   const x = { ...timeAxis(span, 'time_s'), axis };
   const outages = row >= ROW.latency ? outagesOf(windows, step) : [];
   const faults = variant.faults

@@ -32,16 +32,16 @@ function spec(data: ReportData): Spec {
   const { first, count } = deliveriesData.in(data)!;
   const nodes = [...new Set(first.map(({ node }) => node!))];
   const names = nodes.length > SERIES.length ? [...nodes.slice(0, SERIES.length - 1), 'others'] : nodes;
-  const rows = first.map(({ time_s, answered_s = time_s, message, node, redelivered }) => ({
+  const rows = first.map(({ time_s, responded_s = time_s, message, node, redelivered }) => ({
     series: names.includes(node!) ? node! : 'others',
     time_s,
-    answered_s,
+    responded_s,
     message,
     redelivered,
   }));
   const span: Span = [
     0,
-    Math.min(data.detail.duration_s, 1.05 * highest(rows.map(({ answered_s }) => answered_s)) || 1),
+    Math.min(data.detail.duration_s, 1.05 * highest(rows.map(({ responded_s }) => responded_s)) || 1),
   ];
   const encoding = {
     x: timeAxis(span, 'time_s'),
@@ -55,7 +55,7 @@ function spec(data: ReportData): Spec {
     legend: null,
   };
   const layers = group(rows, encoding, [
-    { mark: { type: 'rule', opacity: 0.5, clip: true }, encoding: { x2: { field: 'answered_s' } } },
+    { mark: { type: 'rule', opacity: 0.5, clip: true }, encoding: { x2: { field: 'responded_s' } } },
     { mark: { type: 'point', size: 30, clip: true }, encoding: { shape } },
   ]);
   const flagged = rows.filter(({ redelivered }) => redelivered).length;

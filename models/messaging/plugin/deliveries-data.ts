@@ -68,7 +68,7 @@ const COLUMNS = [
   'node',
   'redelivered',
   'outcome',
-  'answered_s',
+  'responded_s',
 ] as const;
 
 /**

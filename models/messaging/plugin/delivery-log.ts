@@ -23,7 +23,7 @@ export interface DeliveryEvent {
   readonly redelivered: boolean;
   /** The response, or the reason why the message was dropped. */
   readonly outcome: string | undefined;
-  readonly answered_s: number | undefined;
+  readonly responded_s: number | undefined;
 }
 
 export interface DeliveryOrder {
@@ -73,7 +73,7 @@ export function deliveryLog(flows: readonly Flow[], end: number): readonly Deliv
             node: event === 'delivered' ? transfer!.to : undefined,
             redelivered: transfer?.redelivered === true,
             outcome: why ?? transfer?.error ?? transfer?.status,
-            answered_s: transfer?.response && transfer.response.at / SECOND,
+            responded_s: transfer?.response && transfer.response.at / SECOND,
           },
         ]);
       const publish = firstOk(publishes) ?? publishes.at(-1);

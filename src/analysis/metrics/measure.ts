@@ -46,7 +46,7 @@ export type Measure =
     }
   /** The quantile falls on a failed or timed-out operation, so it violates any bound. */
   | {
-      readonly kind: 'unanswered';
+      readonly kind: 'no response';
       readonly checked: number;
       /** A lower bound on the latency at the quantile, in ns. */
       readonly atLeast: Duration;
@@ -184,7 +184,7 @@ type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'shortestTimeout'
 function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile: number): Measure {
   const [total, succeeded] = [countOf(latency), finiteCountOf(latency)];
   return {
-    kind: 'unanswered',
+    kind: 'no response',
     checked: total,
     atLeast: timedOut > 0 ? shortestTimeout : (maxOf(latency) ?? 0),
     why: quantile * total <= succeeded + timedOut ? 'timeout' : 'failed',

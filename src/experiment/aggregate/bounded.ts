@@ -97,7 +97,7 @@ export function estimated(
 /** Returns the row fields that say why a value is missing, or what share of the operations succeeded. */
 export function qualifiersOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'> {
   if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
-  if (measured.kind === 'unanswered')
+  if (measured.kind === 'no response')
     return { missing: measured.why, at_least_ms: measured.atLeast / UNITS.duration.scale };
   if (measured.kind === 'nothing' || (measured.succeeded ?? 1) === 1) return {};
   return { succeeded: measured.succeeded! };

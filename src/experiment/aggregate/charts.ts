@@ -66,7 +66,10 @@ function pointOf(
   ];
 }
 
-const noResponse = ({ atLeast, why }: Pick<Extract<Measure, { kind: 'unanswered' }>, 'atLeast' | 'why'>) => ({
+const noResponse = ({
+  atLeast,
+  why,
+}: Pick<Extract<Measure, { kind: 'no response' }>, 'atLeast' | 'why'>) => ({
   latency_ms: atLeast / NS_PER_MS,
   missing: why,
 });
@@ -83,7 +86,7 @@ function latencyOverTime({ clients }: Pick<Scenario, 'clients'>, merged: Metrics
             during: 'always',
             station: undefined,
           });
-          if (measured.kind !== 'measured' && measured.kind !== 'unanswered') return [];
+          if (measured.kind !== 'measured' && measured.kind !== 'no response') return [];
           return [
             {
               client: name,

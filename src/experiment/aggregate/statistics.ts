@@ -56,7 +56,7 @@ export interface Estimate {
  */
 export type Missing =
   | { readonly why: Exclude<NoValue, NoResponse> }
-  | Extract<Measure, { kind: 'unanswered' }>;
+  | Extract<Measure, { kind: 'no response' }>;
 
 /** Quantiles in the rows of results. */
 export const ROW_QUANTILES: readonly number[] = [0.5, 0.9, 0.99, 0.999];
@@ -106,7 +106,7 @@ export function readMetrics(statistics: readonly Metric[], metrics: Metrics): re
   return statistics.map(({ what, scale }) => {
     const measured = what.station === undefined ? ofClients(what) : measure(metrics, what);
     if (measured.kind === 'measured') return measured.value / scale;
-    if (measured.kind === 'unanswered') return measured;
+    if (measured.kind === 'no response') return measured;
     return measured.kind === 'nothing' ? undefined : { why: measured.kind };
   });
 }

@@ -35,7 +35,7 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
   }));
   const starts = packed ? [{ title: packed.file, ...packed }, ...templates] : templates;
   const [, reply] = replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() });
-  const opened: Opened = { starts, preview: reply?.kind === 'figures' ? reply : undefined };
+  const opened: Opened = { starts, preview: reply?.kind === 'metrics' ? reply : undefined };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
     'id="opened">null',

@@ -22,7 +22,7 @@ export function createEngine(receive: (reply: Reply) => void) {
     return new Worker(address);
   };
   const quick = createWorker(spawn, TIMEOUT_MS.preview, (reply) => {
-    if (reply.kind === 'read' || (reply.kind === 'figures' && wantsPreview)) receive(reply);
+    if (reply.kind === 'read' || (reply.kind === 'metrics' && wantsPreview)) receive(reply);
   });
   const thorough = createWorker(spawn, TIMEOUT_MS.runs, (reply) => {
     if (reply.kind === 'read') return;

@@ -36,7 +36,7 @@ export type Reply =
   | { readonly kind: 'ended'; readonly why: string };
 
 export interface Metrics {
-  readonly kind: 'figures';
+  readonly kind: 'metrics';
   /**
    * How far the runs have progressed. `preview` covers the start of one run. `partial` and `complete` cover
    * some or all of the file's runs. `refined` covers more or longer runs.

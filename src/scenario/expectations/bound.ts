@@ -41,7 +41,7 @@ export interface Bound extends Compared {
 }
 
 type Measured = Extract<Measure, { kind: 'measured' }>;
-type NoResponse = Extract<Measure, { kind: 'unanswered' }>;
+type NoResponse = Extract<Measure, { kind: 'no response' }>;
 
 /** Minimum share of succeeded operations for a mean or maximum to be meaningful. */
 export const SUCCEEDED_MIN = 0.99;
@@ -69,7 +69,7 @@ export function evaluateBound(
       ? evaluation('pass', 'no mean', checked, { value: Infinity })
       : evaluation('fail', 'no mean', checked, { value: Infinity, reason });
   }
-  if (measured.kind === 'unanswered') {
+  if (measured.kind === 'no response') {
     const { why, atLeast, succeeded, checked } = measured;
     const found =
       why === 'timeout'

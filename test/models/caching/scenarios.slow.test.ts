@@ -21,8 +21,8 @@ test('the system does not recover from a cold restart, and the metrics over time
   expect(point.informational[0]!.finding).toBe('fail');
   const { windows, store, storeServers } = cacheData.in(point)!;
   const stateAt = (time: number) => {
-    const { hits, reads, atStore, answered } = windows.find(({ time_s }) => time_s === time)!;
-    return [hits / reads > 0.9, atStore! < storeServers!, answered === 1];
+    const { hits, reads, atStore, succeeded } = windows.find(({ time_s }) => time_s === time)!;
+    return [hits / reads > 0.9, atStore! < storeServers!, succeeded === 1];
   };
   expect([store, stateAt(15), stateAt(19)]).toEqual(['db', [true, true, true], [false, false, false]]);
   const sum = (what: 'hits' | 'reads') =>

@@ -65,6 +65,10 @@ export function withExpectations(options: Requested): Checks {
 function parse(text: string): Named & { readonly subject: string } {
   const [, keyword = text, subject = '', rest] =
     /^\s*:?([\w.+-]+)\s*(?:\(([^()]*)\))?\s*(.*?)\s*$/.exec(text) ?? [];
+  if (/^(p[\d.]+|mean|max|availability|throughput|utilisation)$/.test(keyword))
+    throw new UsageError(
+      `--expect ${keyword} is about performance, but foretell check tests only correctness; use it in the expect list of a scenario`,
+    );
   const name = known('expectation for histories', keyword, NAMES);
   const bound = rest || undefined;
   if (bound !== undefined && name !== STALENESS && name !== 'lag')

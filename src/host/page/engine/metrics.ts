@@ -15,7 +15,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
   const { result, detail } = report;
   const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
   if (stage === 'preview')
-    return { kind: 'figures', stage, report: brief(report), layout, blocks: [], charts: [] };
+    return { kind: 'metrics', stage, report: brief(report), layout, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -27,7 +27,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });
-  return { kind: 'figures', stage, report, layout, blocks, charts };
+  return { kind: 'metrics', stage, report, layout, blocks, charts };
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */

@@ -19,7 +19,7 @@ function cluster(given: Partial<Experiment>, seed?: string) {
   );
   const { messages } = flowsOf(record)[0]!;
   const confirms = events('confirmed')
-    .map(({ answered_s }) => answered_s!)
+    .map(({ responded_s }) => responded_s!)
     .sort((a, b) => a - b);
   const gaps = confirms.slice(1).map((at, i) => at - confirms[i]!);
   const outage = Math.max(...gaps);
