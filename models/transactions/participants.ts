@@ -33,7 +33,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>)
   sometimes: ({ expiresAfter, semanticLock }) => [
     'a step arrives again',
     expiresAfter < Infinity && 'a reservation expires',
-    semanticLock && 'a step meets a lock',
+    semanticLock && 'a step finds its key locked by an unfinished saga',
   ],
   assumes: () => ({ goneMax: 0 }),
   init: (_, ctx) => recover(ctx, sagaRole.of(own) === 'ledger' ? undefined : 1),

@@ -21,7 +21,7 @@ export type Access = readonly [
 ];
 
 /**
- * Tells the store that an `r-for-update` will follow a scan. With `update`, the lock is taken if the row exists. With
+ * Announces that an `r-for-update` will follow a scan. With `update`, the lock is taken if the row exists. With
  * `insert`, it is taken if the row does not exist.
  */
 export type ScanPurpose = 'update' | 'insert';

@@ -39,7 +39,7 @@ export interface Current {
   readonly max?: number | undefined;
 }
 
-/** The default range of an integer ends at this value, or at `AROUND` times the current value if that is larger. */
+/** For an integer setting, the default range extends to at least this number, unless its maximum is lower. */
 const FAR = 1024;
 /** The default range of a quantity extends by this factor above and below the current value. */
 const AROUND = 32;
@@ -118,7 +118,7 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
       at,
       `a range, ${example}`,
       what,
-      'only a value with one number can be varied without a range',
+      'you can omit the range only if the value in the file contains exactly one number',
     );
   }
   const [before, after] = place;

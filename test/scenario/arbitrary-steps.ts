@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import type { Distribution } from '../../src/language/distributions/index.js';
 import type { Step } from '../../src/sim/steps/index.js';
 
-export const identifier = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
+export const name = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
 
 /** An `if` branches on the preceding call. */
 const afterCall = ([kind, steps]: readonly [string, readonly Step[]]) =>
@@ -15,7 +15,7 @@ const afterCall = ([kind, steps]: readonly [string, readonly Step[]]) =>
     ],
   }) as Step;
 
-const callee = { group: fc.constant('db'), f: fc.option(identifier, { nil: undefined }) };
+const callee = { group: fc.constant('db'), f: fc.option(name, { nil: undefined }) };
 
 export const stepsOf = (
   distribution: fc.Arbitrary<Distribution>,

@@ -9,7 +9,7 @@ import type { Selector } from '../../src/language/selectors/selector.js';
 import type { Policy } from '../../src/model/index.js';
 import type { ParamSetting, Scenario } from '../../src/scenario/scenario.js';
 import { type FaultAction, faultText } from '../../src/sim/faults/index.js';
-import { identifier, stepsOf } from './arbitrary-steps.js';
+import { name, stepsOf } from './arbitrary-steps.js';
 import { example, models } from './models.js';
 
 const read = (text: string, file = 'x.yaml') =>
@@ -181,13 +181,10 @@ const mappingParams: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.r
     ),
     work: fc.record(
       {
-        delays: fc.uniqueArray(
-          fc.record({ operation: identifier, distribution }, { noNullPrototype: true }),
-          {
-            maxLength: 3,
-            selector: (each) => each.operation,
-          },
-        ),
+        delays: fc.uniqueArray(fc.record({ operation: name, distribution }, { noNullPrototype: true }), {
+          maxLength: 3,
+          selector: (each) => each.operation,
+        }),
         other: distribution,
       },
       { noNullPrototype: true },
@@ -196,13 +193,13 @@ const mappingParams: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.r
       .uniqueArray(fc.constantFrom('db', 'lb'))
       .chain((groups) => fc.tuple(fc.constant(groups), fc.double({ min: 0, max: 0.5, noNaN: true })))
       .map(([groups, each]) => ({ routes: groups.map((group) => ({ group, share: each })) })),
-    urgency: fc.uniqueArray(identifier, { maxLength: 3 }).map((list) => ({ names: list })),
+    urgency: fc.uniqueArray(name, { maxLength: 3 }).map((list) => ({ names: list })),
     checks: fc
       .uniqueArray(fc.nat(1e12), { maxLength: 4 })
       .map((all) => ({ durations: all.toSorted((a, b) => a - b) })),
     operations: fc
       .uniqueArray(
-        fc.record({ operation: identifier, steps: stepsOf(distribution, share) }, { noNullPrototype: true }),
+        fc.record({ operation: name, steps: stepsOf(distribution, share) }, { noNullPrototype: true }),
         {
           maxLength: 3,
           selector: ({ operation }) => operation,

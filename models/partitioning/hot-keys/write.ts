@@ -29,7 +29,7 @@ export function* write(state: State, request: Request, key: string, ctx: Ctx): P
   ctx.ok(request, request.value ?? null);
 }
 
-/** Writes to the owner, a part or all copies, depending on the key's state; returns an error, if any. */
+/** Writes a hot key to all its copies or to one of its parts, and any other key to its owner. Returns the error, if any. */
 function* put(state: State, key: string, cell: Cell, ctx: Ctx): Stored {
   const hotKey = state.hot.get(key);
   const { mitigation } = ctx.params;

@@ -50,8 +50,8 @@ function begin(state: State, ctx: Ctx): Copy | undefined {
   const { slots, config } = state;
   let next: { readonly slot: number; readonly to: number; readonly holders: number } | undefined;
   for (const [slot, { tenure, applied }] of slots) {
-    // Skip the slot until the previous owner's operations are applied. They may have been committed without this node's
-    // knowledge, and the copy must contain them.
+    // Do not copy the slot until this node has applied the operations that it inherited. The previous owner may have
+    // committed them, so the copy must include them.
     if (tenure === undefined || applied < tenure.inherited) continue;
     const to = config.targets[slot]!.find((id) => id !== state.id && !tenure.peers.has(id));
     if (to === undefined) continue;

@@ -43,7 +43,7 @@ export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Deci
 function take(state: State, ctx: Ctx, saga: Saga, fresh: Step): Decision {
   const { semanticLock, available, rejectShare, expiresAfter } = ctx.params;
   if (semanticLock && rowOf(state, saga.key).open > 0) {
-    ctx.sometimes('a step meets a lock');
+    ctx.sometimes('a step finds its key locked by an unfinished saga');
     return LOCKED;
   }
   const taken = fresh.before + fresh.amount;

@@ -126,7 +126,10 @@ export interface Participant {
   messages: Request | JournalMessage | Durable | { readonly kind: 'expire'; readonly id: string };
   measures: 'held' | 'unfinished' | 'expired';
   resources: 'servers';
-  conditions: 'a step arrives again' | 'a reservation expires' | 'a step meets a lock';
+  conditions:
+    | 'a step arrives again'
+    | 'a reservation expires'
+    | 'a step finds its key locked by an unfinished saga';
 }
 
 export type Ctx = Context<Participant>;

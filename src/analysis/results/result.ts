@@ -226,7 +226,7 @@ export interface ReportData {
   readonly measures: readonly MeasureRow[];
   /** Queue lengths and busy servers over time, summed over the nodes of a group and averaged over all runs. */
   readonly stationsOverTime: readonly {
-    /** `server`, or `server threads` if a group has several resources. */
+    /** The group's name, such as `api`. For a group's further resources, the resource is added: `api cores`. */
     readonly station: string;
     /** Start of the time window. */
     readonly time_s: number;

@@ -88,8 +88,8 @@ function overwriterOf({ clients }: Pick<RunRecord, 'clients'>, read: Operation):
       : acknowledged;
   };
   const writers = writersOf(JSON.stringify(read.output));
-  // The initial value was in place from the start.
   if (writers.length > 1 || (writers.length === 0 && read.output !== null)) return undefined;
+  // The position by which the value is known to have been stored. It is -1 for the initial value, which has no writer.
   const inPlace = writers[0] === undefined ? -1 : (reportedBy(writers[0])?.operation.end ?? Infinity);
   return writes
     .flatMap((write): readonly Known[] => {

@@ -123,7 +123,7 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
     changeOf({ ...scenario, clients: groups, faults: [] }) !== undefined &&
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
     scenario.faults.some(({ at }) => at > 0) &&
-      'The faults in the file apply to the search but not to the overloads. Use --set faults=[] to omit them',
+      'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run. Use --set faults=[] to omit all faults',
   ].filter((note) => note !== false);
 }
 

@@ -47,15 +47,18 @@ function schema() {
   return JSON.stringify({ ...top, $defs: used }).replaceAll('<', '\\u003c');
 }
 
+/** The source of a worker, compressed to keep the page small. */
+const compressed = (name) =>
+  `<script type="text/plain" id="${name}">${deflateSync(built(`${name}.js`)).toString('base64')}</script>`;
+
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
   style: `<style>${STYLE}${built('style.css')}</style>`,
   scripts: [
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
-    `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
-    // The chart worker is compressed, because Vega is large and is not needed for the first results.
-    `<script type="text/plain" id="painter">${deflateSync(built('painter.js')).toString('base64')}</script>`,
+    compressed('engine'),
+    compressed('painter'),
     `<script type="application/json" id="schema">${schema()}</script>`,
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,
   ].join('\n'),

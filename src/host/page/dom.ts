@@ -1,4 +1,5 @@
 /** Finds and creates elements. Strings become text nodes, never markup. */
+import { inflated } from './link.js';
 
 type Attributes = Readonly<Record<string, string | number>>;
 type Child = Node | string;
@@ -44,6 +45,8 @@ export function notify(text: string): void {
   );
 }
 
-/** Creates a URL from which a web worker with this source code can be started. */
-export const workerAddress = (source: string): string =>
-  URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+/** Decompresses the source code in the element with this id, and returns a URL from which a web worker can start it. */
+export async function workerAddress(id: string): Promise<string> {
+  const source = await new Response(inflated(byId(id).textContent)).arrayBuffer();
+  return URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+}

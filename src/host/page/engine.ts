@@ -4,7 +4,7 @@
  */
 
 import type { PackedFile } from '../../scenario/source.js';
-import { byId, workerAddress } from './dom.js';
+import { workerAddress } from './dom.js';
 import type { Reply } from './messages.js';
 import { createWorker } from './worker.js';
 
@@ -14,13 +14,10 @@ import { createWorker } from './worker.js';
  */
 const TIMEOUT_MS = { preview: 3000, runs: 400 };
 
-export function createEngine(receive: (reply: Reply) => void) {
-  let address: string | undefined;
+export async function createEngine(receive: (reply: Reply) => void) {
+  const address = await workerAddress('engine');
   let wantsPreview = false;
-  const spawn = () => {
-    address ??= workerAddress(byId('engine').textContent);
-    return new Worker(address);
-  };
+  const spawn = () => new Worker(address);
   const quick = createWorker(spawn, TIMEOUT_MS.preview, (reply) => {
     if (reply.kind === 'read' || (reply.kind === 'metrics' && wantsPreview)) receive(reply);
   });

@@ -23,7 +23,6 @@ let design: PackedFile = starts[0]!;
 const varied = new Set<string>();
 let typing: number | undefined;
 
-const engine = createEngine(receive);
 const results = createResults();
 const system = createSystem((fault) => {
   const text = withFault(design.text, fault);
@@ -39,6 +38,7 @@ const system = createSystem((fault) => {
 const loaded = new Promise((resolve) =>
   addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
 );
+const engine = loaded.then(() => createEngine(receive));
 const editor = loaded.then(() => import('./view/editor.js')).then(({ createEditor }) => createEditor(typed));
 
 function typed(text: string): void {
@@ -64,7 +64,7 @@ function load(next: PackedFile, fromLink = false): void {
 
 function run(fromLink = false): void {
   clearTimeout(typing);
-  engine.run(design, fromLink, [...varied]);
+  engine.then((ready) => ready.run(design, fromLink, [...varied]));
   editor.then(({ show }) => show(design.text));
   notify('');
   document.title = `${design.file} – Foretell`;
@@ -92,7 +92,7 @@ function showStatus(text: string, isRunning: boolean): void {
 }
 
 function stop(): void {
-  engine.stop();
+  engine.then((ready) => ready.stop());
   showStatus('Stopped.', false);
 }
 

@@ -10,8 +10,8 @@ import { firstWhere } from './ranking.js';
 const DRAWS_MAX = 4;
 
 /**
- * Picks the least busy of `choices` distinct random servers. `tie` selects which sample wins a tie. nginx uses the
- * last sample, which is less likely to have a high weight.
+ * Picks the least busy of `choices` distinct random servers. If they are equally busy, `tie` selects the first or the
+ * last one drawn. nginx selects the last, which tends to have a lower weight, because servers are drawn by weight.
  */
 export function powerOfChoices<S extends Candidate>(
   servers: readonly S[],

@@ -67,7 +67,7 @@ const expectation: Kind = {
 
 const step: Kind = {
   about:
-    'Steps describe how a service handles a request, and run in order. Some steps are simple, such as compute 3ms, and some contain other steps, such as if failed: [ … ]. The service responds with the result of its last call. A failed call ends the operation, unless the next step is if failed. If an earlier call has already changed data, the outcome of the operation is reported as unknown.',
+    'Steps describe how a service handles a request, and run in order. Some steps are simple, such as compute 3ms, and some contain other steps, such as if failed: [ … ]. The service responds with the result of its last call. A failed call ends the operation, unless an `if failed` step follows it directly. If an earlier call has already changed data, the outcome of the operation is reported as unknown.',
   keywords: STEPS,
   type: ['string', 'object', 'array'],
 };

@@ -104,7 +104,7 @@ test('control: reading back detects values that a file cannot express', () => {
   const [one] = generated(casesOf(file(sturdy), { faults: { min: 1, max: 1 } }), 1);
   const [fault] = one!.faults;
   const late = { ...one!, faults: [{ ...fault!, at: one!.duration }] };
-  expect(() => readBack(late)).toThrow(/before the run ends/);
+  expect(() => readBack(late)).toThrow(/before the end of the run/);
 });
 
 describe('generated scenarios cover', () => {

@@ -96,7 +96,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     }
     expect(await one.kill('SIGTERM')).toMatchObject({
       code: 0,
-      stderr: expect.stringMatching(/\n\d\d+ runs/),
+      stderr: expect.stringMatching(/\ncompleted \d\d+ runs/),
     });
   });
 

@@ -44,7 +44,7 @@ test.each(['finished', 'case', 'pilot', 'lost'])('an outcome %s without its cont
 
 test('outcomes of other seeds are refused', () => {
   const outcomes = [{ kind: 'lost', seed: '1', why: 'x' }] as const;
-  expect(() => unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['2'])).toThrow(/other seeds/);
+  expect(() => unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['2'])).toThrow(/different seeds/);
   expect(unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['1']).outcomes).toEqual(outcomes);
 });
 

@@ -39,7 +39,7 @@ test('custom models are refused, and no scenario is overwritten', () => {
   write('own.yaml', 'nodes: { db: { model: ./mine.js } }');
   expect(foretell('open', 'own.yaml', '--out', 'own.html')).toMatchObject({
     status: 64,
-    stderr: expect.stringContaining('not ./mine.js'),
+    stderr: expect.stringContaining('cannot load ./mine.js'),
   });
   expect(existsSync(join(folder, 'own.html'))).toBe(false);
   expect(foretell('open', '--out', 'own.yaml').status).toBe(64);

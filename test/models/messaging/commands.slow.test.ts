@@ -47,8 +47,8 @@ test('shrinking keeps an operation that a parameter names', () => {
   const steps = PASSES.flatMap(({ propose }) =>
     [...propose(first, { models })].map(({ what }) => what),
   ).join();
-  expect(steps).toContain('mail alone');
-  expect(steps).not.toContain('bulk alone');
+  expect(steps).toContain('only mail');
+  expect(steps).not.toContain('only bulk');
 });
 
 test('drop-next with a wrong name lists the right ones', () => {

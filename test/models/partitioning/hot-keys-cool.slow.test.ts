@@ -87,7 +87,7 @@ describe('rare races, driven by hand', () => {
       hot: new Map([['k', heat]]),
       shardsOf: (_key: string, count: number) => [1, 2, 3].slice(0, count),
       writing: new Map(parts.writing === true ? [['k', 1]] : []),
-      doubtful: new Map(),
+      unknownWrite: new Map(),
       sent: new Map([1, 2, 3].map((shard) => [shard, 0])),
       acknowledged: new Map(),
     } as unknown as State;

@@ -15,7 +15,7 @@ test.each([
   ['selct * from t;', 7, /did you mean select/],
   ['select id from t;', 7, /such as select \*/],
   ['select * from t where name = 1;', 23, /one condition/],
-  ['begin; set transaction isolation level serializable; -- T1', 7, /parameter isolation/],
+  ['begin; set transaction isolation level serializable; -- T1', 7, /isolation parameter/],
   ['commit; -- T1', 7, /begin before commit/],
   ['begin; -- T1', 7, /commit or rollback of T1/],
   ['delete from t; -- shows 1 => 10', 7, /comment of a select/],

@@ -111,7 +111,7 @@ test('a line never connects across points without a value', () => {
 });
 
 test('theory is drawn only where it exists', () => {
-  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('Dashed: theory');
+  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('Dashed: the value that theory');
   const without = latencyAgainstLoad.spec(hockeyStick({ theory: false }));
   expect(texts(without).join(' ')).not.toContain('Dashed');
 });

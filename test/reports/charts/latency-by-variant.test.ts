@@ -10,7 +10,7 @@ test('variants that differ only in a non-numeric value have their own chart', ()
   expect(titleOf(spec)).toMatch(
     /^The p99 response time of server is [\d.]+ ms for service constant\(10ms\); [\d.]+ ms for service exponential\(10ms\) and [\d.]+ ms for service hyper/,
   );
-  expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
+  expect(subtitleOf(spec)).toContain('Vertical strokes: the value that theory');
   expect(subtitleOf(spec)).toContain('There were too few operations to measure the p99.9 of 1 variant.');
   expect(latencyAgainstLoad.applies(variability())).toBe(false);
   expect(latencyByVariant.applies(pooling())).toBe(false);

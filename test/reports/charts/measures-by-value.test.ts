@@ -12,7 +12,7 @@ test('each measure that varies has a panel with its theory, and the title descri
     'At points = 100, the standard error of the loads: 1 % with algorithm jump and 10 % with algorithm ring',
   );
   expect((spec.vconcat as unknown[]).length).toBe(2);
-  expect(subtitleOf(spec)).toContain('Dashed: theory');
+  expect(subtitleOf(spec)).toContain('Dashed: the value that theory');
   expect(subtitleOf(spec)).toContain('Not shown: 1 more metric');
   expect(measuresByValue.howToRead(result)).toContain('The x axis shows points');
 });
@@ -20,7 +20,7 @@ test('each measure that varies has a panel with its theory, and the title descri
 test('measures of variants that differ only in non-numeric values have a line each', () => {
   const result = placement({ points: [100] });
   const spec = measuresByValue.spec(result);
-  expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
+  expect(subtitleOf(spec)).toContain('Vertical strokes: the value that theory');
   expect(titleOf(spec)).toBe(
     'Standard error of the loads: 1 % with algorithm jump and 10 % with algorithm ring',
   );

@@ -44,13 +44,15 @@ describe('latency distribution', () => {
   });
 
   test('draws theory only where it exists', () => {
-    expect(texts(latencyDistribution.spec(stationRun())).join(' ')).toContain('Dashed: theory');
+    expect(texts(latencyDistribution.spec(stationRun())).join(' ')).toContain(
+      'Dashed: the value that theory',
+    );
     expect(texts(latencyDistribution.spec(healthyRun())).join(' ')).not.toContain('Dashed');
     expect(latencyDistribution.howToRead(healthyRun())).not.toContain('theory');
   });
 
   test('percentiles are also shown with their theory', () => {
-    expect(texts(latencyPercentiles.spec(stationRun())).join(' ')).toContain('Dashed: theory');
+    expect(texts(latencyPercentiles.spec(stationRun())).join(' ')).toContain('Dashed: the value that theory');
     expect(texts(latencyPercentiles.spec(healthyRun())).join(' ')).not.toContain('Dashed');
   });
 

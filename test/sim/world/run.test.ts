@@ -158,7 +158,7 @@ describe('a run that ends early reports why', () => {
     expect(series).toHaveLength(200_000);
     const tracked = clients[0]!.operations.filter(({ invokedAt }) => invokedAt < 10 * S).length * 3000;
     expect(counters).toMatchObject([
-      { node: 'db/1', name: expect.stringContaining('not kept'), value: tracked - 200_000 },
+      { node: 'db/1', name: expect.stringContaining('dropped over the limit'), value: tracked - 200_000 },
     ]);
   });
 });

@@ -13,7 +13,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 
 export const maglev: Algorithm = {
   name: 'maglev',
-  about: 'keys hash to a lookup table, whose entries the nodes claim in turn',
+  about: 'keys hash to a lookup table, whose entries the nodes take in turn',
   source: 'Eisenbud et al., NSDI 2016, §3.4',
   weighted: true,
   reads: ['hash', 'tableSize'],

@@ -17,7 +17,7 @@ export function kv(): Specification<Json> {
     initial: (option) => option ?? null,
     step,
     key: jsonKey,
-    describeState: (state) => (state === LOST ? 'a value that is never read again' : showJson(state)),
+    describeState: (state) => (state === LOST ? 'a value that no later read observes' : showJson(state)),
     describeCall: (call) => {
       if (isGet(call)) return call.outcome === 'ok' ? `${call.f} ${showJson(call.output)}` : call.f;
       return `${call.f} ${showJson(call.input)}`;

@@ -18,7 +18,7 @@ export function listAppend(): Specification<string> {
     },
     key: (state) => state,
     describeState: (state) =>
-      state === LOST ? 'a list that is never read again' : showJson(codes.values(state)),
+      state === LOST ? 'a list whose contents no later read observes' : showJson(codes.values(state)),
     describeCall: (call) => {
       if (call.f === 'append') return `append ${showJson(call.input)}`;
       return call.outcome === 'ok' ? `read ${showJson(call.output)}` : 'read';

@@ -40,7 +40,7 @@ export function set(): Specification<string> {
     key: (state) => state,
     describeState: (state) =>
       state === LOST
-        ? 'a set that is never read again'
+        ? 'a set whose contents no later operation observes'
         : `{${bothEnds(codes.values(state).sort(compareJson), ', ')}}`,
     describeCall,
     difference: (state, call) =>

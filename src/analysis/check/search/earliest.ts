@@ -72,7 +72,7 @@ export function cutAt(operations: readonly Operation[], position: number): Opera
   for (const operation of operations) {
     if (operation.start > position) break;
     if (operation.end <= position || operation.outcome === 'info') known.push(operation);
-    // Operations that fail later have no effect, and can be omitted.
+    // This operation ends after the cut. If it succeeds, keep it with an unknown outcome. If it fails, omit it.
     else if (operation.outcome === 'ok') {
       known.push({ ...operation, outcome: 'info', output: null, end: Infinity });
     }

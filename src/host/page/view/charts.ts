@@ -1,7 +1,6 @@
 /** The charts. A worker draws them one at a time, and only when they come into view. */
 import { printable } from '../../../../reports/pages/printable.js';
 import { button, byId, html, refill, workerAddress } from '../dom.js';
-import { inflated } from '../link.js';
 import type { Painted, Picture } from '../messages.js';
 import { pngOf, save, svgAddress } from '../save.js';
 
@@ -19,7 +18,7 @@ export function createCharts(): (charts: readonly Picture[]) => void {
     const chart = isInView && !isBusy && waiting.shift();
     if (!chart) return;
     isBusy = true;
-    worker ??= new Worker(workerAddress(await new Response(inflated(byId('painter').textContent)).text()));
+    worker ??= new Worker(await workerAddress('painter'));
     worker.onmessage = ({ data }: MessageEvent<Painted>) => {
       const element = elementOf(chart);
       refill(element, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
