@@ -13,7 +13,7 @@
    <property name="warning" value="faults that never hit a node: disk (only ctx.disk can fail; ctx.persist cannot)"/>
   </properties>
   <testcase name="invariant(db)" classname="scenarios.consensus.raft-hunt" time="0">
-   <failure message="12 of 1,000 runs, first with seed 17: leader-completeness broken on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s" type="invariant(db): leader-completeness">leader-completeness broken on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s
+   <failure message="12 of 1,000 runs, first with seed 17: leader-completeness violated on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s" type="invariant(db): leader-completeness">leader-completeness violated on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s
 At 0.32 s db/3 had role leader and term 2. db/3 was leader (since 0.32 s). No fault was active at that time. The last fault, crash leader(db) at 200ms for 120ms (hit db/1), had ended at 0.32 s.
 12 of 1,000 runs, first with seed 17 (17, 93, 94, 230, 231, 402, 403, 588, 712, 713, 801, 977)
 shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs:
@@ -29,7 +29,7 @@ Replay: foretell replay out/raft-hunt/hunt-seed-1/minimal.yaml</failure>
   </testcase>
   <testcase name="past failure: scenarios/regressions/old-term.yaml" classname="scenarios.consensus.raft-hunt" time="0"/>
   <testcase name="past failure: scenarios/regressions/lost-vote.yaml" classname="scenarios.consensus.raft-hunt" time="0">
-   <failure message="invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)" type="a past failure has recurred">invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)</failure>
+   <failure message="invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)" type="a past failure has recurred">invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)</failure>
   </testcase>
   <testcase name="reached: db: a torn entry is found after a crash" classname="scenarios.consensus.raft-hunt" time="0">
    <failure message="never reached in 1,000 runs" type="db: a torn entry is found after a crash">never reached in 1,000 runs</failure>
