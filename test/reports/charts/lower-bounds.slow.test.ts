@@ -143,7 +143,7 @@ describe('charts of a sweep', () => {
       'at 1 of 72 combinations it cannot be measured, because too many operations fail',
     );
     expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
-    expect(JSON.stringify(spec)).toContain('"kind":"no response"');
+    expect(JSON.stringify(spec)).toContain('"kind":"unmeasurable"');
   });
 });
 
