@@ -1,12 +1,12 @@
 /**
- * The bug zoo: every mutant of the catalogue is hunted, must be found by a checker that should, and made smaller.
+ * The bug zoo: hunts every mutant in the catalogue, checks that an expected checker finds it, and shrinks the failure.
  *
- *     npm run zoo                          20 campaigns each, and the page README.md: most of an hour
- *     npm run zoo -- --quick               one campaign each, without the rarest: a few minutes on two cores
- *     npm run zoo -- --only lease reads    only those with all of these words in their names
- *     npm run zoo -- --clean 10000         the models as they are, over so many seeds of each hunt: nobody is accused
- *     npm run zoo -- --jobs 2              in so many processes; one for each core by default
- *     npm run zoo -- --catalogue FILE      another catalogue
+ *     npm run zoo                          runs 20 campaigns per mutant and writes README.md (almost an hour)
+ *     npm run zoo -- --quick               runs one campaign per mutant and skips the rarest bugs (a few minutes)
+ *     npm run zoo -- --only lease reads    selects the mutants whose names contain all of these words
+ *     npm run zoo -- --clean 10000         runs this many seeds of each hunt on the unmodified models; none may fail
+ *     npm run zoo -- --jobs 2              sets the number of processes (default: one per core)
+ *     npm run zoo -- --catalogue FILE      reads the mutants from this file
  *
  * Exits with 1 if a mutant is missed, or found by a checker that is not among the expected ones.
  */
@@ -35,20 +35,20 @@ const { values: options, positionals } = parseArgs({
     jobs: { type: 'string', default: String(availableParallelism()) },
     campaigns: { type: 'string' },
     catalogue: { type: 'string' },
-    /** `i/n`: every n-th mutant, as lines of JSON: how processes share the work. */
+    /** Used by child processes. `i/n` hunts every n-th mutant from the i-th, and prints the results as JSON lines. */
     part: { type: 'string' },
   },
 });
 
 const CAMPAIGNS = Number(options.campaigns ?? (options.quick ? 1 : 20));
-/** Runs that making one case smaller may take. */
+/** The maximum number of runs for shrinking one failure. */
 const TRIES_MAX = options.quick ? 30 : 1000;
-/** A quick round leaves out what may take more seeds than that. */
+/** `--quick` skips the mutants whose seed budget exceeds this number. */
 const SEEDS_MAX = options.quick ? 4000 : Infinity;
-/** Seeds between the first ones of two campaigns. */
+/** The distance between the first seeds of consecutive campaigns. */
 const STRIDE = 1_000_000;
 
-const known = new Map();
+const casesByFile = new Map();
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const whole = options.catalogue === undefined && positionals.length === 0;
 const all = readCatalogue(options.catalogue);
@@ -68,14 +68,14 @@ function fail(text) {
   process.exit(1);
 }
 
-/** The models as they are: the same hunts must find nothing. */
+/** Runs the same hunts on the unmodified models, and fails if any hunt reports a failure. */
 function clean(seeds) {
   const cli = fileURLToPath(new URL('../../dist/bundle/cli.js', import.meta.url));
-  const accused = [...new Set(mutants.map((mutant) => mutant.scenario))].filter((scenario) => {
+  const failing = [...new Set(mutants.map((mutant) => mutant.scenario))].filter((scenario) => {
     const args = ['hunt', scenario, '--seed', '1', '--runs', String(seeds), '--all', '--jobs', options.jobs];
     return spawnSync(process.execPath, [cli, ...args], { cwd: root, stdio: 'inherit' }).status !== 0;
   });
-  if (accused.length > 0) fail(`not clean: ${accused.join(', ')}`);
+  if (failing.length > 0) fail(`these hunts fail on the unmodified models: ${failing.join(', ')}`);
 }
 
 async function huntAll() {
@@ -91,7 +91,7 @@ async function huntAll() {
   const inOrder = mutants.map((mutant) => results.find(({ name }) => name === mutant.name));
   const { text, bad } = summaryOf(inOrder);
   process.stdout.write(`\n${text}\n`);
-  if (rare > 0) process.stdout.write(`${rare} that may take more than ${SEEDS_MAX} seeds are left out\n`);
+  if (rare > 0) process.stdout.write(`skipped ${rare} mutants that may need more than ${SEEDS_MAX} seeds\n`);
   if (whole && !options.quick && bad === 0) {
     const path = fileURLToPath(new URL('README.md', import.meta.url));
     writeFileSync(
@@ -102,7 +102,7 @@ async function huntAll() {
   process.exitCode = bad === 0 ? 0 : 1;
 }
 
-/** A process of its own for a part; resolves when it has ended. */
+/** Hunts a share of the mutants in a child process. Resolves when that process has exited. */
 function startPart(part, take) {
   const args = [fileURLToPath(import.meta.url), ...process.argv.slice(2), '--part', part];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -131,10 +131,10 @@ async function huntOne(mutant) {
   return { name: mutant.name, campaigns };
 }
 
-/** What a hunt of the file draws from, as `foretell hunt` would; read once for all mutants that it hunts. */
+/** Returns the input from which `foretell hunt` generates cases for this file. It is cached across mutants. */
 async function casesOf(file) {
-  if (!known.has(file)) known.set(file, readCases(file, await loadParts()));
-  return known.get(file);
+  if (!casesByFile.has(file)) casesByFile.set(file, readCases(file, await loadParts()));
+  return casesByFile.get(file);
 }
 
 function readCases(file, { models, families }) {

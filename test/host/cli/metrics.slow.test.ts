@@ -1,4 +1,4 @@
-/** Metrics other than the latency of clients, in every command that takes a bound. */
+/** Every command that accepts a bound also supports metrics other than client latency. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { result } from '../../../src/analysis/results/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../../../src/analysis/results/sweep.js';
 import { designs } from '../../support/designs.js';
 
-const { ask, report, write } = designs();
+const { runCommand, report, write } = designs();
 
 /** Each worker completes 10 jobs a second. */
 const queue = (rate: number, ...expected: string[]) => `
@@ -38,7 +38,7 @@ const FEW = ['--runs', '5', '--confidence', '80%'];
 const WORKERS = ['--vary', 'nodes.worker.count=1..8', ...FEW];
 
 function size(text: string, ...args: string[]) {
-  const { json, ...done } = ask('size', text, ...args);
+  const { json, ...done } = runCommand('size', text, ...args);
   return { ...sizingResult.parse(json), ...done };
 }
 
@@ -50,7 +50,7 @@ test('every bound has a metric and a row, and only a failing expectation has a r
     'availability(users) > 50%',
   ];
   const { expectations, rows } = result.parse(
-    ask('run', queue(15, ...bounds, 'no-duplicates(worker)'), '--runs', '3').json,
+    runCommand('run', queue(15, ...bounds, 'no-duplicates(worker)'), '--runs', '3').json,
   );
   expect(expectations[0]).toMatchObject({
     reason: expect.stringContaining('longest lag 101 ms'),
@@ -88,18 +88,18 @@ test.each([
 });
 
 test('size: the offered load includes the backlog of a queue in front of the bottleneck', () => {
-  const { steps, said } = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS);
+  const { steps, output } = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS);
   expect(steps.find(({ number }) => number === 1)!.load).toBeCloseTo(4.5, 0);
-  expect(said).toContain('Offered');
+  expect(output).toContain('Offered');
 });
 
 test.each(['500ms', '1min'])('size shows the bound that a growing backlog affects (%s)', (bound) => {
   const found = size(queue(45, 'p50(users) < 1s', `lag(worker) < ${bound}`), ...WORKERS);
   expect(found).toMatchObject({ deciding: `lag(worker) < ${bound}`, nextCheaper: { missing: 'growing' } });
-  expect(found.said).toContain('The metric is a maximum');
+  expect(found.output).toContain('The metric is a maximum');
 });
 
-/** 100 operations per run. Longer runs would dilute the fault. */
+/** A scenario with 100 operations per run. Its runs cannot be lengthened, because that would dilute the fault. */
 const paused = (bound: string) => `
 duration: 2s
 nodes:
@@ -117,42 +117,49 @@ test.each(['availability(users) > 99.9%', 'p99.9(users) < 1s'])(
     const withRuns = (runs: string) => size(paused(bound), '--vary', 'nodes.api.count=1..2', '--runs', runs);
     const few = withRuns('5');
     expect(few.answer).toBeNull();
-    const enough = withRuns(ADVICE.exec(few.said)![1]!);
+    const enough = withRuns(ADVICE.exec(few.output)![1]!);
     expect(enough.answer?.number).toBe(1);
-    expect(enough.said).not.toContain('too few operations to decide');
+    expect(enough.output).not.toContain('too few operations to decide');
   },
 );
 
 test('limit with a timed fault says how many runs are needed', () => {
   const text = paused('availability(users) > 99.999%');
-  expect(ask('limit', text, '--vary', 'nodes.api.count=1..2', '--runs', '5').said).toMatch(ADVICE);
+  expect(runCommand('limit', text, '--vary', 'nodes.api.count=1..2', '--runs', '5').output).toMatch(ADVICE);
 });
 
 test('limit: a load at which no operation arrives does not fail', () => {
   const text = paused('availability(users) > 99.99%').replace('constant(50/s)', 'poisson(5/s)');
-  const { said, status, json } = ask('limit', text, '--runs', '5', '--set', 'nodes.api.params.threads=1');
+  const { output, status, json } = runCommand(
+    'limit',
+    text,
+    '--runs',
+    '5',
+    '--set',
+    'nodes.api.params.threads=1',
+  );
   const empty = limitResult.parse(json).steps.filter(({ observed }) => observed.includes('no operation'));
   expect(new Set(empty.map(({ verdict }) => verdict))).toEqual(new Set(['inconclusive']));
-  expect(said).toContain('runs are needed');
+  expect(output).toContain('runs are needed');
   expect(status).toBe(2);
 });
 
-test('limit does not call a resource the next one if it only waits for the bottleneck', () => {
+test('limit does not report a resource as the next bottleneck if it only waits for the first', () => {
   const text = queue(12, 'lag(worker) < 300ms').replace(
     'consumers: worker',
     'consumers: worker, prefetch: 1',
   );
-  const { said, json } = ask('limit', text, ...FEW, '--precision', '10%');
+  const { output, json } = runCommand('limit', text, ...FEW, '--precision', '10%');
   const [first, ...rest] = limitResult.parse(json).resources;
   expect(first).toMatchObject({ group: 'worker' });
   expect(rest.find(({ resource }) => resource === 'prefetch slots')?.waitsForFirst).toBe(true);
-  expect(said).toMatch(/Waiting for it: [^:]*jobs prefetch slots/);
-  expect(said).not.toContain('Next: jobs');
+  expect(output).toMatch(/Waiting for it: [^:]*jobs prefetch slots/);
+  expect(output).not.toContain('Next: jobs');
 });
 
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
-    result.parse(ask('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
+    result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
   expect(observedOf(9).observed).toMatch(/too few samples \(\d+\) for p95, which needs 100/);
   expect(observedOf(11).verdict).toBe('pass');
 });
@@ -161,25 +168,27 @@ test('a percentile of a measure says how many values it needs', () => {
 function compareWith(other: string) {
   const file = `${write(other)}.other.yaml`;
   writeFileSync(file, other);
-  const { json, ...done } = ask('compare', queue(15, 'p90(jobs.done) < 300ms'), file, '--runs', '3');
+  const { json, ...done } = runCommand('compare', queue(15, 'p90(jobs.done) < 300ms'), file, '--runs', '3');
   return { ...comparisonResult.parse(json), ...done };
 }
 
 test('compare checks both designs against a bound on a measure that only one states', () => {
   const slower = queue(15, 'p50(users) < 1s').replace('compute 100ms', 'compute 400ms');
-  const { said, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
-  expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms passes in A and fails in B\. B, .* has the higher/);
+  const { output, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
+  expect(output).toMatch(
+    /Answer - p90\(jobs.done\) < 300ms passes in A and fails in B\. B, .* has the higher/,
+  );
   expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
-  expect(said).toContain('p90(jobs.done) < 300ms is not among the expectations of B');
-  expect(said).not.toContain('Not evaluated');
+  expect(output).toContain('p90(jobs.done) < 300ms is not among the expectations of B');
+  expect(output).not.toContain('Not evaluated');
   expect([b.verdict, status]).toEqual(['pass', 0]);
 });
 
 test('compare does not check a design against a measure that it does not record', () => {
-  const { said, b } = compareWith(paused('p50(users) < 1s'));
+  const { output, b } = compareWith(paused('p50(users) < 1s'));
   expect(b.expectations?.map(({ text }) => text)).toEqual(['p50(users) < 1s']);
-  expect(said).not.toContain('fails in B');
-  expect(said).toContain('Not evaluated for B, which does not record the metric: p90(jobs.done) < 300ms');
+  expect(output).not.toContain('fails in B');
+  expect(output).toContain('Not evaluated for B, which does not record the metric: p90(jobs.done) < 300ms');
 });
 
 test('size: the bounds of the file apply in addition to --slo', () => {
@@ -192,26 +201,28 @@ test('size: a candidate that violates a correctness expectation fails', () => {
   expect(size(replicas(''), ...args).answer?.number).toBe(3);
   const found = size(replicas('expect: [ read-your-writes(users) ]'), ...args);
   expect(found.answer?.number).toBe(1);
-  expect(found.said).toContain('2, the next larger value, fails: read-your-writes(users): ');
+  expect(found.output).toContain('2, the next larger value, fails: read-your-writes(users): ');
 });
 
-test('size: the answer names an expectation that has no verdict', () => {
-  const { said } = size(
+test('size: the answer lists the expectations that were not evaluated', () => {
+  const { output } = size(
     queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'),
     ...WORKERS,
   );
-  expect(said).toContain('Not evaluated: p50(users) > 1s: a better design would violate');
-  expect(said).toContain('Not evaluated: recovers(users) within 1s: the run has no fault');
+  expect(output).toContain('Not evaluated: p50(users) > 1s: a better design would violate');
+  expect(output).toContain('Not evaluated: recovers(users) within 1s: the run has no fault');
 });
 
 test('size needs a bound', () => {
-  expect(ask('size', queue(45, 'no-duplicates(worker)'), ...WORKERS).status).toBe(64);
-  expect(ask('size', queue(45), ...WORKERS, '--slo', 'no-duplicates(worker)').status).toBe(64);
+  expect(runCommand('size', queue(45, 'no-duplicates(worker)'), ...WORKERS).status).toBe(64);
+  expect(runCommand('size', queue(45), ...WORKERS, '--slo', 'no-duplicates(worker)').status).toBe(64);
 });
 
 test('limit: two workers sustain 20 jobs a second, and recover when the backlog has drained', () => {
   const text = queue(12, 'p50(users) < 1s', 'lag(worker) < 300ms');
-  const { answer, overloads } = limitResult.parse(ask('limit', text, ...FEW, '--precision', '10%').json);
+  const { answer, overloads } = limitResult.parse(
+    runCommand('limit', text, ...FEW, '--precision', '10%').json,
+  );
   expect(answer!.number).toBeGreaterThanOrEqual(18);
   expect(answer!.number).toBeLessThanOrEqual(20.4);
   const { load, usual, from_s, to_s, after, within_s } = overloads[1]!;
@@ -223,9 +234,9 @@ test('limit: two workers sustain 20 jobs a second, and recover when the backlog 
 
 test('limit keeps the history for a correctness expectation', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
-  const { said, status } = ask('limit', text, ...FEW);
+  const { output, status } = runCommand('limit', text, ...FEW);
   expect(status).toBe(1);
-  expect(said).toContain('fails: read-your-writes(users): ');
+  expect(output).toContain('fails: read-your-writes(users): ');
 });
 
 test.each([
@@ -233,8 +244,8 @@ test.each([
   ['1min', /Answer - .*B, worker count 1, has the higher lag\(worker\)/],
 ])('compare leads with the bound that differs (%s)', (bound, headline) => {
   const text = queue(15, 'p50(users) < 1s', `lag(worker) < ${bound}`);
-  const { said, json } = ask('compare', text, '--set', 'nodes.worker.count=1', '--runs', '3');
-  expect(said).toMatch(headline);
+  const { output, json } = runCommand('compare', text, '--set', 'nodes.worker.count=1', '--runs', '3');
+  expect(output).toMatch(headline);
   expect(
     comparisonResult.parse(json).rows.find(({ metric }) => metric === 'lag(worker)')?.pairs,
   ).toHaveLength(3);
@@ -242,16 +253,16 @@ test.each([
 
 test('compare leads with a correctness expectation that differs', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
-  const { said } = ask('compare', text, '--set', 'nodes.db.count=1', '--runs', '2');
-  expect(said).toContain('Answer - read-your-writes(users) fails in A and passes in B');
+  const { output } = runCommand('compare', text, '--set', 'nodes.db.count=1', '--runs', '2');
+  expect(output).toContain('Answer - read-your-writes(users) fails in A and passes in B');
 });
 
 test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),poisson(1/s),constant(2/s)'])(
   'sweep leads with the bound that fails, over %s',
   async (swept) => {
     const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 1s');
-    const { said, json } = ask('sweep', text, '--set', swept, '--runs', '2');
-    expect(said).toContain('Answer - lag(worker) < 1s holds at 2 of 3 points');
+    const { output, json } = runCommand('sweep', text, '--set', swept, '--runs', '2');
+    expect(output).toContain('Answer - lag(worker) < 1s holds at 2 of 3 points');
     const sweep = sweepResult.parse(json);
     expect(chooseSweepCharts(sweep, undefined, []).drawn[0]!.name).toBe('expectation');
     expect((await renderSweep(sweep)).files.get('charts/expectation.svg')).toContain('lag(worker) (ms)');
@@ -260,7 +271,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
 
 test('--sensitivity ranks by the bound that fails', () => {
   const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 50ms');
-  const { sensitivity } = result.parse(ask('run', text, '--sensitivity', '--runs', '2').json);
+  const { sensitivity } = result.parse(runCommand('run', text, '--sensitivity', '--runs', '2').json);
   expect(sensitivity).toMatchObject({ statistic: 'lag(worker)', unit: 'ms', base: { value: 101 } });
   expect(sensitivity!.guesses[0]!.path).toBe('nodes.worker.count');
 });
@@ -288,13 +299,13 @@ test('the chart of the backlog shows the bound on the lag, and names it in the t
 });
 
 test('the chart of a comparison shows the bound', async () => {
-  const { json } = ask('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
+  const { json } = runCommand('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
   const chart = (await renderComparison(comparisonResult.parse(json))).files.get('charts/comparison.svg');
   expect(chart).toContain('the expected bound of 700 ms');
   expect(chart).toContain('mark-rect');
 });
 
-test('a witness is printed under its own expectation', () => {
+test('a counterexample is printed under the expectation that it violates', () => {
   const sections = report(
     replicas('expect: [ p50(users) < 1ms ]\nobserve: [ read-your-writes(users) ]'),
   ).split('\n## ');
@@ -304,7 +315,7 @@ test('a witness is printed under its own expectation', () => {
   expect(shown('Observed violation: read-your-writes(users)')).toBe(true);
 });
 
-test('size: a few values without a miss do not prove a hit ratio', () => {
+test('size: a small sample without a miss does not prove a high hit ratio', () => {
   const cached = `
 duration: 2s
 warmUp: 1s

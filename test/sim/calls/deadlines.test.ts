@@ -6,8 +6,8 @@ import { run, server } from './running.js';
 const DEADLINE_MS = 100;
 
 /**
- * The latest arrival of a request at a store that never responds, in ms after the client sent it. Services wait before
- * they call, and retry every 5 ms. Links have no latency.
+ * Returns the longest time, in ms, from a client's request until one of its calls reaches the store. The store never
+ * responds, so the last service retries every 5 ms. Links have no latency.
  */
 function latest(drifts: Readonly<Record<string, number>>, client = ''): number {
   const db = server(() => undefined);
@@ -29,14 +29,14 @@ clients: { app: { target: a, arrivals: constant(100/s), operations: { read: 100%
 faults: [ ${faults.join(', ')} ]`,
     { db },
   );
-  const asked = new Map(operations.map(({ key, invokedAt }) => [key, invokedAt]));
-  expect(asked.size).toBe(operations.length);
-  return Math.max(...db.got.map(({ key, at }) => (at - asked.get(key)!) / 1e6));
+  const sentAt = new Map(operations.map(({ key, invokedAt }) => [key, invokedAt]));
+  expect(sentAt.size).toBe(operations.length);
+  return Math.max(...db.got.map(({ key, at }) => (at - sentAt.get(key)!) / 1e6));
 }
 
-describe('clocks', () => {
+describe('no call reaches the store after the deadline with clocks', () => {
   test.each([
-    ['that are right', {}, 1],
+    ['that are accurate', {}, 1],
     ['that are all slow', { a: -20, b: -20, c: -20 }, 0.8],
     ['of which one is slow', { b: -20 }, 0.8],
     ['that differ', { a: -10, b: 30, c: -20 }, 0.8],

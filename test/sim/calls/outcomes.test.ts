@@ -13,27 +13,27 @@ nodes:
 clients: { app: { target: api, arrivals: constant(10/s), operations: { write: 100% }, ${clients} } }
 ${more}`;
 
-const told = (policy: string, answer: Parameters<typeof server>[0], more = '') => {
-  const db = server(answer);
+const callWith = (policy: string, respond: Parameters<typeof server>[0], more = '') => {
+  const db = server(respond);
   const { operations } = run(system(policy, more), { pass: passing, db });
   return { db, operations, first: operations[0]!, all: new Set(operations.map(({ outcome }) => outcome)) };
 };
 
 describe('the outcome of several attempts is the least certain one', () => {
   test('the outcome is unknown if one attempt may have taken effect and the last was refused', () => {
-    const { first } = told('timeout: 50ms, attempts: 2', (request, ctx, nth) => {
+    const { first } = callWith('timeout: 50ms, attempts: 2', (request, ctx, nth) => {
       if (nth % 2 === 0) ctx.fail(request, 'broken');
     });
     expect(first).toMatchObject({ outcome: 'info', error: 'timeout' });
   });
 
   test('the call definitely failed if all attempts were refused', () => {
-    const { first } = told('attempts: 2', (request, ctx) => ctx.fail(request, 'broken'));
+    const { first } = callWith('attempts: 2', (request, ctx) => ctx.fail(request, 'broken'));
     expect(first).toMatchObject({ outcome: 'fail', error: 'broken' });
   });
 
   test('a negative result that the operation allows is a response, and is not retried', () => {
-    const { first, db, operations } = told('attempts: 3', (request, ctx) => ctx.no(request, 'sold out'));
+    const { first, db, operations } = callWith('attempts: 3', (request, ctx) => ctx.no(request, 'sold out'));
     expect(first).toMatchObject({ outcome: 'fail', no: true, error: 'sold out' });
     expect(db.got.length).toBe(operations.length);
   });
@@ -42,7 +42,7 @@ describe('the outcome of several attempts is the least certain one', () => {
 test('a crashed node refuses immediately, and a paused node does not respond', () => {
   const fault = (kind: string) => `faults: [ { at: 1s, for: 2s, ${kind}: db } ]`;
   const during = (kind: string) =>
-    told('timeout: 100ms', (request, ctx) => ctx.ok(request, 1), fault(kind)).operations.filter(
+    callWith('timeout: 100ms', (request, ctx) => ctx.ok(request, 1), fault(kind)).operations.filter(
       ({ invokedAt }) => invokedAt > 1.2e9 && invokedAt < 2.8e9,
     );
   for (const each of during('crash')) {
@@ -146,7 +146,7 @@ clients: { app: { target: api, balance: random, arrivals: constant(20/s), operat
   });
 
   test('variants see the same requests, even when one of them retries', () => {
-    const drawn = (clients: string) => {
+    const keysOf = (clients: string) => {
       const db = server((request, ctx) => {
         if (ctx.random() > 0.2) ctx.ok(request, 1);
       });
@@ -159,7 +159,7 @@ clients: { app: { target: api, arrivals: constant(20/s), operations: { buy: 100%
       );
       return [...new Set(db.got.filter(({ f }) => f === 'reserve').map(({ key }) => key))];
     };
-    expect(drawn('timeout: 100ms, attempts: 3')).toEqual(drawn('timeout: 1s'));
+    expect(keysOf('timeout: 100ms, attempts: 3')).toEqual(keysOf('timeout: 1s'));
   });
 
   test('the remaining time is propagated, and no call is made when none is left', () => {
@@ -187,7 +187,7 @@ clients: { app: { target: api, arrivals: constant(20/s), operations: { buy: 100%
 
 describe('fallbacks', () => {
   test('count as degraded successes, and are not recorded as reads in the history', () => {
-    const { first, all } = told('fallback: value(7)', (request, ctx) => ctx.fail(request, 'broken'));
+    const { first, all } = callWith('fallback: value(7)', (request, ctx) => ctx.fail(request, 'broken'));
     expect([...all]).toEqual(['info']);
     expect(first).toMatchObject({ outcome: 'info', degraded: true });
   });
@@ -203,7 +203,11 @@ describe('fallbacks', () => {
 
   describe('a fallback to another group', () => {
     /** Clients call `db`, which responds as given, and then fall back to `spare`. */
-    const asked = (policy: string, db: Parameters<typeof server>[0], spare: Parameters<typeof server>[0]) => {
+    const withFallback = (
+      policy: string,
+      db: Parameters<typeof server>[0],
+      spare: Parameters<typeof server>[0],
+    ) => {
       const models = { db: server(db), spare: server(spare), pass: passing };
       const text = (target: string, client: string, service: string) => `
 duration: 2s
@@ -222,19 +226,19 @@ clients: { app: { target: ${target}, arrivals: constant(10/s), operations: { wri
     const isSilent = () => undefined;
 
     test('fails if that group fails too', () => {
-      for (const first of asked('', refuses, refuses))
+      for (const first of withFallback('', refuses, refuses))
         expect([first.outcome, first.error, first.degraded]).toEqual(['fail', 'broken', undefined]);
     });
 
     test('keeps the outcome unknown if the first call may have taken effect', () => {
-      const says = (request: Request, ctx: Ctx) => ctx.no(request, 'sold out');
-      for (const spare of [refuses, says])
-        for (const first of asked('timeout: 50ms', isSilent, spare))
+      const declines = (request: Request, ctx: Ctx) => ctx.no(request, 'sold out');
+      for (const spare of [refuses, declines])
+        for (const first of withFallback('timeout: 50ms', isSilent, spare))
           expect([first.outcome, first.error, first.degraded]).toEqual(['info', 'timeout', undefined]);
     });
 
     test('keeps to the deadline of the operation', () => {
-      for (const { outcome, completedAt, invokedAt } of asked(
+      for (const { outcome, completedAt, invokedAt } of withFallback(
         'timeout: 50ms, deadline: 70ms',
         isSilent,
         isSilent,

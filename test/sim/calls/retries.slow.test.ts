@@ -1,4 +1,4 @@
-/** Retries: how often, how much load they add, how long they wait; against closed forms and published figures. */
+/** Compares the load, success rate and duration of retries with closed forms and published results. */
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../src/model/index.js';
 import { effort } from '../../support/effort.js';
@@ -26,24 +26,27 @@ clients:
 }
 
 describe('a share of the requests fails', () => {
-  // The load is a mean of at most four attempts: 4.4 sigma are less than this.
+  // The load is the mean number of attempts, each at most four. The tolerance covers the sampling error.
   const close = (value: number) => ({ asymmetricMatch: (x: unknown) => Math.abs(Number(x) - value) < 0.03 });
   const worse = (value: number) => ({ asymmetricMatch: (x: unknown) => Number(x) < value - 0.0005 });
 
-  test.each([0.1, 0.5, 0.9])('%d: three retries', (f) => {
-    const seen = failing(f, 'attempts: 4');
-    expect(seen).toEqual({ load: close((1 - f ** 4) / (1 - f)), success: close(1 - f ** 4) });
-    expect(failing(f, 'attempts: 3').success).toEqual(worse(1 - f ** 4));
-  });
+  test.each([0.1, 0.5, 0.9])(
+    'load and success rate with three retries match theory at a failure rate of %d',
+    (f) => {
+      const seen = failing(f, 'attempts: 4');
+      expect(seen).toEqual({ load: close((1 - f ** 4) / (1 - f)), success: close(1 - f ** 4) });
+      expect(failing(f, 'attempts: 3').success).toEqual(worse(1 - f ** 4));
+    },
+  );
 
-  test.each([0.1, 0.2])('a budget of %d allows for that share of retries, in the long run', (share) => {
+  test.each([0.1, 0.2])('a budget of %d limits retries to that share in the long run', (share) => {
     const operations = 100_000;
     const { load, success } = failing(0.5, `attempts: 4, budget: share(${share * 100}%)`, operations);
     // Each of ten clients starts with a budget of ten retries. It may end with a fraction left, or lose one while full.
     const saved = 100 / operations;
     expect(load).toBeLessThanOrEqual(1 + share + saved);
     expect(load).toBeGreaterThan(1 + share + saved - 20 / operations);
-    // Every other attempt succeeds, and ends its operation.
+    // Half of all attempts succeed, and each success ends an operation.
     expect(Math.abs(success - load / 2)).toBeLessThan(4 * Math.sqrt(load / 4 / operations));
   });
 
@@ -65,7 +68,7 @@ describe('a share of the requests fails', () => {
   });
 });
 
-test('five layers of three tries each: 243 calls at the bottom for one at the top', () => {
+test('five layers with three attempts each amplify one operation to 243 calls', () => {
   const bottom = server((request, ctx) => ctx.fail(request, 'broken'));
   const layer = (next: string) =>
     `{ model: pass, params: { next: ${next} }, calls: { ${next}: { attempts: 3 } } }`;
@@ -88,7 +91,7 @@ clients: { app: { target: a, arrivals: closed(1s), operations: { read: 100% }, m
 
 /**
  * 100 clients update one value by compare-and-set (github.com/aws-samples/aws-arch-backoff-simulator).
- * Its backoff has doubled once before the first retry, so `base` is 10 ms here where it is 5 ms there.
+ * That simulator doubles its backoff before the first retry, so its `base` of 5 ms corresponds to 10 ms here.
  */
 describe('contention, as in the backoff simulator of AWS', () => {
   const db = () => {
@@ -110,10 +113,10 @@ describe('contention, as in the backoff simulator of AWS', () => {
           { timeout: Infinity },
         );
         if (wrote.ok) ctx.ok(request, null);
-        else ctx.fail(request, 'somebody was faster');
+        else ctx.fail(request, 'write conflict');
       },
     },
-    { params: { db: { kind: 'nodes', default: '', doc: 'what they change' } } },
+    { params: { db: { kind: 'nodes', default: '', doc: 'The store.' } } },
   );
 
   function contend(backoff: string, runs: number) {

@@ -1,4 +1,4 @@
-/** Round robin when members are down, and what a load balancer passes on. */
+/** Round robin skips members that are down, and a load balancer forwards Retry-After. */
 import { expect, test } from 'vitest';
 import { run, server } from './running.js';
 
@@ -16,11 +16,11 @@ faults: [ { at: 0s, crash: ${down} } ]`,
   return [0, 1, 2, 3].map((id) => api.got.filter(({ by }) => by === id).length);
 }
 
-test('the others share the load of a member that is down', () => {
+test('the remaining members share the load of a crashed member', () => {
   expect(served('api/1', 2)).toEqual([0, 400, 400, 400]);
 });
 
-test('as many attempts as members reach the last one that is up', () => {
+test('with as many attempts as members, every request reaches the only live member', () => {
   expect(served('[api/1, api/2, api/4]', 4)).toEqual([0, 0, 1200, 0]);
   expect(served('[api/1, api/2, api/4]', 3)[2]).toBeLessThan(1200);
 });

@@ -5,7 +5,7 @@ import { type Ctx, modelOf } from '../../support/world.js';
 import { passing, run, server } from './running.js';
 
 const MS = 1e6;
-/** Covers only operations that had completed when the run ended. */
+/** Returns the latencies in ms of the operations that completed before the run ended. */
 const latencies = (operations: readonly { completedAt: number | undefined; invokedAt: number }[]) =>
   operations.flatMap(({ completedAt, invokedAt }) =>
     completedAt === undefined ? [] : [(completedAt - invokedAt) / MS],
@@ -19,7 +19,7 @@ nodes:
   db: { model: db, count: ${count} }
 clients: { app: { target: api, operations: { read: 100% }, timeout: 2s, ${clients} } }`;
 
-/** The first node takes 100 ms, the others 1 ms. */
+/** A server whose first node takes 100 ms, and whose other nodes take 1 ms. */
 const uneven = () =>
   server((request, ctx) =>
     ctx.after((ctx.self === ctx.members[0] ? 100 : 1) * MS, { kind: 'answer', request }),
@@ -70,7 +70,7 @@ test('a call that never got a connection does not count against the callee', () 
   );
 });
 
-test('the loser of a hedge gives its connection back', () => {
+test('the losing attempt of a hedge releases its connection', () => {
   const { operations } = run(
     system('balance: in-order, hedge: after(20ms), limit: "pool(2, queueLimit=0)"'),
     {

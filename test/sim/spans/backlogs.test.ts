@@ -35,8 +35,8 @@ const spool = defineModel({
   },
 });
 
-/** Ten requests a second for 30 s; a message takes 1 ms. */
-function told(work: string, faults: object[] = []) {
+/** Runs ten requests a second for 30 s, and returns the timeline. A network message takes 1 ms. */
+function timelineOf(work: string, faults: object[] = []) {
   const models = new Map([...builtin, [spool.name, spool]]);
   const file = {
     duration: '30s',
@@ -56,21 +56,21 @@ function told(work: string, faults: object[] = []) {
 
 const PAUSE = [{ at: '5s', for: '5s', pause: 'b' }];
 
-test('a backlog that stays after its fault means that the system is not back to normal', () => {
-  const { timeline, backlogs } = told('98ms', PAUSE);
+test('the system has not recovered if a backlog remains after the fault', () => {
+  const { timeline, backlogs } = timelineOf('98ms', PAUSE);
   expect(backlogs).toMatchObject([{ at: 'a', text: expect.stringMatching(/spool of a.* at the end/) }]);
   expect(timeline.at(-1)!.kind).toBe('not recovered');
 });
 
-test('the system is back to normal when the backlog has drained', () => {
+test('the system recovers when the backlog has drained', () => {
   // 50 requests wait at 10 s, and 10 fewer each second: 10 are left at 14 s, and none at 15 s.
-  const { timeline, backlogs } = told('48ms', PAUSE);
+  const { timeline, backlogs } = timelineOf('48ms', PAUSE);
   expect(Math.abs(backlogs[0]!.until_s! - 14)).toBeLessThanOrEqual(1);
   expect(Math.abs(timeline.find(({ kind }) => kind === 'recovered')!.time_s - 15)).toBeLessThanOrEqual(1);
 });
 
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
-  const { timeline, backlogs } = told('198ms');
+  const { timeline, backlogs } = timelineOf('198ms');
   expect(backlogs).toHaveLength(1);
   expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
     /arrive at [45]\.\d+\/s.*spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
@@ -78,7 +78,7 @@ test('an overloaded consumer is shown with the rate that is offered to the queue
 });
 
 test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
-  const { timeline, findings } = told('48ms');
+  const { timeline, findings } = timelineOf('48ms');
   expect(timeline).toEqual([]);
   expect(findings[0]).toBe('The busiest resource is sender at a, with 50 % utilisation.');
 });

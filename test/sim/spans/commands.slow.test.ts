@@ -70,9 +70,12 @@ test('boxes and labels do not overlap, even in cycles', () => {
 
 test.each([
   ['cycles', () => followed(loops)],
-  ['no time at all', () => followed({ a: service(['fail']) }, {}, { network: { latency: '0ms' } })],
-  ['a run that stops at once', () => followed(nodes, {}, { maxEvents: 3 })],
-])('the pictures of %s are drawn without a complaint', async (_, run) => {
+  [
+    'operations of zero duration',
+    () => followed({ a: service(['fail']) }, {}, { network: { latency: '0ms' } }),
+  ],
+  ['a run that stops immediately', () => followed(nodes, {}, { maxEvents: 3 })],
+])('the charts for %s contain no invalid numbers', async (_, run) => {
   const renderer = await createRenderer();
   const source = { scenario: 'test', version: '0', seeds: ['1'] };
   for (const chart of systemCharts([{ name: '', system: run() }]))

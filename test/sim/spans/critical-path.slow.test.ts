@@ -64,7 +64,7 @@ test('waiting for a connection differs from waiting at the callee', () => {
   expect(queued.nodes[1]).toMatchObject({ waiting_ms: 5, working_ms: 10 });
 });
 
-test('requests are followed when they are forwarded to several groups, and passed on', () => {
+test('requests are traced through a dispatcher and through forwarding stations', () => {
   const seen = followed(
     {
       a: { model: 'queueing/dispatcher', params: { upstream: ['b', 'c'], balance: 'round-robin' } },
@@ -123,7 +123,7 @@ test('operations that are shed or never end count as unsuccessful', () => {
   ]);
 });
 
-test('a wide fan-out is shown by its first calls and the critical one, and exported whole', () => {
+test('a wide fan-out is shown with only its first calls and the critical one, but is exported in full', () => {
   const seen = followed({
     a: service(['call every b']),
     b: service(['wait exponential(5ms)'], { count: 30 }),
@@ -139,7 +139,7 @@ test.each([
   ['on one node', 1, {}],
   ['at another shard', 3, {}],
   ['over several attempts', 1, { timeout: '45ms', attempts: 9, retry: 'any' }],
-])('waiting for a lock is no work, %s', (_, count, policy) => {
+])('waiting for a lock does not count as work %s', (_, count, policy) => {
   const params = { isolation: 'two-phase-locking', service: '10ms' };
   const system = followed(
     { a: { model: 'transactions/store', count, params } },

@@ -1,4 +1,7 @@
-/** OTLP JSON is read by code generated from OpenTelemetry's protobuf definitions; trace events nest as Perfetto needs. */
+/**
+ * Tests the exports: OTLP JSON must match OpenTelemetry's protobuf definitions, and trace events must nest for
+ * Perfetto.
+ */
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { groupedBy } from '../../../src/kernel/collect.js';
@@ -36,7 +39,7 @@ test('every field survives protobuf; a misspelt one does not', () => {
   expect(throughProtobuf(misspelt)).not.toEqual(parsed(misspelt));
 });
 
-test('another tool finds the same graph, errors and times', () => {
+test('the call graph, errors and durations can be reconstructed from the OTLP export', () => {
   const spans = new Map();
   for (const { resource, scopeSpans } of JSON.parse(otlp).resourceSpans)
     for (const span of scopeSpans[0].spans)

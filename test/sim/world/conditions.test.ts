@@ -1,4 +1,4 @@
-/** Coverage conditions: their counts start at 0 and record the active faults. Also the conditions of disks. */
+/** Coverage conditions count from 0 and record the faults that are active. Disks report their own conditions. */
 
 import { describe, expect, test } from 'vitest';
 import { respond } from '../../../models/caching/plugin/respond.js';
@@ -48,7 +48,7 @@ const { crash, restart, pause, partition } = ACTIONS;
 const jump: FaultAction = { kind: 'clock', nodes: one, jump: S, drift: 0 };
 
 /** Three nodes that respond to every request. They use the name of the only model that the `respond` fault affects. */
-function town(): World {
+function cluster(): World {
   const world = createWorld();
   const request = (_s: unknown, message: Request, ctx: Ctx) => ctx.ok(message, null);
   world.addGroup({ name: 'db', count: 3, model: modelOf({ request }, { name: 'caching/http-origin' }) });
@@ -57,7 +57,7 @@ function town(): World {
 
 /** The kinds of faults that are active at each of these instants. */
 function activeAt(faults: readonly Fault[], seconds: readonly number[]): readonly (readonly string[])[] {
-  const world = town();
+  const world = cluster();
   world.conditions.declare('watch', seconds.map(String));
   const plan = scheduleFaults(world, faults);
   for (const second of seconds)
@@ -73,7 +73,7 @@ function activeAt(faults: readonly Fault[], seconds: readonly number[]): readonl
 describe('a fault is active', () => {
   const lasting = Object.values(ACTIONS).filter(({ kind }) => kind !== 'restart');
 
-  test.each(lasting)('$kind: from its beginning to its end', (action) => {
+  test.each(lasting)('$kind: from its start to its end', (action) => {
     const active = activeAt([fault(action, S, S)], [0.5, 1.5, 2.5]);
     expect(active).toEqual([[], [kindOf(action)], []]);
   });
@@ -88,7 +88,7 @@ describe('a fault is active', () => {
     expect(activeAt([fault(crash, S, 5 * S), fault(restart, 2 * S)], [1.5, 2.5])).toEqual([['crash'], []]);
   });
 
-  test('for its stated duration, even if its effect is a jump', () => {
+  test('for its stated duration, even if it is a clock jump', () => {
     expect(activeAt([fault(jump, S, S)], [0.5, 1.5, 2.5])).toEqual([[], ['clock'], []]);
   });
 
@@ -103,7 +103,7 @@ describe('a fault is active', () => {
     const seconds = [1.5, 2.5, 3.5, 5.5, 7.5, 8.5];
     const expected = [['crash'], ['crash'], [], ['crash'], ['crash'], []];
     expect(activeAt(plan(), seconds)).toEqual(expected);
-    expect(activeAt(plan(6 * S), seconds)).toEqual(expected); // would have ended at 7
+    expect(activeAt(plan(6 * S), seconds)).toEqual(expected); // the first crash would have ended at 7 s
   });
 
   test('only until a crash has ended the pause', () => {
@@ -123,7 +123,7 @@ describe('a fault is active', () => {
   });
 
   test('not while it waits for a target', () => {
-    const waits = fault(crash, 1.5 * S, S); // until the node is up again
+    const waits = fault(crash, 1.5 * S, S); // waits until the node is up again
     expect(activeAt([fault(crash, S, S), waits], [1.2, 1.8, 2.5, 3.1])).toEqual([
       ['crash'],
       ['crash'],
@@ -136,7 +136,7 @@ describe('a fault is active', () => {
 
 describe('a disk condition', () => {
   /** One node that writes ten records and optionally syncs them. It crashes at 1 s. */
-  function misfortunes({ syncs = false, keep = 'lose' as 'lose' | 'tear', corrupt = 0 }) {
+  function diskConditions({ syncs = false, keep = 'lose' as 'lose' | 'tear', corrupt = 0 }) {
     const kept = new Set<string>();
     for (const seed of ['1', '2', '3', '4', '5']) {
       const world = createWorld({ seed });
@@ -170,17 +170,17 @@ describe('a disk condition', () => {
   }
 
   test('is reported if it occurred', () => {
-    expect(misfortunes({})).toEqual(['a crash loses unsynced writes']);
-    expect(misfortunes({ keep: 'tear' })).toEqual([
+    expect(diskConditions({})).toEqual(['a crash loses unsynced writes']);
+    expect(diskConditions({ keep: 'tear' })).toEqual([
       'a crash loses unsynced writes',
       'a crash tears unsynced writes',
     ]);
-    expect(misfortunes({ syncs: true, corrupt: 0.5 })).toEqual(['a record is lost from the disk']);
+    expect(diskConditions({ syncs: true, corrupt: 0.5 })).toEqual(['a record is lost from the disk']);
   });
 
   test('is not reported otherwise', () => {
-    expect(misfortunes({ syncs: true })).toEqual([]);
-    expect(misfortunes({ syncs: true, keep: 'tear' })).toEqual([]);
+    expect(diskConditions({ syncs: true })).toEqual([]);
+    expect(diskConditions({ syncs: true, keep: 'tear' })).toEqual([]);
   });
 });
 
@@ -208,7 +208,7 @@ describe('conditions of a model', () => {
     );
   });
 
-  test('end no fault that has not begun', () => {
+  test('reject the end of a fault that is not active', () => {
     const conditions = new Conditions();
     conditions.faultBegins('crash');
     conditions.faultEnds('crash');
@@ -216,7 +216,7 @@ describe('conditions of a model', () => {
   });
 });
 
-test('noting conditions changes nothing that happens', () => {
+test('recording conditions does not affect the run', () => {
   const digest = (notes: boolean) => {
     const world = createWorld();
     const model = modelOf(

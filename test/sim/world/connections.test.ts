@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Ctx, modelOf } from '../../support/world.js';
 import { run } from '../calls/running.js';
 
-/** Node a pings b every 100 ms for 2 s. Returns what comes back, and when in seconds. */
+/** Node a pings b every 100 ms for 2 s. Returns the replies and connection events, with their times in seconds. */
 function pinged(more: string, connects = true) {
   const got: { what: string | number; at: number }[] = [];
   const note = (_: unknown, { kind, id }: { kind: string; id?: number }, ctx: Ctx) =>

@@ -13,13 +13,13 @@ describe('a crash', () => {
         ctx.after(5 * MS, { kind: 'later' });
         ctx.serve('cpu', 5 * MS, { kind: 'done' });
         ctx.disk.sync({ kind: 'synced' });
-        ctx.send(1, numbered(1)); // on its way: the network has it
+        ctx.send(1, numbered(1)); // already in the network, so it survives
       },
       *proc(_s: unknown, _m: unknown, ctx: Ctx) {
         yield* ctx.sleep(5 * MS);
         ctx.send(1, numbered(2));
       },
-      ask(state: { n: number }, _m: unknown, ctx: Ctx) {
+      report(state: { n: number }, _m: unknown, ctx: Ctx) {
         ctx.send(1, numbered(10 + state.n));
       },
     });
@@ -38,7 +38,7 @@ describe('a crash', () => {
         crash(world, db, 0);
         start(world, db);
       });
-      when(19 * MS, () => world.send(1, 0, { kind: 'ask' }));
+      when(19 * MS, () => world.send(1, 0, { kind: 'report' }));
       world.run(30 * MS, 1000);
       return { numbers: numbersOf(arrivals), log: log.slice() };
     };
@@ -47,27 +47,27 @@ describe('a crash', () => {
     expect(run(false)).toEqual({ numbers: [1, 2, 11], log: ['6 timer', '6 later', '6 done', '6 synced'] });
   });
 
-  test('while down nothing is handled; after the restart, messages from before still arrive', () => {
+  test('drops messages that arrive while the node is down, but not those that arrive after the restart', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     const send = (instant: number, n: number) => when(instant, () => world.send(1, 0, numbered(n)));
     send(0, 1);
     when(2 * MS, () => crash(world, db, 0));
-    send(3 * MS, 2); // comes while it is down
-    send(4.5 * MS, 3); // sent while it is down, comes after
+    send(3 * MS, 2); // arrives while the node is down
+    send(4.5 * MS, 3); // sent while the node is down, arrives after the restart
     when(5 * MS, () => start(world, db));
     send(6 * MS, 4);
     world.run(10 * MS, 100);
-    expect(log).toEqual(['1 numbered 1', '0.5 numbered 3', '2 numbered 4']); // the clock starts again, too
+    expect(log).toEqual(['1 numbered 1', '0.5 numbered 3', '2 numbered 4']); // the clock restarts too
   });
 
-  test('init gets what was persisted, as it was then, and cannot change it', () => {
+  test('passes init a copy of the state as it was when it was persisted', () => {
     const got: unknown[] = [];
     const model = modelOf(
       {
         save(state: { list: number[] }, _m: unknown, ctx: Ctx) {
           ctx.persist(state);
-          state.list.push(99); // after the fact
+          state.list.push(99); // changed after it was persisted
         },
       },
       {
@@ -103,14 +103,14 @@ describe('a crash', () => {
       resources: () => ({ cpu: { servers: 1, queueLimit: 1 } }),
     } as AnyModel;
     const { world, db, when } = pair(model);
-    const ask = () => world.send(1, 0, { kind: 'work' });
-    for (const t of [0, 0, 0, 5 * MS]) when(t, ask);
+    const sendWork = () => world.send(1, 0, { kind: 'work' });
+    for (const t of [0, 0, 0, 5 * MS]) when(t, sendWork);
     when(3 * MS, () => {
       crash(world, db, 0);
       start(world, db);
     });
     world.run(100 * MS, 100);
-    // The third ticket is not of the job that the crash dropped.
+    // The job admitted after the restart must not reuse the ticket of a job that the crash dropped.
     const [first, second, third, fourth, ...rest] = log;
     expect([first, second, third, ...rest]).toEqual([
       'admitted 1',

@@ -19,7 +19,7 @@ import {
 } from '../../support/world.js';
 
 const SENT = 20_000;
-/** The two-sided critical value for all tests of a proportion below. */
+/** The two-sided significance level of all tests of a proportion below. */
 const LEVEL = 1e-3;
 
 /** Sends numbered messages from node 0 to node 1, one each `gap`, and runs until all have arrived. */
@@ -35,7 +35,7 @@ function stream(link: Partial<Link>, count = SENT, gap = 1000, shuffleTies = fal
   return arrivals;
 }
 
-/** Whether `hits` of `of` is within the normal interval of the binomial around `share`. */
+/** Whether `hits` successes in `of` trials are consistent with probability `share` (normal approximation). */
 function within(hits: number, of: number, share: number): boolean {
   const sd = Math.sqrt(of * share * (1 - share));
   return Math.abs(hits - of * share) <= normalQuantile(1 - LEVEL / 2) * sd;
@@ -43,11 +43,11 @@ function within(hits: number, of: number, share: number): boolean {
 
 const uniform = { kind: 'uniform', low: 0, high: 10 * MS } as const;
 
-describe('shares', () => {
+describe('observed rates', () => {
   test.each([0.01, 0.2, 0.5])('of losses: %f', (loss) => {
     const lost = SENT - stream({ loss }).length;
     expect(within(lost, SENT, loss)).toBe(true);
-    expect(within(lost, SENT, loss * 1.3)).toBe(false); // the interval would tell
+    expect(within(lost, SENT, loss * 1.3)).toBe(false); // control: a higher rate is rejected
   });
 
   test.each([0.01, 0.2])('of duplicates: %f, and no message arrives three times', (duplicate) => {
@@ -59,11 +59,11 @@ describe('shares', () => {
     expect(Math.max(...times.values())).toBe(2);
   });
 
-  test('of corruption: a checksum drops what is altered, without one it is delivered altered', () => {
+  test('of corruption: corrupt messages are dropped with a checksum, and delivered altered without one', () => {
     const dropped = stream({ corrupt: 0.1 });
     expect(within(SENT - dropped.length, SENT, 0.1)).toBe(true);
     const gap = numbersOf(dropped).every((n, i, all) => i === 0 || n > all[i - 1]!);
-    expect(gap).toBe(true); // what arrived is as it was sent
+    expect(gap).toBe(true); // delivered messages are unaltered
     const altered = stream({ corrupt: 0.1, checksum: false });
     expect(altered).toHaveLength(SENT);
     const changed = numbersOf(altered).filter((n, i) => n !== i).length;
@@ -72,7 +72,7 @@ describe('shares', () => {
 });
 
 describe('corruption', () => {
-  test('changes a copy: the sender keeps what it sent; kind and sender stay', () => {
+  test('alters a copy of the message, and never its kind or sender', () => {
     const world = createWorld({ link: { corrupt: 1, checksum: false }, freeze: false });
     const arrivals = addListeners(world, 2);
     const sent = Array.from({ length: 50 }, () => ({
@@ -137,7 +137,7 @@ describe('order', () => {
     }
   });
 
-  test('any sometimes lets a later message overtake', () => {
+  test('`any` lets later messages overtake', () => {
     expect(inOrder(stream({ latency: uniform }, 500))).toBe(false);
     expect(inOrder(stream({ latency: constant(MS) }, 500, 0, true))).toBe(false); // ties, shuffled
     expect(inOrder(stream({ latency: constant(MS) }, 500, 0))).toBe(true); // ties, in order
@@ -170,7 +170,7 @@ describe('bandwidth', () => {
     );
     world.addGroup({ name: 'm', count: 1, model });
     const arrivals = addListeners(world, 2);
-    world.send(2, 0, { kind: 'go' }); // 256 bytes: listeners have no model that could tell
+    world.send(2, 0, { kind: 'go' }); // 256 bytes, the default for nodes without a model
     world.send(2, 1, { kind: 'go' });
     world.run(10 * MS, 1000);
     const start = 256_000 + 5;
@@ -183,7 +183,7 @@ describe('bandwidth', () => {
   });
 
   test('an idle link starts sending immediately', () => {
-    const arrivals = stream({ latency: constant(0), bandwidth: 256e6 }, 10, 1000); // 1000 ns each: no wait
+    const arrivals = stream({ latency: constant(0), bandwidth: 256e6 }, 10, 1000); // each takes 1000 ns, so none waits
     expect(arrivals.map(({ at }) => at)).toEqual(Array.from({ length: 10 }, (_, i) => (i + 1) * 1000));
   });
 
@@ -221,7 +221,7 @@ describe('rules per link', () => {
     ]);
   });
 
-  test('overrides change only what they state, the last one wins, and they can be taken away', () => {
+  test('overrides change only their own properties, the last one wins, and they can be removed', () => {
     const world = createWorld({ linkRules: [rule(0, 1, 5)] });
     const arrivals = addListeners(world, 2);
     const { overrides } = world.network;
@@ -252,7 +252,7 @@ describe('rules per link', () => {
 });
 
 describe('random draws are stable', () => {
-  /** Arrival instants of the messages that each of the first nodes sends to its neighbour, by number. */
+  /** Returns the arrival time of each message that the first four nodes send to their neighbours. */
   function arrivalsOf(
     link: Partial<Link>,
     turns: readonly number[],
@@ -263,7 +263,7 @@ describe('random draws are stable', () => {
     addListeners(world, extraNodes + 1, 'extra');
     const sent = [0, 0, 0, 0];
     for (const turn of turns) {
-      // Later turns are traffic of the extra nodes.
+      // Turns from 4 upwards belong to the extra nodes.
       if (turn < 4) world.send(turn, (turn + 1) % 4, numbered(sent[turn]!++));
       else if (extraNodes > 0) world.send(4 + (turn % extraNodes), 0, { kind: 'noise' });
     }
@@ -288,14 +288,14 @@ describe('random draws are stable', () => {
 
   test('loss, corruption and duplication never change the latency of delivered messages', () => {
     fc.assert(
-      fc.property(turns, fc.constantFrom<Partial<Link>>({ loss: 0.3 }, { corrupt: 0.3 }), (t, trouble) => {
+      fc.property(turns, fc.constantFrom<Partial<Link>>({ loss: 0.3 }, { corrupt: 0.3 }), (t, faultyLink) => {
         const whole = arrivalsOf({}, t, 0);
-        for (const [which, at] of arrivalsOf(trouble, t, 0)) expect(whole.get(which)).toBe(at);
+        for (const [which, at] of arrivalsOf(faultyLink, t, 0)) expect(whole.get(which)).toBe(at);
       }),
       { numRuns: 50, seed: 1 },
     );
     const t = Array.from({ length: 40 }, (_, i) => i % 4);
-    expect(arrivalsOf({ loss: 0.3 }, t, 0).size).toBeLessThan(40); // something was lost
+    expect(arrivalsOf({ loss: 0.3 }, t, 0).size).toBeLessThan(40); // control: some messages were lost
   });
 
   test('negative control: a sender that sends more changes its own latencies', () => {

@@ -6,7 +6,10 @@ import { at, type Ctx, constant, createWorld, MS, modelOf } from '../../support/
 
 const TIMEOUT = { timeout: 10 * MS };
 
-/** Node 0 is a caller whose processes record their results. Node 1 is a server that holds requests until released. */
+/**
+ * Creates a caller (node 0) that runs the process `go`, and a server (node 1) whose response depends on the
+ * operation.
+ */
 function pair(go: (ctx: Ctx, log: unknown[]) => Generator, extra = {}, link = {}) {
   const world = createWorld({ link: { latency: constant(MS), ...link } });
   const log: unknown[] = [];
@@ -34,9 +37,9 @@ function pair(go: (ctx: Ctx, log: unknown[]) => Generator, extra = {}, link = {}
   return { world, log, requests, begin, caller: world.nodes[0]! };
 }
 
-const yes = (value: string) => ({ ok: true, value, degraded: false });
-const no = (error: string) => ({ ok: false, status: 'failed', error });
-const nobodyKnows = { ok: false, status: 'unknown', error: { why: 'timeout' } };
+const succeeded = (value: string) => ({ ok: true, value, degraded: false });
+const failed = (error: string) => ({ ok: false, status: 'failed', error });
+const timedOut = { ok: false, status: 'unknown', error: { why: 'timeout' } };
 
 const call = (ctx: Ctx, f: string, key = 1) => ctx.call(1, { f, key }, TIMEOUT);
 
@@ -48,24 +51,24 @@ describe('calls', () => {
     });
     world.run(50 * MS, 100);
     expect(log).toMatchObject([
-      [yes('1'), 2],
-      [no('read only'), 4],
-      [nobodyKnows, 14], // sent to somebody who answers no requests, again and again
-      [nobodyKnows, 24],
+      [succeeded('1'), 2],
+      [failed('read only'), 4],
+      [timedOut, 14], // redirected to a node that never responds
+      [timedOut, 24],
     ]);
   });
 
   test('made concurrently return in call order when all are done', () => {
     const { world, log } = pair(function* (ctx, log) {
-      const asks = ['silence', 'read', 'write'].map((f, key) => ({
+      const requestSpecs = ['silence', 'read', 'write'].map((f, key) => ({
         to: 1,
         request: { f, key },
         policy: TIMEOUT,
       }));
-      log.push(yield* ctx.callAll(asks), world.kernel.now / MS, yield* ctx.callAll([]));
+      log.push(yield* ctx.callAll(requestSpecs), world.kernel.now / MS, yield* ctx.callAll([]));
     });
     world.run(50 * MS, 100);
-    expect(log).toMatchObject([[nobodyKnows, yes('1'), no('read only')], 10, []]);
+    expect(log).toMatchObject([[timedOut, succeeded('1'), failed('read only')], 10, []]);
   });
 
   test('a late reply is dropped, and does not complete the next call', () => {
@@ -74,7 +77,7 @@ describe('calls', () => {
       log.push(yield* call(ctx, 'silence'));
     });
     world.run(50 * MS, 100);
-    expect(log).toMatchObject(Array(2).fill(nobodyKnows));
+    expect(log).toMatchObject(Array(2).fill(timedOut));
   });
 
   test('a duplicated reply completes the call once', () => {
@@ -86,7 +89,7 @@ describe('calls', () => {
       { duplicate: 1 },
     );
     world.run(50 * MS, 1000);
-    expect(log).toEqual([0, 1, 2].map((i) => yes(`${i}`)));
+    expect(log).toEqual([0, 1, 2].map((i) => succeeded(`${i}`)));
   });
 
   test('a late reply to an earlier incarnation does not complete a call of the next one', () => {
@@ -100,7 +103,7 @@ describe('calls', () => {
       begin();
     });
     world.run(50 * MS, 100);
-    expect(log).toMatchObject(['second life', nobodyKnows]);
+    expect(log).toMatchObject(['second life', timedOut]);
   });
 
   test('if a reply and a timeout both wait at a paused node, only the first completes the call', () => {
@@ -112,7 +115,7 @@ describe('calls', () => {
       at(world, pausedAt, () => pause(world, caller));
       at(world, 30 * MS, () => resume(world, caller));
       world.run(60 * MS, 100);
-      expect(log).toEqual([yes('1'), yes('2')]);
+      expect(log).toEqual([succeeded('1'), succeeded('2')]);
     }
   });
 
@@ -125,9 +128,9 @@ describe('calls', () => {
       log.push(yield* ctx.callAll(calls));
     });
     at(world, 1.5 * MS, () => pause(world, caller));
-    at(world, 12 * MS, () => resume(world, caller)); // the reply of the first and its timeout have come
+    at(world, 12 * MS, () => resume(world, caller)); // both the reply and the timeout of the first call are waiting
     world.run(60 * MS, 100);
-    expect(log).toEqual([[yes('1'), yes('late')]]);
+    expect(log).toEqual([[succeeded('1'), succeeded('late')]]);
   });
 
   test('each call in flight has its own session, sequences increase, and a session is retired after an unknown outcome', () => {
@@ -140,7 +143,7 @@ describe('calls', () => {
     const used = requests.map(({ session, sequence }) => [session, sequence]);
     const [a, b] = [used[0]![0], used[1]![0]];
     expect(new Set([a, b]).size).toBe(2);
-    expect(used[2]).toEqual([b, 2]); // and retired: it timed out
+    expect(used[2]).toEqual([b, 2]); // this call times out, which retires the session
     expect(used.slice(3).map(([session]) => session)).not.toContain(b);
     expect(used.slice(3)).toContainEqual([a, 2]);
     for (const { session } of requests) expect(session).toBeLessThan(0);

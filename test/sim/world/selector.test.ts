@@ -9,7 +9,7 @@ import { addListeners, all, createWorld, modelOf, node, ofGroup, random } from '
 
 const LEVEL = 1e-3;
 
-function town() {
+function cluster() {
   const world = createWorld();
   const selectors = {
     leader: (views: readonly { id: number; state?: { leads: boolean } }[]) =>
@@ -30,7 +30,7 @@ function town() {
 const db = ofGroup('db');
 
 describe('keywords', () => {
-  const { find } = town();
+  const { find } = cluster();
   test.each<[string, Selector, number[]]>([
     ['all is every node with a model', all, [1, 2, 3, 4, 5, 6, 7]],
     ['a group', db, [1, 2, 3, 4, 5]],
@@ -43,14 +43,14 @@ describe('keywords', () => {
       [1, 2, 3, 4, 5, 6],
     ],
     ['a role', { kind: 'role', role: 'leader', group: 'db' }, [3]],
-    ['nobody', { kind: 'others', of: db, but: db }, []],
-    ['a majority of nobody', { kind: 'majority', of: { kind: 'others', of: db, but: db } }, []],
-    ['more than there are', random('lb', 5), [6, 7]],
+    ['an empty set', { kind: 'others', of: db, but: db }, []],
+    ['a majority of an empty set', { kind: 'majority', of: { kind: 'others', of: db, but: db } }, []],
+    ['more random nodes than the group has', random('lb', 5), [6, 7]],
   ])('%s', (_what, selector, expected) => {
     expect(find(selector)).toEqual(expected);
   });
 
-  test('majority and minority are the smallest and the largest such sets', () => {
+  test('majority selects the smallest majority, and minority the largest minority', () => {
     expect(find({ kind: 'majority', of: db })).toHaveLength(3);
     expect(find({ kind: 'minority', of: db })).toHaveLength(2);
     expect(find({ kind: 'majority', of: ofGroup('lb') })).toHaveLength(2);
@@ -60,7 +60,7 @@ describe('keywords', () => {
 
 describe('random selection', () => {
   test('picks each pair of five equally often', () => {
-    const { find } = town();
+    const { find } = cluster();
     const counts = new Map<string, number>();
     for (let i = 0; i < 2000; i++) {
       const pair = find(random('db', 2)).join();
@@ -79,15 +79,15 @@ describe('random selection', () => {
       return chiSquare(counts, Array<number>(6).fill(1 / 6));
     };
     expect(count(() => shuffled([0, 1, 2], draw))).toBeGreaterThan(LEVEL);
-    const lazy = () => {
+    const biased = () => {
       const order = [0, 1, 2];
       for (let i = 0; i < 3; i++) {
-        const j = Math.floor(draw() * 3); // from all places: the well-known mistake
+        const j = Math.floor(draw() * 3); // the classic bug: j ranges over all positions
         [order[i], order[j]] = [order[j]!, order[i]!];
       }
       return order;
     };
-    expect(count(lazy)).toBeLessThan(LEVEL);
+    expect(count(biased)).toBeLessThan(LEVEL);
   });
 
   test('samples are sorted and do not modify their source', () => {
@@ -101,7 +101,7 @@ describe('random selection', () => {
   });
 
   test('prefers nodes that are up, and takes others only if there are none', () => {
-    const { world, find } = town();
+    const { world, find } = cluster();
     for (const id of [1, 2, 4, 5]) crash(world, world.nodes[id]!, 0);
     for (let i = 0; i < 10; i++) expect(find(random('db', 1))).toEqual([3]);
     expect(find({ kind: 'role', role: 'leader', group: 'db' })).toEqual([3]);

@@ -1,4 +1,4 @@
-/** gRPC against what @grpc/grpc-js 1.14.7 did in December 2026. */
+/** Compares the gRPC policy with measurements of @grpc/grpc-js 1.14.7 from December 2026. */
 import { expect, test } from 'vitest';
 import { attempts, type Call, every, expectPauses, expectWithin, once, replay, times } from './replay.js';
 
@@ -6,7 +6,7 @@ const GRPC = 'like: grpc-js@1.14';
 const throttled = (most: number, ratio = 0.1) =>
   `${GRPC}, attempts: ${most}, backoff: exponential(200ms), budget: throttling(10, ${ratio})`;
 
-test('one attempt without a service config, and at most five unless the limit is lifted', () => {
+test('a call makes one attempt without a service config, and at most five unless the limit is raised', () => {
   const policies = [GRPC, `${GRPC}, attempts: 8`, `${GRPC}, attempts: 8, retry: on(most=8)`];
   expect(policies.map((policy) => once(policy, 'error').sent.length)).toEqual([1, 5, 8]);
 });
@@ -26,13 +26,16 @@ test.each([
   [1, 0.1, 11],
   [10, 0.1, 61],
   [1, 0.2, 5],
-])('after %i lost calls at a ratio of %f, a retry takes %i successes', (lost, ratio, needed) => {
-  const after = (good: number) =>
-    attempts(throttled(5, ratio), [...times(lost, 'error'), ...times(good, 'ok'), ...times(1, 'error')]).at(
-      -1,
-    );
-  expect([after(needed - 1), after(needed)]).toEqual([1, 2]);
-});
+])(
+  'after %i failed calls at a token ratio of %f, retries resume after %i successes',
+  (lost, ratio, needed) => {
+    const after = (good: number) =>
+      attempts(throttled(5, ratio), [...times(lost, 'error'), ...times(good, 'ok'), ...times(1, 'error')]).at(
+        -1,
+      );
+    expect([after(needed - 1), after(needed)]).toEqual([1, 2]);
+  },
+);
 
 test("pauses follow the backoff and the server's pushback", () => {
   const policy = `${GRPC}, attempts: 5, backoff: exponential(1s)`;
@@ -77,7 +80,7 @@ test('pick_first stays on the second server until that one dies', () => {
   expect(replay(`${GRPC}, attempts: 3`, times(1, 'error'), { servers: 3 })[0]!.to).toEqual([1, 1, 1]);
 });
 
-test('round_robin leaves a dead server without a failed call', () => {
+test('round_robin skips a crashed server without failing a call', () => {
   const calls = replay(`${GRPC}, balance: round-robin`, every(10, times(12, 'ok')), {
     servers: 3,
     faults: '{ at: 25ms, crash: api/2 }',
@@ -85,7 +88,7 @@ test('round_robin leaves a dead server without a failed call', () => {
   expect(calls.flatMap(({ to }) => to).join('')).toBe('123131313131');
 });
 
-test('with all servers down, calls fail immediately until a reconnect after 1 s times 1.6 to the n', () => {
+test('with all servers down, calls fail immediately until a reconnect, whose backoff starts at 1 s and grows by 1.6', () => {
   const backAt = (policy: string, seed = 1) => {
     const calls = replay(policy, every(100, times(130, 'ok')), {
       faults: '{ at: 950ms, for: 5s, crash: api }',
@@ -95,15 +98,15 @@ test('with all servers down, calls fail immediately until a reconnect after 1 s 
     return calls.slice(10).find(({ end }) => end === 'ok')!.endedAt - 1000;
   };
   expect(backAt(`${GRPC}, reconnect: exponential(jitter=0%)`)).toBe(5200);
-  // The measured run just missed the third reconnect, and was back after 8.7 s.
+  // In the measurement, the servers returned just after the third reconnect, and calls resumed after 8.7 s.
   const all = Array.from({ length: 20 }, (_, seed) => backAt(GRPC, seed));
   expectWithin(8700, Math.min(...all), Math.max(...all));
 });
 
-/** For each second, how many of the bad servers get no request. */
-function ejected(word: string, first: string, bad: number, servers: number, min = 10): string {
-  const call: Call = { answers: (server) => (server <= bad ? 'permanent' : 'ok') };
-  const policy = `${GRPC}, balance: round-robin, eject: ${word}(${first}, every=1s, base=2s, min=${min})`;
+/** Returns one digit per second: the number of servers that received no request. */
+function ejected(detector: string, first: string, bad: number, servers: number, min = 10): string {
+  const call: Call = { responses: (server) => (server <= bad ? 'permanent' : 'ok') };
+  const policy = `${GRPC}, balance: round-robin, eject: ${detector}(${first}, every=1s, base=2s, min=${min})`;
   const to = replay(policy, every(5, Array(1800).fill(call)), { servers }).map((each) => each.to[0]);
   return Array.from({ length: 9 }, (_, s) => servers - new Set(to.slice(200 * s, 200 * s + 200)).size).join(
     '',
@@ -123,7 +126,7 @@ test('outlier detection ejects failing servers', () => {
   ]);
 });
 
-test('above the limit of streams calls queue, and the server works for callers that give up', () => {
+test('calls queue above the stream limit, and the server still works on calls whose deadline passes', () => {
   const burst = every(0, times(50, { is: 'ok', after: 100 }));
   expect(replay(`${GRPC}, limit: pool(10)`, burst).at(-1)!.endedAt).toBe(500);
   const calls = replay(`${GRPC}, limit: pool(10), deadline: 350ms`, burst);

@@ -8,7 +8,7 @@ import type { JobQueue } from '../../../../src/sim/world/resource/queue.js';
 import type { Servers } from '../../../../src/sim/world/resource/servers.js';
 import { drive } from './drive.js';
 
-/** What a test may break. */
+/** The internals of a station that a test may tamper with. */
 interface Parts {
   waiting: JobQueue;
   servers: Servers;
@@ -18,7 +18,7 @@ interface Parts {
 
 const JOBS = Array.from({ length: 20 }, (_, n) => ({ at: 5 * n, work: 8 }));
 
-/** Twenty jobs at a station that was tampered with. */
+/** Runs twenty jobs at a station after `breakIt` has tampered with it. */
 const tampered = (breakIt: (parts: Parts) => void, until = 1000) =>
   drive({ servers: 1, queueLimit: Number.POSITIVE_INFINITY }, JOBS, {
     until,
@@ -88,7 +88,7 @@ describe('a resource that', () => {
     );
   });
 
-  test('forgets to note that a customer left is caught', () => {
+  test('does not record a departure is caught', () => {
     const forget = ({ counters }: Parts) => {
       const left = counters.left.bind(counters);
       let calls = 0;
