@@ -57,7 +57,7 @@ function spec(result: ComparisonResult): Spec {
         rows.some(hasNoResponse) && ARROWS_LEGEND,
         left > 0 && `${left} more metrics are in the table.`,
       ],
-      key: [`A: ${a}.  B: ${b}.`, ...slopes(result)],
+      notes: [`A: ${a}.  B: ${b}.`, ...slopes(result)],
     },
     { vconcat: [...blocks, ...pairsPanel(result)], spacing: 14, resolve: { scale: { color: 'shared' } } },
   );

@@ -3,7 +3,7 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis } from './axes.js';
 import { dots, type Row } from './marks.js';
-import { OKABE_ITO, WIDTH } from './theme.js';
+import { OKABE_ITO, widthBeside } from './theme.js';
 
 export interface DotPanel {
   readonly rows: readonly (Row & { readonly series: string })[];
@@ -30,7 +30,7 @@ export function dotPanel({
   marks,
   statistic: metric,
   heading,
-  width = WIDTH,
+  width = widthBeside(names) - (axis?.title ? 24 : 0),
 }: DotPanel): Spec {
   const encoding = {
     x,

@@ -1,53 +1,61 @@
-/** Draws faults in time charts as shaded, numbered bands, with a legend below the title. */
+/** Draws faults in time charts as shaded bands, each labelled by what happened. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
-import { joined } from '../../src/kernel/collect.js';
+import { groupedBy, joined } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
+import { faultText } from './fault-text.js';
 import { seconds, short } from './text.js';
-import { INK, textWidth, WIDTH } from './theme.js';
+import { INK, LABEL_SIZE, textWidth, WIDTH } from './theme.js';
 
-/** Maximum number of faults in the legend. The table of faults lists all of them. */
-const SPELLED_MAX = 4;
-const LABEL_SIZE = 11;
+/** Maximum number of lines of labels above a panel. */
+const LINES_MAX = 3;
+const LINE_HEIGHT = 15;
 /** Maximum number of separate bands. */
 const BANDS_MAX = 100;
+/** Maximum number of faults that the notes describe. */
+const NOTES_MAX = 5;
 
 type Fault = RunDetail['faults'][number];
 
-interface Band extends Record<string, string | number> {
-  readonly from_s: number;
-  readonly to_s: number;
-  readonly label: string;
+export interface BandOptions {
+  /** Width of the panel in pixels. */
+  readonly width?: number;
+  /** Whether the panel shows a single run, so that labels can name the nodes that were affected in that run. */
+  readonly oneRun?: boolean;
 }
 
-/** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' numbers. */
+interface Label extends Spec {
+  readonly from_s: number;
+  readonly label: string;
+  /** The left and right end of the text, in pixels. */
+  readonly left: number;
+  readonly right: number;
+  /** The line above the panel, counted upwards from 0. */
+  readonly line: number;
+}
+
+/** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' labels. */
 export function timePanel(
-  { detail: { faults } }: ReportData,
+  { detail, result }: ReportData,
   span: Span,
   height: number,
   first: boolean,
   layers: readonly Spec[],
+  { width = WIDTH, oneRun = result.seeds.length === 1 }: BandOptions = {},
 ): Spec {
-  return { width: WIDTH, height, layer: [...faultBands(faults, span, first), ...layers] };
+  return { width, height, layer: [...faultBands(detail.faults, span, first, { width, oneRun }), ...layers] };
 }
 
-export function faultKey(faults: readonly Fault[], span: Span): string[] {
-  const seen = faults
-    .map((fault, i) => ({ fault, number: i + 1 }))
-    .filter(({ fault }) => overlaps(fault, span));
-  const groups = groupRepeated(seen.map(({ fault }) => fault));
-  const repeat = seen.length > SPELLED_MAX && groups.length < seen.length;
-  const all = repeat
-    ? groups.map(({ text }) => `Shaded: ${short(text, 110)}.`)
-    : seen.map(({ fault, number }) => {
-        const nodes = fault.nodes.length === 0 ? '' : ` affected ${short(fault.nodes.join(', '), 60)}`;
-        return `Shaded ${number}: ${short(fault.text, 70)}${nodes}, ${period(fault)}.`;
-      });
-  const lines = all.slice(0, repeat ? SPELLED_MAX + 1 : SPELLED_MAX);
-  const more = all.length - lines.length;
-  return more > 0 ? [...lines, `${more} more faults are shaded; see the table of faults.`] : lines;
+/** Describes the faults in full if there are too many for each to be sure of its own label. */
+export function faultNotes(faults: readonly Fault[], span: Span): string[] {
+  const seen = faults.filter((fault) => overlaps(fault, span));
+  if (seen.length <= LINES_MAX) return [];
+  const groups = groupRepeated(seen);
+  const listed = groups.slice(0, NOTES_MAX).map(({ text }) => short(text, 110));
+  const more = groups.length > NOTES_MAX ? `; and ${groups.length - NOTES_MAX} more` : '';
+  return [`Shaded: ${listed.join('; ')}${more}.`];
 }
 
 /** Formats the period of a fault, such as `10–20 s` or `at 12.5 s`. */
@@ -58,50 +66,91 @@ export function period(fault: { readonly from_s: number; readonly to_s: number }
 
 const overlaps = (fault: Fault, [from, to]: Span): boolean => fault.to_s >= from && fault.from_s <= to;
 
-/** Shades the periods in which faults were active. If `labels` is true, each band shows its fault's number. */
-export function faultBands(faults: readonly Fault[], span: Span, labels: boolean): Spec[] {
-  const each = bandRows(faults, span);
-  if (each.length === 0) return [];
-  // Hundreds of overlapping bands would be opaque, so they are merged.
-  const many = each.length > BANDS_MAX;
-  const values = many
-    ? joined(each.map(({ from_s: from, to_s: to }) => ({ from, to }))).map(({ from, to }) => ({
-        from_s: from,
-        to_s: to,
-        label: '',
-      }))
-    : each;
-  const data = { values };
-  const x = timeAxis(span, 'from_s');
-  const stroke = many ? null : INK.band;
-  const band: Spec = {
-    data,
-    mark: { type: 'rect', color: INK.band, opacity: 0.09, stroke, strokeWidth: 1 },
-    encoding: { x, x2: { field: 'to_s' } },
-  };
-  const text: Spec = {
-    data,
-    mark: { type: 'text', align: 'left', baseline: 'bottom', color: INK.soft },
-    encoding: { x, y: { value: -4 }, text: { field: 'label' } },
-  };
-  return labels ? [band, text] : [band];
-}
-
-/** Clips the bands to the visible span, and shortens each label so that it ends before the next band. */
-export function bandRows(faults: readonly Fault[], span: Span): Band[] {
-  const perSecond = WIDTH / (span[1] - span[0]);
-  const rows = faults
-    .map((fault, i) => ({
-      fault,
+/** The faults within `span`, clipped to it and sorted by their start. */
+export const faultsWithin = (faults: readonly Fault[], span: Span): Fault[] =>
+  faults
+    .filter((fault) => overlaps(fault, span))
+    .map((fault) => ({
+      ...fault,
       from_s: Math.max(fault.from_s, span[0]),
       to_s: Math.min(fault.to_s, span[1]),
-      number: i + 1,
     }))
-    .filter(({ fault }) => overlaps(fault, span))
-    .sort((a, b) => a.from_s - b.from_s || a.number - b.number);
-  return rows.map(({ fault, from_s, to_s, number }, i) => {
-    const room = ((rows[i + 1]?.from_s ?? span[1]) - from_s) * perSecond - 4;
-    const texts = [`${number} ${fault.kind}`, `${number}`];
-    return { from_s, to_s, label: texts.find((text) => textWidth(text, LABEL_SIZE) <= room) ?? '' };
-  });
+    .sort((a, b) => a.from_s - b.from_s);
+
+/** Shades the periods in which faults were active. If `labels` is true, the faults are named above the panel. */
+export function faultBands(
+  faults: readonly Fault[],
+  span: Span,
+  labels: boolean,
+  options: BandOptions = {},
+): Spec[] {
+  const periods = faultsWithin(faults, span).map(({ from_s: from, to_s: to }) => ({ from, to }));
+  if (periods.length === 0) return [];
+  // Hundreds of overlapping bands would be opaque, so they are merged.
+  const many = periods.length > BANDS_MAX;
+  const values = (many ? joined(periods) : periods).map(({ from, to }) => ({ from_s: from, to_s: to }));
+  const x = timeAxis(span, 'from_s');
+  const band: Spec = {
+    data: { values },
+    mark: {
+      type: 'rect',
+      color: INK.band,
+      fillOpacity: 0.07,
+      stroke: many ? null : INK.band,
+      strokeOpacity: 0.14,
+    },
+    encoding: { x, x2: { field: 'to_s' } },
+  };
+  if (!labels) return [band];
+  const data = { values: faultLabels(faults, span, options) };
+  const above = (pixels: number) => ({ expr: `-${pixels} - ${LINE_HEIGHT} * datum.line` });
+  return [
+    band,
+    { data, mark: { type: 'rule', color: INK.line, y: 0, y2: above(LINE_HEIGHT) }, encoding: { x } },
+    {
+      data,
+      mark: {
+        type: 'text',
+        align: 'left',
+        baseline: 'bottom',
+        color: INK.soft,
+        x: { expr: 'datum.left' },
+        y: above(2),
+      },
+      encoding: { text: { field: 'label' } },
+    },
+  ];
+}
+
+/**
+ * Places each label beside a tick at the start of its band, on the lowest line on which it crosses no other label or
+ * tick. A fault that repeats is labelled once. A label for which there is no room is omitted.
+ */
+export function faultLabels(
+  faults: readonly Fault[],
+  span: Span,
+  { width = WIDTH, oneRun = false }: BandOptions = {},
+): Label[] {
+  const seen = faultsWithin(faults, span);
+  const pixel = (time_s: number) => Math.round(((time_s - span[0]) / (span[1] - span[0])) * width);
+  const groups = [...groupedBy(seen, (fault) => faultText(fault, oneRun && seen.length <= LINES_MAX))];
+  const placed: Label[] = [];
+  // Labels are placed from right to left, so that earlier labels pass above the ticks of later ones.
+  for (const [text, alike] of groups.slice(0, BANDS_MAX).reverse()) {
+    const label = alike.length > 1 ? `${text} (${alike.length} times)` : text;
+    const { from_s } = alike[0]!;
+    const [tick, length] = [pixel(from_s), Math.ceil(textWidth(label, LABEL_SIZE))];
+    const sides = [tick + 4, tick - 4 - length].filter((left) => left >= 0 && left + length <= width);
+    const free = Array.from({ length: LINES_MAX }, (_, line) => line)
+      .flatMap((line) => sides.map((left): Label => ({ from_s, label, left, right: left + length, line })))
+      .find((own) => !placed.some((other) => collide(own, other, pixel)));
+    if (free !== undefined) placed.unshift(free);
+  }
+  return placed;
+}
+
+function collide(a: Label, b: Label, pixel: (time_s: number) => number): boolean {
+  if (a.line === b.line) return a.left < b.right + 12 && b.left < a.right + 12;
+  const [lower, upper] = a.line < b.line ? [a, b] : [b, a];
+  return pixel(upper.from_s) > lower.left - 2 && pixel(upper.from_s) < lower.right + 2;
 }

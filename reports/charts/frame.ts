@@ -1,58 +1,98 @@
-/** Wraps the body of a chart with its title, subtitle, source line and theme. */
+/**
+ * Wraps the body of a chart with its title and theme.
+ *
+ * The title states the finding in at most two lines, and at most one line stands under it. All further remarks and the
+ * source are in `usermeta.notes`, which reports show next to the chart.
+ */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { faultKey } from './fault-bands.js';
-import { counted, type Source, source, wrap } from './text.js';
-import { CONFIG, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
+import { faultNotes } from './fault-bands.js';
+import { counted, type Source, source } from './text.js';
+import { CHART_WIDTH, CONFIG, LABEL_SIZE, PADDING, SERIES, textWidth, WIDTH } from './theme.js';
 
-/** Sentences below a chart's title. Entries that do not apply are `false`. */
+const TITLE_SIZE = 15;
+const LINE_WIDTH = CHART_WIDTH - 2 * PADDING;
+
+/** Sentences about a chart. Entries that do not apply are `false`. */
 export type Remarks = readonly (string | false)[];
 
 export interface FrameOptions {
+  /** The finding. If it needs more than two lines, its last clauses become the first remark. */
   readonly title: string;
-  /** Remarks on this result, most important first. */
+  /** Remarks, most important first. The first one stands under the title if it fits on one line; the rest are notes. */
   readonly subtitle: Remarks;
-  /** Further lines of text below the subtitle. */
-  readonly key?: readonly string[];
+  /** Remarks that never stand under the title. */
+  readonly notes?: Remarks;
 }
 
-export interface RunFrameOptions extends Omit<FrameOptions, 'key'> {
+export interface RunFrameOptions extends FrameOptions {
   /** The part of the run shown, if faults are drawn as bands. */
   readonly span?: Span;
   /** Whether the chart shows a single run. */
   readonly oneRun?: boolean;
 }
 
-/** A complete specification with title, remarks, source and theme. */
-export function frame(from: Source, { title, subtitle, key = [] }: FrameOptions, body: Spec): Spec {
-  const lines = [sentences(...subtitle), ...key, source(from)];
+/** A complete specification with title, notes and theme. */
+export function frame(from: Source, { title, subtitle, notes = [] }: FrameOptions, body: Spec): Spec {
+  const { lines, rest } = fitTitle(title);
+  const [first = '', ...others] = present([rest, ...subtitle]);
+  const line = longestStart(first, /(?<=\.) (?=[A-Z])/g, (text) => textWidth(text, LABEL_SIZE) <= LINE_WIDTH);
   return {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     title: {
-      text: wrap(title, 86),
-      subtitle: lines.flatMap((line) => wrap(line, 126)),
+      text: lines,
+      ...(line !== '' && { subtitle: [line] }),
       frame: 'bounds',
-      fontSize: 17,
-      offset: 14,
+      fontSize: TITLE_SIZE,
+      lineHeight: 20,
+      offset: 12,
     },
+    usermeta: { notes: present([first.slice(line.length).trim(), ...others, ...notes, source(from)]) },
     background: 'white',
-    padding: 12,
+    padding: PADDING,
     config: CONFIG,
     ...body,
   };
 }
 
-/** The frame for charts of a run, with a legend of the faults. */
+/** The frame for charts of a run. Its notes name the run and the faults that have no label. */
 export function runFrame(data: ReportData, { span, oneRun, ...options }: RunFrameOptions, body: Spec): Spec {
   const { result, detail } = data;
   const run = oneRun === true && result.seeds.length > 1;
-  const subtitle = [
-    ...options.subtitle,
+  const notes = [
+    ...(options.notes ?? []),
     run && `The chart shows one of ${result.seeds.length} runs (seed ${detail.seed}).`,
+    ...(span === undefined ? [] : faultNotes(detail.faults, span)),
   ];
-  const key = span === undefined ? [] : faultKey(detail.faults, span);
-  return frame(result, { ...options, subtitle, key }, body);
+  return frame(result, { ...options, notes }, body);
+}
+
+const present = (remarks: Remarks): string[] =>
+  remarks.filter((remark) => remark !== false).filter((remark) => remark !== '');
+
+/** The longest start of `text` that fits and ends at a separator or at the end of the text. It may be empty. */
+function longestStart(text: string, separator: RegExp, fits: (start: string) => boolean): string {
+  const ends = [...[...text.matchAll(separator)].map(({ index }) => index), text.length];
+  return ends.map((end) => text.slice(0, end)).findLast(fits) ?? '';
+}
+
+/** Breaks a title into at most two lines. `rest` has the clauses that do not fit, or the whole title if it was cut. */
+function fitTitle(title: string): { lines: string[]; rest: string | false } {
+  const fits = (text: string) => textWidth(text, TITLE_SIZE, 'bold') <= LINE_WIDTH;
+  const linesOf = (text: string): string[] => {
+    const first = longestStart(text, / /g, fits) || longestStart(text, /./gu, fits);
+    return present([first, text.slice(first.length).trim()]);
+  };
+  const head = longestStart(title, /[;.:] /g, (text) => linesOf(text).every(fits));
+  if (head === title) return { lines: linesOf(title), rest: false };
+  const sentence = (text: string) => (/[.?]$/.test(text) ? text : `${text}.`);
+  if (head !== '') return { lines: linesOf(head), rest: sentence(title.slice(head.length + 2)) };
+  const [first, second] = linesOf(title);
+  return {
+    lines: [first!, `${longestStart(second!, /./gu, (text) => fits(`${text}…`))}…`],
+    rest: sentence(title),
+  };
 }
 
 export const sentences = (...parts: Remarks): string => parts.filter((part) => part !== false).join(' ');

@@ -123,7 +123,7 @@ function spec(result: SweepResult): Spec {
     .flatMap((_, i, views) => (i % columns === 0 ? [{ hconcat: views.slice(i, i + columns) }] : []));
   return frame(
     result,
-    { title: finding(result), subtitle: remarks(grid, designs.length), key: [keyOf(expectations)] },
+    { title: finding(result), subtitle: remarks(grid, designs.length), notes: [keyOf(expectations)] },
     { vconcat: rows },
   );
 }

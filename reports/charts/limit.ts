@@ -32,7 +32,7 @@ export const limit: Chart<LimitResult> = {
       {
         title: limitFinding(result),
         subtitle: [],
-        key: [
+        notes: [
           ...detailTexts(result).map((text) => `${text}.`),
           ...(result.steps.some(isGrowing) ? [GROWING_REPORTED] : []),
         ],

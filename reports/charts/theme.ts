@@ -8,8 +8,18 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 /** The bundled font; Verdana as a fallback has similar proportions. */
 export const FONT = 'DejaVu Sans, Verdana, sans-serif';
 
-/** Width of the drawing area in pixels, without axes. */
-export const WIDTH = 800;
+/** Width in pixels that a whole chart should have, including axes, labels and padding. It fits a page of a document. */
+export const CHART_WIDTH = 700;
+export const PADDING = 12;
+/** Width of the drawing area in pixels, if it has a numeric axis on its left. */
+export const WIDTH = 610;
+
+/** Width of the drawing area that remains beside an axis with these names. */
+export const widthBeside = (names: readonly string[]): number =>
+  Math.min(WIDTH, Math.floor(CHART_WIDTH - 2 * PADDING - 20 - widestOf(names)));
+
+export const widestOf = (texts: readonly string[]): number =>
+  texts.reduce((max, text) => Math.max(max, textWidth(text, LABEL_SIZE)), 0);
 
 export const INK = { text: '#222222', soft: '#4a4a4a', line: '#8a8a8a', grid: '#e4e4e4', band: '#000000' };
 
@@ -55,11 +65,22 @@ export const OUTCOMES = {
 /** Colour of everything that belongs to a failure. */
 export const FAILING = '#B3261E';
 
+/** The smallest font size. A chart that is scaled down from 760 to 700 pixels still shows it at 11 pixels. */
 export const LABEL_SIZE = 12;
 
+/** Widths of the font's characters as shares of the font size, rounded up. */
+const CHARACTER_WIDTHS: readonly (readonly [RegExp, number])[] = [
+  [/[ ',.IJijl·]/, 0.32],
+  [/[!()\-/:;[\]frt|]/, 0.42],
+  [/[*?_cksxvyzFL–]/, 0.6],
+  [/[a-lnopqu\dµEPSTY]/, 0.64],
+  [/[A-LN-VXZ]/, 0.78],
+];
+
 /** Upper estimate of a text's width in pixels, to place labels. */
-export function textWidth(text: string, fontSize: number): number {
-  return text.length * fontSize * 0.63;
+export function textWidth(text: string, fontSize: number, weight: 'normal' | 'bold' = 'normal'): number {
+  const widths = [...text].map((each) => CHARACTER_WIDTHS.find(([set]) => set.test(each))?.[1] ?? 1);
+  return widths.reduce((a, b) => a + b, 0) * fontSize * (weight === 'bold' ? 1.15 : 1);
 }
 
 /** A sequential colour scale that also works in greyscale: ColorBrewer's YlGnBu (C. Brewer, 2002). */
@@ -81,10 +102,11 @@ export const CONFIG: Spec = {
   area: { opacity: 0.2 },
   point: { filled: true, size: 70, opacity: 1 },
   rect: { stroke: 'white' },
-  text: { fontSize: 11, color: INK.text },
+  text: { fontSize: LABEL_SIZE, color: INK.text },
   tick: { thickness: 2, color: INK.text },
   style: {
     theory: { strokeWidth: 1.6, strokeDash: [5, 4], color: INK.text },
+    bound: { strokeWidth: 1.5, strokeDash: [7, 4], color: INK.text },
     helper: { strokeWidth: 1, strokeDash: [2, 3], color: INK.soft },
     ring: { filled: false, size: 140, strokeWidth: 1.8, color: INK.text },
     // An outline behind text, so that it is readable over lines.

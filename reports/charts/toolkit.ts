@@ -9,6 +9,7 @@ export {
   timeAxis,
   valueScale,
 } from './axes.js';
+export { boundLine, periodsOf } from './bound.js';
 export { colorIn } from './cells.js';
 export { dotPanel } from './dot-panel.js';
 export { timePanel } from './fault-bands.js';
@@ -36,5 +37,5 @@ export {
 } from './sweep-variants.js';
 export { curvePanel } from './swept-panel.js';
 export { counted, listed, number, percent, quantity, seconds, wrap } from './text.js';
-export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
+export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH, widthBeside } from './theme.js';
 export { windowStep } from './windows.js';

@@ -7,7 +7,7 @@ import { charts as allCharts, chartNames, chooseCharts } from '../../support/cha
 import { charts } from '../pages/fixture-charts.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../pages/fixtures.js';
-import { deepFreeze, texts, vegaLite } from './contract.js';
+import { deepFreeze, subtitleOf, texts, vegaLite } from './contract.js';
 
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['healthy', healthyRun()],
@@ -62,7 +62,7 @@ for (const chart of charts) {
 test('every chart names the scenario, seeds and version', () => {
   const data = healthyRun();
   for (const chart of charts) {
-    const title = texts(chart.spec(data).title!).join(' ');
+    const title = subtitleOf(chart.spec(data));
     for (const part of [data.result.scenario, 'seeds 1–20 (20 runs)', 'foretell 0.1.0'])
       expect(title).toContain(part);
   }
@@ -73,15 +73,10 @@ test('every chart over time shades the faults and names them', () => {
   const timed = charts.filter((chart) => texts(chart.spec(data)).includes('time since the start (s)'));
   expect(timed.length).toBeGreaterThanOrEqual(6);
   for (const chart of timed) {
-    expect(texts(chart.spec(data)), chart.name).toContain('1 partition');
-    expect(texts(chart.spec(data).title!).join(' ')).toContain(
-      'Shaded 1: partition: isolate(leader(db)) affected db/1',
-    );
+    const label = expect.stringMatching(/^db(\/1| leader) is partitioned$/);
+    expect(texts(chart.spec(data)), chart.name).toContainEqual(label);
     const calm = { ...data, detail: { ...data.detail, faults: [] } };
-    const shown = texts(chart.spec(calm)).filter(
-      (text) => text === '1 partition' || text.startsWith('Shaded'),
-    );
-    expect(shown, chart.name).toEqual([]);
+    expect(texts(chart.spec(calm)), chart.name).not.toContainEqual(label);
   }
 });
 

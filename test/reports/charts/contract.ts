@@ -31,8 +31,26 @@ export function titleOf(spec: Spec): string {
   return (spec.title as { text: string[] }).text.join(' ');
 }
 
+/** The line under the title, followed by the notes. */
 export function subtitleOf(spec: Spec): string {
-  return (spec.title as { subtitle: string[] }).subtitle.join(' ');
+  const { subtitle = [] } = spec.title as { subtitle?: string[] };
+  return [...subtitle, ...(spec.usermeta as { notes: string[] }).notes].join(' ');
+}
+
+/** Lists the ways in which a rendered chart would be illegible or cluttered in a document that is 700 pixels wide. */
+export function layoutProblems(spec: Spec, svg: string): string[] {
+  const { text, subtitle = [] } = spec.title as { text: string[]; subtitle?: string[] };
+  const width = Number(/<svg[^>]* width="([\d.]+)"/.exec(svg)![1]);
+  const sizes = [...svg.matchAll(/font-size="([\d.]+)px"/g)].map(([, size]) => Number(size));
+  const smallest = Math.min(...new Set(sizes)) * Math.min(1, 700 / width);
+  return [
+    width > 760 && `the chart is ${width} px wide`,
+    smallest < 11 && `the smallest text has ${smallest.toFixed(1)} px at a width of 700 px`,
+    text.length > 2 && `the title has ${text.length} lines`,
+    subtitle.length > 1 && `${subtitle.length} lines stand under the title`,
+    subtitle.some((line) => !/[.?]$/.test(line)) &&
+      `the line under the title is not a whole sentence: ${subtitle}`,
+  ].filter((problem) => problem !== false);
 }
 
 export interface Contract<Data> {
@@ -75,7 +93,8 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
         const spec = chart.spec(data);
         const svg = await renderer.svg(chart.name, spec);
         expect(svg).not.toMatch(/NaN|Infinity|undefined|\[object/);
-        const titleText = texts(spec.title!).join(' ');
+        expect(layoutProblems(spec, svg)).toEqual([]);
+        const titleText = `${titleOf(spec)} ${subtitleOf(spec)}`;
         for (const part of [data.scenario, `foretell ${data.version}`]) expect(titleText).toContain(part);
         const explained = chart.howToRead(data);
         expect(`${titleText} ${explained}`).not.toMatch(/NaN|Infinity|undefined|null|\[object/);

@@ -1,7 +1,7 @@
 /** Geometry and choices inside the charts: bands, ticks, gaps, arrows, labels. */
 import { expect, test } from 'vitest';
 import { logTicks, valueScale } from '../../../reports/charts/axes.js';
-import { bandRows, faultBands } from '../../../reports/charts/fault-bands.js';
+import { faultBands } from '../../../reports/charts/fault-bands.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { categoryColors, leadership } from '../../../reports/charts/leadership.js';
 import { operationSpan, operations } from '../../../reports/charts/operations.js';
@@ -10,38 +10,9 @@ import { arrows, type Grid, nearest } from '../../../reports/charts/space-time-a
 import { placeMarks } from '../../../reports/charts/space-time-labels.js';
 import { textWidth } from '../../../reports/charts/theme.js';
 import { windowStep } from '../../../reports/charts/windows.js';
-import type { MessageRow, RunDetail } from '../../../src/analysis/results/result.js';
+import type { MessageRow } from '../../../src/analysis/results/result.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
 import { healthyRun, staleRead } from '../pages/fixtures.js';
-
-const fault = (from_s: number, to_s: number): RunDetail['faults'][number] => ({
-  text: 'crash: a',
-  kind: 'crash',
-  from_s,
-  to_s,
-  nodes: [],
-  affected: 1,
-  unit: 'nodes crashed',
-});
-
-test('fault bands are clipped to the time range, and bands outside it are omitted', () => {
-  const rows = bandRows([fault(0, 5), fault(8, 20), fault(30, 40)], [2, 10]);
-  expect(rows.map((row) => [row.from_s, row.to_s])).toEqual([
-    [2, 5],
-    [8, 10],
-  ]);
-});
-
-test('labels of bands shrink to fit', () => {
-  const labels = (starts: readonly number[]) =>
-    bandRows(
-      starts.map((at) => fault(at, at + 1)),
-      [0, 100],
-    ).map((row) => row.label);
-  expect(labels([10, 50])).toEqual(['1 crash', '2 crash']);
-  expect(labels([10, 13, 16])).toEqual(['1', '2', '3 crash']);
-  expect(labels([10, 10.2, 50])).toEqual(['', '2 crash', '3 crash']);
-});
 
 test('log ticks enclose the values', () => {
   for (const [low, high] of [
@@ -272,12 +243,12 @@ test('hundreds of faults are shaded as one, and repeated faults are listed once'
     return JSON.stringify(leadership.spec({ ...data, detail: { ...data.detail, faults } }));
   };
   expect(spec(300)).toContain('Shaded: crash leader(db) for 5ms, 300 times from 0ms on.');
-  expect(spec(300)).not.toContain('"label":"1');
-  expect(spec(3)).toContain('Shaded 3: crash leader(db) at 20ms for 5ms');
+  expect(spec(300)).toContain('db leader crashes (300 times)');
+  expect(spec(3)).not.toContain('Shaded');
   const bands = faultBands(
     Array.from({ length: 300 }, (_, i) => crash(i)),
     [0, 4],
     true,
   );
-  expect((bands[0]!.data as { values: unknown }).values).toEqual([{ from_s: 0, to_s: 0.304, label: '' }]);
+  expect((bands[0]!.data as { values: unknown }).values).toEqual([{ from_s: 0, to_s: 0.304 }]);
 });

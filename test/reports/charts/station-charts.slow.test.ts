@@ -82,7 +82,7 @@ describe('stations over time', () => {
     expect(titleOf(spec)).toMatch(
       /^server was \d\d\.?\d? % busy on average; its queue was longest from 30 s to 31 s: 301 waiting$/,
     );
-    expect(subtitleOf(spec)).toContain('Shaded 1: slow server by 3');
+    expect(texts(spec)).toContain('server is 3× slower');
     expect(spec.vconcat).toHaveLength(2);
   });
 

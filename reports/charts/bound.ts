@@ -1,0 +1,56 @@
+/** Draws the bound of an expectation as a dashed line, over the time in which it applies. */
+
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
+import type { RunDetail } from '../../src/analysis/results/result.js';
+import { joined } from '../../src/kernel/collect.js';
+import { timeAxis } from './axes.js';
+import { faultsWithin } from './fault-bands.js';
+import { group } from './marks.js';
+
+export interface DrawnBound {
+  /** The bound in the unit of the axis. The scale must include it. */
+  readonly value: number;
+  /** The text beside the line, such as `bound: 500 ms`. */
+  readonly label: string;
+  /** The periods in which the bound applies. The default is the whole span. */
+  readonly periods?: readonly Span[];
+  /** Whether the label stands below the line rather than above it. */
+  readonly isLabelBelow?: boolean;
+}
+
+/** The layers of a bound in a panel over `span`. `y` is the vertical axis of the panel. */
+export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, span: Span, y: Spec): Spec[] {
+  const rows = (periods ?? [span]).map(([from_s, to_s]) => ({ from_s, to_s, bound: value }));
+  const encoding = { x: timeAxis(span, 'from_s'), y: { ...y, field: 'bound' } };
+  // The label stands at the end of the line that is nearer to an edge of the panel.
+  const [start, end] = [rows[0]?.from_s ?? 0, rows.at(-1)?.to_s ?? 0];
+  const isAtEnd = span[1] - end <= start - span[0] && end > (span[0] + span[1]) / 2;
+  const text = {
+    type: 'text',
+    ...(isAtEnd ? { align: 'right', dx: -4 } : { align: 'left', dx: 4 }),
+    ...(isLabelBelow ? { baseline: 'top', dy: 4 } : { baseline: 'bottom', dy: -3 }),
+  };
+  const labels = rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
+  return [
+    ...group(rows, encoding, [
+      { mark: { type: 'rule', style: 'bound' }, encoding: { x2: { field: 'to_s' } } },
+    ]),
+    ...group(labels, { ...encoding, text: { field: 'label' } }, [
+      { mark: { ...text, style: 'halo' } },
+      { mark: text },
+    ]),
+  ];
+}
+
+/** The parts of `span` in which a bound applies. */
+export function periodsOf(
+  during: 'always' | 'outside faults' | 'during faults',
+  faults: RunDetail['faults'],
+  span: Span,
+): Span[] {
+  if (during === 'always') return [span];
+  const faulty = joined(faultsWithin(faults, span).map(({ from_s: from, to_s: to }) => ({ from, to })));
+  const edges = faulty.flatMap(({ from, to }) => [from, to]);
+  const all = during === 'during faults' ? edges : [span[0], ...edges, span[1]];
+  return all.flatMap((from, i): Span[] => (i % 2 === 0 && all[i + 1]! > from ? [[from, all[i + 1]!]] : []));
+}
