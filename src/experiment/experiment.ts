@@ -2,7 +2,7 @@
  * An experiment: runs one scenario with many seeds and aggregates the results.
  *
  * Runs are added in the order of seeds, so that results are reproducible to the last bit. The run shown in the report
- * is repeated with a trace, and must give the same digest.
+ * is repeated with a trace, and must give the same digest. The repetition is skipped if the run was kept and needs no trace.
  */
 
 import type { ReportData, Result } from '../analysis/results/result.js';
@@ -19,7 +19,7 @@ import { detailOf } from './detail.js';
 import { focusOf, simulateAndFollow } from './follow.js';
 import { cutShort } from './interrupted.js';
 import type { FinishedRun, RunOptions, RunOutcome } from './run-one.js';
-import type { Models, Simulated } from './simulate.js';
+import { type Models, type Simulated, simulate } from './simulate.js';
 import type { RunSummary } from './summary.js';
 import { theoryOf } from './theory.js';
 import { unrepeatable } from './unrepeatable.js';
@@ -46,6 +46,8 @@ export interface Experiment {
 
 /** Aggregates the outcomes of runs; the caller may stop at any time. */
 export interface Collector {
+  /** Simulates a seed in this thread. The first seed's run is kept, because the report usually shows it. */
+  simulate(seed: string): RunRecord;
   /** Adds the next outcome, in the order of seeds. */
   add(outcome: RunOutcome): void;
   /** Number of outcomes, including lost runs. */
@@ -74,18 +76,17 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   let done = 0;
   /** Index at which the next seed is expected. */
   let next = 0;
-  const repeat = (seed: string) =>
-    traced(kept.get(seed)!.span, (trace) =>
-      simulateAndFollow(
-        scenario,
-        models,
-        { seed, queue, shuffleTies, ...(trace && { trace }) },
-        // The timeline supplies the symptom if no expectation fails.
-        options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
-      ),
+  const follow = (seed: string, trace?: Span) =>
+    simulateAndFollow(
+      scenario,
+      models,
+      { seed, queue, shuffleTies, ...(trace && { trace }) },
+      // The timeline supplies the symptom if no expectation fails.
+      options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
     );
+  const repeat = (seed: string) => traced(kept.get(seed)!.span, (trace) => follow(seed, trace));
   const explain = createCauseFinder(scenario, models, { queue, shuffleTies });
-  /** The last repeated run, cached because the next call of `conclude` often shows the same run. */
+  /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
   let repeated: ReturnType<typeof repeat> | undefined;
   return {
     get done() {
@@ -93,6 +94,13 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     },
     get finished() {
       return kept.size;
+    },
+    simulate(seed) {
+      // A run with faults is repeated in any case, to trace the messages around a fault.
+      if (seed !== seeds[0] || scenario.faults.length > 0)
+        return simulate(scenario, models, { seed, queue, shuffleTies }).record;
+      repeated = { again: follow(seed), shown: undefined };
+      return repeated.again.record;
     },
     add(outcome) {
       next = seeds.indexOf(outcome.seed, next) + 1;
@@ -102,6 +110,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { seed, span, summary } = outcome;
       const { evaluations, informational, digest } = summary;
       kept.set(seed, { summary: { evaluations, informational, digest }, span });
+      if (span !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
     conclude(interrupted = false, findsCause = !interrupted) {

@@ -6,6 +6,7 @@
  */
 import { linearizableObject } from '../analysis/check/linearizable-object.js';
 import type { System } from '../analysis/results/system.js';
+import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
@@ -60,18 +61,20 @@ export interface Point {
   readonly cases?: Cases | undefined;
   /** The seed whose run gets span tracing, if the scenario is a system. */
   readonly followed?: string | undefined;
+  /** Replaces `simulate` for measured runs in this thread, so that the caller can keep a run. It is not sent to workers. */
+  readonly simulateHere?: ((seed: string) => RunRecord) | undefined;
 }
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(
-  { scenario, models, cases, followed }: Pick<Point, 'scenario' | 'models' | 'cases' | 'followed'>,
+  { scenario, models, cases, followed, simulateHere }: Omit<Point, 'name' | 'modelFiles'>,
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
-  if (!needsPilots(scenario))
-    return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
-  return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
+  if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
+  if (simulateHere !== undefined) return evaluate(scenario, models, simulateHere(seed), options);
+  return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
 }
 
 /**
@@ -93,6 +96,11 @@ export function runOne(
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
   const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
+  const run = evaluate(scenario, models, record, options);
+  return withFocus ? { ...run, system: withFocus(focusOf(scenario, run.summary.evaluations, record)) } : run;
+}
+
+function evaluate(scenario: Scenario, models: Models, record: RunRecord, options: RunOptions): FinishedRun {
   const summary = summarise(
     scenario,
     record,
@@ -101,9 +109,8 @@ export function runOne(
   );
   return {
     kind: 'finished',
-    seed,
+    seed: record.seed,
     summary,
     span: spanToShow(record, [...summary.evaluations, ...summary.informational]),
-    ...(withFocus && { system: withFocus(focusOf(scenario, summary.evaluations, record)) }),
   };
 }

@@ -85,8 +85,7 @@ async function runSeeds(
 ): Promise<Runs> {
   const seeds = seedsRequested(request, loaded.scenario);
   const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
-  const point = warm!;
-  const { scenario, models } = point;
+  const { scenario, models, modelFiles } = warm!;
   const { version, options } = runner;
   const settings = (request.settings ?? []).map(settingText);
   const experiment = createExperiment(scenario, models, {
@@ -101,6 +100,9 @@ async function runSeeds(
   const precision = untilCi
     ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
     : undefined;
+  // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
+  const isBuiltIn = modelFiles.own.length + modelFiles.plugins.length === 0;
+  const point = { ...warm!, simulateHere: isBuiltIn ? experiment.simulate : undefined };
   const jobs = seeds.map((seed) => ({ point, seed }));
   const work = { label: file, jobs, runs: seeds.length, atMost: precision !== undefined };
   for await (const { outcome } of runAll('finished', work, runner)) {

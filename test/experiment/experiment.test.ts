@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
-import { type RunOutcome, runOne } from '../../src/experiment/run-one.js';
+import { type RunOutcome, runJob, runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
@@ -88,4 +88,23 @@ test('every scenario of the gallery can be passed between threads unchanged', ()
       scenario,
     );
   }
+});
+
+test('the first run is kept for the report unless it needs a trace, and gives the same report as a repeated run', () => {
+  const isKept = (scenario: Scenario) => {
+    const options = { seeds: ['1', '2'], version: '0', file: 'small.yaml', follow: 'spans' } as const;
+    const keeping = createExperiment(scenario, models, options);
+    const repeating = createExperiment(scenario, models, options);
+    const records = options.seeds.map((seed) => {
+      const record = keeping.simulate(seed);
+      keeping.add(runJob({ scenario, models, simulateHere: () => record }, seed) as RunOutcome);
+      repeating.add(runOne(scenario, models, seed));
+      return record;
+    });
+    const concluded = keeping.conclude(false, false);
+    expect(concluded.report).toEqual(repeating.conclude(false, false).report);
+    return records.includes(concluded.record);
+  };
+  expect(isKept({ ...small, faults: [] })).toBe(true);
+  expect(isKept(small)).toBe(false);
 });
