@@ -5,7 +5,7 @@
  * `foretell theory`, which is run.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
@@ -239,11 +239,13 @@ test('commands in scenarios and in the gallery have correct arguments', () => {
   expect(errorIn('foretell theory M/M/c --servers none')).toBeDefined();
 });
 
-test('the gallery script draws every picture that the gallery shows', () => {
+test('the gallery has twenty pictures, and its script draws all of them', () => {
   const shown = [
     ...readFileSync(join(ROOT, 'reports/gallery/README.md'), 'utf8').matchAll(/\]\((\S+)\.svg\)/g),
   ];
   const script = readFileSync(join(ROOT, 'test/gallery.mjs'), 'utf8');
-  expect(shown.length).toBeGreaterThan(10);
+  expect(shown).toHaveLength(20);
+  const stored = readdirSync(join(ROOT, 'reports/gallery')).filter((name) => name.endsWith('.svg'));
+  expect(stored.sort()).toEqual(shown.map((match) => `${match[1]}.svg`).sort());
   expect(shown.map((match) => match[1]!).filter((name) => !script.includes(`'${name}'`))).toEqual([]);
 });
