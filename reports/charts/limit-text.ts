@@ -33,7 +33,7 @@ export const detailTexts = (result: LimitResult): readonly string[] =>
   [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
 
 /** Describes the lowest tested load above the limit that fails the SLO. */
-function beyondText(result: LimitResult): string | undefined {
+export function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
   const { answer, nextCheaper, steps } = result;
   const failing = lastSteps(result).find(
@@ -52,7 +52,7 @@ export const resourceName = ({ group, resource }: Resource): string => `${group}
 /** Minimum utilisation at the limit for a resource to be reported as the bottleneck. */
 const BUSY_MIN = 0.5;
 
-function bottleneckText({
+export function bottleneckText({
   answer,
   nextCheaper,
   resources: [first, ...rest],
@@ -81,7 +81,7 @@ export const afterText = ({ after, within_s }: Overload): string =>
       ? after
       : 'recovery unknown';
 
-function needsText(result: LimitResult): string | undefined {
+export function needsText(result: LimitResult): string | undefined {
   if (result.needs === undefined) return undefined;
   const { name, load, group, count, most } = result.needs;
   const what = `${loadText(result, load)} (${name ?? 'the load in the file'})`;

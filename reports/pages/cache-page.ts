@@ -3,20 +3,31 @@
 import { formatBytes, formatCount } from '../../src/analysis/format.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
 import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } from '../charts/miss-ratio.js';
-import { type Block, chartBlocks, type Drawn, note, only, type Page, right, table, titled } from './page.js';
-import { printed } from './terminal.js';
+import { type Block, chartBlocks, type Drawn, note, only, type ResultPage, right, table, titled } from './page.js';
+import { remark, sentence } from './overview.js';
+import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 /** Terminal width available for the policy columns. */
 const ROOM = 64;
 
-export function composeCache(result: CacheResult, drawn: Drawn): Page {
+export function composeCache(result: CacheResult, drawn: Drawn): ResultPage {
   const { stopped, workingSet, columns } = result;
   const metrics = METRICS.filter((metric) => isShown(metric, result));
   const requests = formatCount(result.requests, 'request');
   const bytes = workingSet.bytes === null ? '' : `, ${formatBytes(workingSet.bytes)}`;
   const incomplete = stopped === null ? [] : [`Stopped after ${requests}: ${stopped.message}`];
+  const [answer = 'The trace has no requests', ...others] = metrics.map((metric) => findingOf(result, metric));
   return {
     title: result.trace,
+    overview: {
+      question: '',
+      answer: sentence(answer),
+      warnings: [...incomplete, ...result.notes].map(sentence),
+      checks: [],
+      findings: others.map((text) => remark('Finding', text)),
+      steps: [],
+      ...{ basis: `${requests}, seed ${result.seed}`, rerun: result.rerun, files: result.files, charts: drawn.charts },
+    },
     blocks: [
       { kind: 'answer', texts: [...incomplete, ...metrics.map((metric) => findingOf(result, metric))] },
       ...chartBlocks({ ...drawn, missing: [] }),
@@ -37,8 +48,9 @@ export function composeCache(result: CacheResult, drawn: Drawn): Page {
   };
 }
 
-/** Terminal output of `foretell cache`. */
-export const cacheSummary = printed(composeCache);
+/** Terminal output of `foretell cache`. The tables are the answer, so it always has the whole page. */
+export const cacheSummary = (result: CacheResult, options: TerminalOptions): string =>
+  writeTerminal(composeCache(result, { charts: [], missing: [] }), options);
 
 const percent = (ratio: number): string => (100 * ratio).toFixed(2);
 

@@ -27,6 +27,7 @@ import {
   unevaluatedTexts,
 } from '../charts/sizing.js';
 import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { comparisonOverview, sizingOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
@@ -35,7 +36,7 @@ import {
   type Drawn,
   left,
   note,
-  type Page,
+  type ResultPage,
   question,
   right,
   table,
@@ -50,10 +51,11 @@ import { printed } from './terminal.js';
 const ROWS_MAX = 200;
 const REASONS_MAX = 2;
 
-export function composeComparison(result: ComparisonResult, drawn: Drawn): Page {
+export function composeComparison(result: ComparisonResult, drawn: Drawn): ResultPage {
   const differing = result.rows.filter(({ verdict }) => verdict === 'lower' || verdict === 'higher').length;
   return {
     title: result.scenario,
+    overview: comparisonOverview(result, drawn),
     blocks: [
       ...question(result),
       {
@@ -136,10 +138,11 @@ function comparedTable(rows: readonly ComparedRow[]): Block[] {
   ]);
 }
 
-export function composeSizing(result: SizingResult, drawn: Drawn): Page {
+export function composeSizing(result: SizingResult, drawn: Drawn): ResultPage {
   const next = nextCheaperText(result);
   return {
     title: result.scenario,
+    overview: sizingOverview(result, drawn),
     blocks: [
       ...question(result),
       {

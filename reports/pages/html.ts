@@ -1,7 +1,4 @@
-/**
- * Writes a page as a self-contained HTML file. It has no scripts or external resources, so it works offline, in email
- * and under a strict content security policy. All text is escaped by {@link escapeHtml}.
- */
+/** Writes blocks as HTML. All text is escaped by {@link escapeHtml}. */
 import { seconds } from '../charts/text.js';
 import { STYLE } from './html-style.js';
 import {
@@ -21,32 +18,6 @@ import { printable } from './printable.js';
 export const POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
-export function writeHtml(page: Page): string {
-  const title = escapeHtml(page.title);
-  return [
-    '<!doctype html>',
-    '<html lang="en">',
-    '<head>',
-    '<meta charset="utf-8">',
-    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    '<link rel="icon" href="data:,">',
-    `<title>${title}</title>`,
-    `<style>${STYLE}</style>`,
-    '</head>',
-    '<body>',
-    `<header><h1>${title}</h1>`,
-    contents(shownOn('pages', page.blocks)),
-    '</header>',
-    '<main>',
-    writeBlocks(page.blocks),
-    '</main>',
-    '</body>',
-    '</html>',
-    '',
-  ].join('\n');
-}
-
 export const writeBlocks = (blocks: readonly Block[]): string =>
   shownOn('pages', blocks).map(block).join('\n');
 
@@ -58,14 +29,6 @@ export function escapeHtml(text: string): string {
     .replace(/>/g, '&gt;')
     .replace(/"/g, '&quot;')
     .replace(/'/g, '&#39;');
-}
-
-function contents(blocks: readonly Block[]): string {
-  const links = blocks.flatMap((item) => {
-    if (item.kind === 'heading') return [`<a href="#${item.id}">${escapeHtml(item.text.split(':')[0]!)}</a>`];
-    return item.kind === 'chart' ? [`<a class="sub" href="#${item.name}">${escapeHtml(item.title)}</a>`] : [];
-  });
-  return `<nav aria-label="Contents">${links.join(' ')}</nav>`;
 }
 
 function block(item: Block): string {
@@ -134,13 +97,13 @@ function tableCell(it: Cell, align: string): string {
   return `<td class="${align}">${text}${small}</td>`;
 }
 
-function chart(item: ChartBlock): string {
-  const title = escapeHtml(item.title);
+/** A chart has its finding as its title, so the figure needs no heading. */
+function chart({ name, finding, question, howToRead, notes, svg }: ChartBlock): string {
+  const help = [`${question} ${howToRead}`, ...notes].map((text) => `<p>${escapeHtml(text)}</p>`);
   return [
-    `<figure id="${item.name}">`,
-    `<h3>${title}</h3><p class="chart-question">${escapeHtml(item.question)}</p>`,
-    `<div class="scroll picture" role="img" tabindex="0" aria-label="${title}">${item.svg}</div>`,
-    `<figcaption><b>How to read it.</b> ${escapeHtml(item.howToRead)}</figcaption>`,
+    `<figure id="${name}">`,
+    `<div class="scroll picture" role="img" tabindex="0" aria-label="${escapeHtml(finding)}">${svg}</div>`,
+    `<figcaption><details><summary>How to read this chart</summary>${help.join('')}</details></figcaption>`,
     '</figure>',
   ].join('\n');
 }

@@ -11,6 +11,7 @@ import {
   requiredBlocks,
   unknownBlocks,
 } from './hunt-tables.js';
+import { huntOverview } from './hunt-overview.js';
 import { howOften, regressionsText, seedsText, shrunkText, totalsText, warningsOf } from './hunt-text.js';
 import {
   type Block,
@@ -18,7 +19,7 @@ import {
   type Drawn,
   note,
   only,
-  type Page,
+  type ResultPage,
   paragraph,
   question,
   right,
@@ -33,13 +34,14 @@ import { printed } from './terminal.js';
 const FAILURES_MAX = 50;
 const SEEDS_MAX = 200;
 
-export function composeHunt(result: HuntResult, drawn: Drawn): Page {
+export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
   const shown = result.failures.slice(0, FAILURES_MAX);
   const more = result.failures.length - shown.length;
   const past = regressionsText(result);
   const warnings = warningsOf(result);
   return {
     title: result.scenario,
+    overview: huntOverview(result, drawn),
     blocks: [
       ...question(result),
       { kind: 'verdict', verdict: result.verdict, text: `${totalsText(result)}.`, reasons: result.reasons },

@@ -65,8 +65,12 @@ const sizeText = ({ faults, operations }: CaseSize): string =>
 export const neverReached = ({ conditions }: Pick<HuntResult, 'conditions'>): readonly string[] =>
   conditions.filter(({ seeds }) => seeds === 0).map(conditionName);
 
-/** Warnings about missing coverage. A required condition that was not reached affects the verdict instead. */
-export function warningsOf(result: HuntResult): readonly string[] {
+/**
+ * Warnings about missing coverage. A required condition that was not reached affects the verdict instead.
+ *
+ * @param isBrief whether one warning names all conditions that were never reached
+ */
+export function warningsOf(result: HuntResult, isBrief = false): readonly string[] {
   const required = new Set(result.required.map(({ condition }) => condition));
   const missed = neverReached(result).filter((condition) => !required.has(condition));
   const idle = result.faults.filter(({ drawn, hit }) => drawn > 0 && hit === 0);
@@ -78,7 +82,9 @@ export function warningsOf(result: HuntResult): readonly string[] {
   const short = done < share;
   return [
     ...(short ? [`only ${formatCount(done)} of ${formatCount(share, 'seed')} were run`] : []),
-    ...missed.map((condition) => `never reached: ${condition}`),
+    ...(isBrief && missed.length > 1
+      ? [`${formatCount(missed.length)} conditions were never reached: ${missed.join('; ')}`]
+      : missed.map((condition) => `never reached: ${condition}`)),
     ...(idle.length === 0 ? [] : [`faults that never hit a node: ${listed(idle.map(nameOfIdle))}`]),
   ];
 }

@@ -4,7 +4,8 @@
  * The output is deterministic. Vega and the PNG renderer are loaded when the first chart is drawn.
  */
 
-import type { Chart } from '../../src/analysis/results/chart.js';
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import {
   type Choice,
@@ -23,11 +24,11 @@ import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
-import { writeHtml } from './html.js';
+import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
 import { composeLimit } from './limit-page.js';
-import { writeMarkdown } from './markdown.js';
-import type { Block, ChartBlock, Drawn, Page } from './page.js';
+import { writeMarkdown } from './markdown-report.js';
+import type { Block, ChartBlock, Drawn, ResultPage } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
 import { composeSweep } from './sweep-page.js';
@@ -43,7 +44,9 @@ export interface ReportOptions {
   readonly families?: FamilyCharts;
   /** Also writes charts as PNG. */
   readonly png?: boolean;
-  /** Blocks to show after the verdict. */
+  /** What the scenario assumes. */
+  readonly assumptions?: readonly Assumption[];
+  /** Blocks to add to the last section, which says how to reproduce the result. */
   readonly more?: readonly Block[];
 }
 
@@ -65,33 +68,27 @@ type Choose<Data> = (
 const reportOf =
   <Data>(
     chosen: Choose<Data>,
-    compose: (data: Data, drawn: Drawn) => Page,
+    compose: (data: Data, drawn: Drawn) => ResultPage,
     csv: (data: Data) => string,
     systems?: (data: Data) => readonly [Source, readonly Variant[]],
   ) =>
   async (result: Data, options: ReportOptions = {}): Promise<Report> => {
     const data = printableData(result);
-    const { families = [] } = options;
+    const { families = [], assumptions = [] } = options;
     const choice = chosen(data, options.charts, families);
     const files: Files = new Map();
     const charts = await draw(data, choice, options, files);
+    // A chart with nothing to show is mentioned only if the scenario asks for it.
+    const empty = choice.empty.filter(({ name }) => options.charts?.includes(name));
     const missing = [
-      ...choice.empty.map((chart) => `${chart.title}: omitted, because there are no ${chart.needs}.`),
+      ...empty.map((chart) => `${chart.title}: omitted, because there are no ${chart.needs}.`),
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
     const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
-    const { title, blocks } = compose(data, { charts, missing, system, families });
-    const page = {
-      title,
-      blocks: blocks.flatMap((block) =>
-        block.kind === 'verdict' ? [block, ...(options.more ?? [])] : [block],
-      ),
-    };
-    files.set('report.html', writeHtml(page));
-    files.set(
-      'report.md',
-      writeMarkdown(page, (name) => `charts/${name}.svg`),
-    );
+    const composed = compose(data, { charts, missing, system, families });
+    const page = { ...composed, blocks: [...composed.blocks, ...(options.more ?? [])] };
+    files.set('report.html', writeHtml(page, assumptions));
+    files.set('report.md', writeMarkdown(page, assumptions));
     files.set('rows.csv', csv(data));
     return { files, unknownCharts: choice.unknown };
   };
@@ -143,10 +140,16 @@ async function draw<Data>(
       const { png } = await import('./png.js');
       files.set(`charts/${chart.name}.png`, await png(svg));
     }
-    const { name, title, question, howToRead } = chart;
-    blocks.push({ kind: 'chart', name, title, question, howToRead: howToRead(data), svg });
+    const { name, question, howToRead } = chart;
+    blocks.push({ kind: 'chart', name, question, howToRead: howToRead(data), svg, ...textsOf(spec, chart) });
   }
   return blocks;
+}
+
+/** The title and the notes that `frame` has put into a specification. A family's chart may have neither. */
+function textsOf(spec: Spec, chart: { readonly title: string }): Pick<ChartBlock, 'finding' | 'notes'> {
+  const { title, usermeta } = spec as { title?: { text?: string | string[] }; usermeta?: { notes?: string[] } };
+  return { finding: [title?.text ?? chart.title].flat().join(' '), notes: usermeta?.notes ?? [] };
 }
 
 async function drawSystems(

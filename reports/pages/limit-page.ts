@@ -12,6 +12,7 @@ import {
 } from '../charts/limit-text.js';
 import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
 import { searchBlocks } from './decision-pages.js';
+import { limitOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
@@ -20,7 +21,7 @@ import {
   type Drawn,
   left,
   note,
-  type Page,
+  type ResultPage,
   question,
   right,
   table,
@@ -30,7 +31,7 @@ import {
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
 
-export function composeLimit(result: LimitResult, drawn: Drawn): Page {
+export function composeLimit(result: LimitResult, drawn: Drawn): ResultPage {
   const { notes = [] } = result;
   const texts = [
     limitFinding(result),
@@ -40,6 +41,7 @@ export function composeLimit(result: LimitResult, drawn: Drawn): Page {
   ];
   return {
     title: result.scenario,
+    overview: limitOverview(result, drawn),
     blocks: [
       ...question(result),
       { kind: 'answer', texts },

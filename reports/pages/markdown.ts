@@ -1,22 +1,10 @@
-/**
- * Writes a page as Markdown (CommonMark with tables) with charts as separate files. All text is escaped by {@link
- * escapeMarkdown}.
- */
+/** Writes blocks as Markdown (CommonMark with tables). All text is escaped by {@link escapeMarkdown}. */
 import { seconds } from '../charts/text.js';
 import { addressOf, type Block, type Cell, factTable, type Page, shownOn, type Table } from './page.js';
 import { printable } from './printable.js';
 
-/** `chartFile` returns the path of a chart's image, relative to the Markdown file. */
-export function writeMarkdown(page: Page, chartFile: (name: string) => string): string {
-  const parts = shownOn('pages', page.blocks).map((item) => block(item, chartFile));
-  return `${[`# ${escapeMarkdown(page.title)}`, ...parts].join('\n\n')}\n`;
-}
-
-/** Writes blocks without a page; they must not contain charts. */
-export const writeBlocks = (blocks: readonly Block[]): string =>
-  shownOn('pages', blocks)
-    .map((item) => block(item, () => ''))
-    .join('\n\n');
+/** A chart refers to its file in the folder `charts`. */
+export const writeBlocks = (blocks: readonly Block[]): string => shownOn('pages', blocks).map(block).join('\n\n');
 
 /** Escapes a line of plain text, so that nothing is interpreted as markup or HTML. */
 export function escapeMarkdown(text: string): string {
@@ -38,7 +26,7 @@ export function escapeMarkdown(text: string): string {
   );
 }
 
-function block(item: Block, chartFile: (name: string) => string): string {
+function block(item: Block): string {
   switch (item.kind) {
     case 'heading':
       return `## ${escapeMarkdown(item.text)}`;
@@ -67,19 +55,12 @@ function block(item: Block, chartFile: (name: string) => string): string {
       return `[${escapeMarkdown(item.text)}](${addressOf(item.path)})`;
     case 'table':
       return table(item);
-    case 'chart': {
-      const title = escapeMarkdown(item.title);
-      return [
-        `### ${title}`,
-        escapeMarkdown(item.question),
-        `![${title}](${chartFile(item.name)})`,
-        `*How to read it.* ${escapeMarkdown(item.howToRead)}`,
-      ].join('\n\n');
-    }
+    case 'chart':
+      return `![${escapeMarkdown(item.finding)}](charts/${item.name}.svg)`;
     case 'details':
       return [
         `**${escapeMarkdown(item.summary)}**`,
-        ...shownOn('pages', item.blocks).map((inner) => block(inner, chartFile)),
+        ...shownOn('pages', item.blocks).map(block),
       ].join('\n\n');
   }
 }

@@ -8,12 +8,18 @@
 import type { InformationalResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import type { FamilyCharts } from '../charts/index.js';
+import type { Overview } from './overview.js';
 import { printable } from './printable.js';
 import { verdictLabel } from './terminal-text.js';
 
 export interface Page {
   readonly title: string;
   readonly blocks: readonly Block[];
+}
+
+/** The page of a command's result. The blocks are the complete result, which `--verbose` prints. */
+export interface ResultPage extends Page {
+  readonly overview: Overview;
 }
 
 export type Block = Content & {
@@ -96,9 +102,12 @@ export interface Cell {
 export interface ChartBlock {
   readonly kind: 'chart';
   readonly name: string;
-  readonly title: string;
+  /** The title that is drawn in the chart. */
+  readonly finding: string;
   readonly question: string;
   readonly howToRead: string;
+  /** Remarks on this result that have no room in the chart. */
+  readonly notes: readonly string[];
   readonly svg: string;
 }
 
@@ -145,12 +154,16 @@ export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell =>
 });
 
 /** The scenario's question, if it has one, and the settings that override its file. */
-export function question(
-  { question: questionText }: { readonly question: string },
+export function questionText(
+  { question: asked }: { readonly question: string },
   settings: readonly string[] = [],
-): Block[] {
+): string {
   const set = settings.length === 0 ? [] : [`Overrides: ${settings.join(', ')}.`];
-  const text = [questionText, ...set].filter((part) => part !== '').join(' ');
+  return [asked, ...set].filter((part) => part !== '').join(' ');
+}
+
+export function question(...parts: Parameters<typeof questionText>): Block[] {
+  const text = questionText(...parts);
   return text === '' ? [] : [{ kind: 'question', text }];
 }
 
@@ -199,7 +212,7 @@ export interface Drawn {
 
 export const chartBlocks = ({ charts, missing }: Drawn): Block[] =>
   only('pages', [
-    { kind: 'heading', text: 'Charts', id: 'charts' },
+    { kind: 'heading', text: 'Other charts', id: 'charts' },
     ...charts,
     ...missing.map((text) => note(text)),
   ]);

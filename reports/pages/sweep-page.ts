@@ -22,7 +22,8 @@ import {
   left,
   note,
   only,
-  type Page,
+  type ResultPage,
+  questionText,
   paragraph,
   question,
   right,
@@ -32,6 +33,8 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { busiestStations, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
+import { basisOf } from './overview.js';
+import { axesOf, namingParameters, sweepOverview } from './sweep-overview.js';
 import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
 
@@ -44,18 +47,22 @@ const REASONS_MAX = 6;
 const NAMED_MAX = 12;
 /** Maximum number of points named per reason. */
 const PLACES_MAX = 2;
-/** Maximum number of columns in a table of two parameters. */
-const ACROSS_MAX = 7;
 
-export function composeSweep(result: SweepResult, drawn: Drawn): Page {
+export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
   const found = findings(sweepChartsFor(result, drawn.families ?? []), result);
   const informational = informationalTables(result);
   const points = pointTables(result);
+  const outcome = verdict(result);
   return {
     title: result.scenario,
+    overview: {
+      question: questionText(result, fixedSettings(result)),
+      ...sweepOverview(result, found, outcome),
+      ...{ basis: basisOf(result), rerun: result.rerun, files: result.files, charts: drawn.charts },
+    },
     blocks: [
       ...question(result, fixedSettings(result)),
-      verdict(result),
+      outcome,
       ...(result.unlisted === undefined ? [] : [coarser(result)]),
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
       ...informational,
@@ -84,13 +91,7 @@ const coarser = ({ points }: SweepResult): Block =>
 const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
   parameters.flatMap(({ path, values }) => (values.length === 1 ? [`${path}=${values[0]!.text}`] : []));
 
-/** Returns the indices of the parameters that vary between points. If none varies, returns all indices. */
-function namingParameters(result: SweepResult): readonly number[] {
-  const varying = varyingParameters(result);
-  return varying.length > 0 ? varying : result.parameters.map((_, i) => i);
-}
-
-function verdict(result: SweepResult): Block {
+function verdict(result: SweepResult): Extract<Block, { kind: 'verdict' }> {
   const { points, pointsAll, unlisted } = result;
   const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
   const done = `${pointsDone(result)} of ${counted(pointsAll, 'point')} in ${counted(runs, 'run')}`;
@@ -140,22 +141,15 @@ function pointTables(result: SweepResult): Block[] {
   return titled('Points', 'points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
 }
 
-/**
- * Builds a table of one metric over two parameters. The parameter with fewer values supplies the columns. Returns no
- * blocks if there would be too many columns.
- */
+/** Builds a table of one metric over two parameters. Returns no blocks if there would be too many columns. */
 function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): Block[] {
-  const varying = varyingParameters(result);
-  if (varying.length !== 2 || main === undefined) return [];
-  const valuesOf = (i: number) => [...new Set(result.points.map(({ at }) => at[i]!))].sort((a, b) => a - b);
-  const [first, second] = varying as [number, number];
-  const [column, line] = valuesOf(first).length < valuesOf(second).length ? [first, second] : [second, first];
-  const across = valuesOf(column);
-  if (across.length > ACROSS_MAX) return [];
-  const rows = valuesOf(line).map((y) => [
+  const axes = axesOf(result);
+  if (axes === undefined || main === undefined) return [];
+  const { column, line, across, down, pointAt } = axes;
+  const rows = down.map((y) => [
     valueText(result, line, y),
     ...across.map((x) => {
-      const point = result.points.find(({ at }) => at[column] === x && at[line] === y);
+      const point = pointAt(x, y);
       return point === undefined ? 'not run' : metricCell(point, main.rowOf(point));
     }),
   ]);

@@ -4,8 +4,9 @@
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
-import { type Block, type Drawn, type Page, shownOn } from './page.js';
+import { type Block, type Drawn, type Page, type ResultPage, shownOn } from './page.js';
 import { printable } from './printable.js';
+import { overviewLines } from './terminal-overview.js';
 import { tableLines } from './terminal-table.js';
 import { type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
@@ -13,6 +14,8 @@ export interface TerminalOptions {
   /** Number of columns, at least 40. */
   readonly width: number;
   readonly color: boolean;
+  /** Whether to print the complete result instead of the overview. */
+  readonly verbose?: boolean;
 }
 
 const PLAIN: TerminalOptions = { width: 80, color: false };
@@ -27,11 +30,15 @@ const OWN_SECTION: ReadonlySet<Block['kind']> = new Set([
   'facts',
 ]);
 
-/** The terminal output of a command: its page, without charts. */
+/** The terminal output of a command: the overview of its page, or with `verbose` the whole page without charts. */
 export const printed =
-  <Data>(compose: (data: Data, drawn: Drawn) => Page) =>
-  (data: Data, options: TerminalOptions & Pick<Drawn, 'families'>): string =>
-    writeTerminal(compose(data, { charts: [], missing: [], families: options.families }), options);
+  <Data>(compose: (data: Data, drawn: Drawn) => ResultPage) =>
+  (data: Data, options: TerminalOptions & Pick<Drawn, 'families'>): string => {
+    const page = compose(data, { charts: [], missing: [], families: options.families });
+    if (options.verbose) return writeTerminal(page, options);
+    const width = Math.max(WIDTH_MIN, options.width);
+    return `${overviewLines(page.title, page.overview, width, painter(options.color)).join('\n')}\n`;
+  };
 
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {

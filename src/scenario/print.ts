@@ -33,7 +33,9 @@ import { NOT_WITH_SCRIPT } from './read/script.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
-type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
+export type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
+
+type Fields = Readonly<Record<string, Tree>>;
 
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
@@ -129,7 +131,7 @@ function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup
     : paramsInEffect(model, Object.fromEntries(rest));
 }
 
-function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Tree {
+export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Fields {
   const model = models.get(group.model);
   const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
   const used = model?.appliesWhen ? paramsInEffect(model, group.params) : group.params;
@@ -226,7 +228,7 @@ const withoutDefaults = (network: Link): Tree & object =>
     ),
   );
 
-function clientTree(group: ClientGroup, runDuration: number): Tree {
+export function clientTree(group: ClientGroup, runDuration: number): Fields {
   const transactions = Object.entries(group.transactions ?? {}).map(([f, kind]) => [
     f,
     printTransaction(kind),

@@ -163,6 +163,7 @@ program
   .command('merge')
   .description('combine the results of a hunt that was split with --shard')
   .argument('<part...>', 'the result folder or result.json of each shard')
+  .addOption(verbose())
   .option('--json', 'print the result as one JSON object')
   .option('--out <folder>', 'folder for results', 'out')
   .addOption(junit())

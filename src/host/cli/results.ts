@@ -9,7 +9,8 @@ import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Experiment } from '../../experiment/experiment.js';
 import { datasetsIn } from '../../scenario/family.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { assumptionsOf } from '../../scenario/assumptions.js';
+import type { LoadedScenario } from '../../scenario/source.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
 import { pasteable } from '../files/pasteable.js';
@@ -45,6 +46,7 @@ export const nameOf = (file: string): string => basename(file).replace(/\.ya?ml$
 /** Output options of a command. */
 export interface OutputOptions {
   readonly json?: boolean;
+  readonly verbose?: boolean;
   readonly out: string;
   readonly report: boolean;
   readonly png?: boolean;
@@ -68,7 +70,7 @@ export async function keepAndPrint<R extends Result>(
   { home, name }: Place,
   contents: () => Promise<Contents>,
   text: Text<R>,
-  { json = false }: Pick<OutputOptions, 'json'>,
+  { json = false, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
 ): Promise<R> {
   let written = result;
   let problem: unknown;
@@ -77,7 +79,7 @@ export async function keepAndPrint<R extends Result>(
   } catch (error) {
     problem = error;
   }
-  print(written, text, json);
+  print(written, (each, terminal) => text(each, { ...terminal, verbose }), json);
   if (problem !== undefined) throw problem;
   return written;
 }
@@ -120,7 +122,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 
 /** Builds the output files of an experiment: the history, tables and traces of the reported run, and the report. */
 export async function contentsOf(
-  scenario: Scenario,
+  { scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>,
   { report: data, record, traces }: Experiment,
   options: OutputOptions & Pick<ReportOptions, 'more'>,
 ): Promise<Contents> {
@@ -138,7 +140,7 @@ export async function contentsOf(
     contents.set('spans.perfetto.json', traceEventsJson(traces));
   }
   const chosen = { ...options, families, ...(charts.length > 0 && { charts }) };
-  return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));
+  return withReport(contents, options, ({ renderReport }) => renderReport(data, { ...chosen, assumptions: assumptionsOf({ scenario, models }) }));
 }
 
 /** Hashes the parts to a name of 12 hex digits. */

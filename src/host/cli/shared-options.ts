@@ -57,6 +57,7 @@ export function common(command: Command): Command {
       'send the runs to workers through this job queue, such as redis://host:6379; see foretell worker',
       someText('--on'),
     )
+    .addOption(verbose())
     .option('--json', 'print the result as one JSON object per file')
     .option('--out <folder>', 'folder for results', 'out')
     .option('--no-report', 'skip the report; write only the result and the history')
@@ -69,6 +70,10 @@ export function common(command: Command): Command {
         .default('fast'),
     )
     .option('--shuffle-ties', 'run simultaneous events in a random order that depends on the seed');
+}
+
+export function verbose(): Option {
+  return new Option('--verbose', 'print the complete result instead of a summary');
 }
 
 export function sensitivity(): Option {

@@ -6,6 +6,7 @@
 
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
+import type { Assumption } from '../../../analysis/results/assumption.js';
 import { compareScenarios } from '../../../experiment/compare/run.js';
 import type { Both } from '../../../experiment/compare.js';
 import { labelsOf } from '../../../experiment/sweep.js';
@@ -14,6 +15,7 @@ import { combineDigests } from '../../../kernel/digest.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { EXIT, exitOf, UsageError } from '../exit.js';
 import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
@@ -66,7 +68,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { home, name: `compare-runs-${result.seeds.length}-${digest.slice(0, 8)}` },
     () =>
       withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
-        of.renderComparison(result, options),
+        of.renderComparison(result, { ...options, assumptions: assumptionsOfBoth(loaded) }),
       ),
     comparisonSummary,
     options,
@@ -74,6 +76,16 @@ export async function compare(a: string, b: string | undefined, options: Compare
   return result.notes === undefined && !interrupted
     ? exitOf([result.a.verdict, result.b.verdict])
     : EXIT.interrupted;
+}
+
+/** The assumptions of both designs. One that only one design has is marked with the design's letter. */
+function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
+  const [a, b] = [assumptionsOf(loaded[0]), assumptionsOf(loaded[1])];
+  const isIn = (all: readonly Assumption[], { topic, text }: Assumption) =>
+    all.some((each) => each.topic === topic && each.text === text);
+  const own = (letter: string, all: readonly Assumption[], others: readonly Assumption[]) =>
+    all.filter((each) => !isIn(others, each)).map((each) => ({ ...each, topic: `${each.topic} (${letter})` }));
+  return [...own('A', a, b), ...own('B', b, a), ...a.filter((each) => isIn(b, each))];
 }
 
 /**

@@ -4,6 +4,7 @@ import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { runLimit } from '../../../experiment/limit/run.js';
 import { tryFolder } from '../../files/read-write.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
@@ -37,12 +38,13 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, request }, runner));
   if (found === undefined) return EXIT.interrupted;
   const result = { ...found.result, notes: [...notes, ...found.result.notes!] };
+  const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
   await keepAndPrint(
     result,
     { home, name: `limit-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
-        of.renderLimit(result, options),
+        of.renderLimit(result, { ...options, assumptions }),
       ),
     limitSummary,
     options,

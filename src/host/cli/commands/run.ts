@@ -53,7 +53,7 @@ export async function runFile(
     ran.result,
     { home, name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}` },
     async () => {
-      const contents = await contentsOf(ran.scenario, ran, {
+      const contents = await contentsOf({ ...loaded, scenario: ran.scenario }, ran, {
         ...options,
         more: wayToPage(file, loaded, options),
       });

@@ -4,6 +4,7 @@ import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { runSizing } from '../../../experiment/size/run.js';
 import { tryFolder } from '../../files/read-write.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
@@ -39,12 +40,13 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
   });
   if (sized === undefined) return EXIT.interrupted;
   const { result, undecided, interrupted } = sized;
+  const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
   await keepAndPrint(
     result,
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
-        of.renderSizing(result, options),
+        of.renderSizing(result, { ...options, assumptions }),
       ),
     sizingSummary,
     options,

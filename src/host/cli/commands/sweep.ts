@@ -13,8 +13,10 @@ import { formatCount } from '../../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
 import { planSweep, type SweepPlan, type SweepRequest } from '../../../experiment/sweep/plan.js';
 import { runSweep } from '../../../experiment/sweep/run.js';
+import { firstFew, listed } from '../../../kernel/text.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, exitOf } from '../exit.js';
@@ -26,6 +28,8 @@ import { openStore } from '../store.js';
 export interface SweepOptions extends Omit<SweepRequest, 'report'>, OutputOptions, RunnerOptions {
   readonly resume?: boolean;
 }
+
+const VALUES_MAX = 8;
 
 /** Returns the exit code. */
 export async function sweep(file: string, options: SweepOptions): Promise<number> {
@@ -42,8 +46,10 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
-  const { families } = await loadModels(source.modelFiles([]));
-  const contents = () => contentsOf(result, store, { ...options, families });
+  const { families, models } = await loadModels(source.modelFiles([]));
+  const swept = plan.parameters.map(({ label, values }) => `${label} (${firstFew(values.map(({ text }) => text), VALUES_MAX)})`);
+  const assumptions = assumptionsOf({ scenario: plan.scenario, models }, `The sweep sets ${listed(swept)}`);
+  const contents = () => contentsOf(result, store, { ...options, families, assumptions });
   await keepAndPrint(
     result,
     place,
@@ -57,7 +63,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
 async function contentsOf(
   result: SweepResult,
   all: Iterable<SweepPoint>,
-  options: OutputOptions & Pick<ReportOptions, 'families'>,
+  options: OutputOptions & Pick<ReportOptions, 'families' | 'assumptions'>,
 ): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));

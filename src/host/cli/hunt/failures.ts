@@ -81,5 +81,5 @@ function timelineOf(
   const { seed } = scenario;
   const experiment = createExperiment(scenario, models, { ...common, seeds: [seed], version, file });
   experiment.add(runOne(scenario, models, seed, common));
-  return contentsOf(scenario, experiment.conclude(), options);
+  return contentsOf({ scenario, models }, experiment.conclude(), options);
 }

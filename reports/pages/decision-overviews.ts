@@ -1,0 +1,112 @@
+/** The overviews of `foretell compare`, `size` and `limit`. */
+
+import type { LimitResult } from '../../src/analysis/results/limit.js';
+import { counterpart, isRowOf } from '../../src/analysis/results/subject.js';
+import type { ComparedRow, ComparisonResult, Search, SizingResult } from '../../src/analysis/results/sweep.js';
+import { worst } from '../../src/analysis/verdict.js';
+import { comparedName, comparisonFinding, mainRow, oneSidedTexts, sideOf, sideText, signed } from '../charts/comparison-text.js';
+import { afterText, beyondText, bottleneckText, limitFinding, loadText, needsText } from '../charts/limit-text.js';
+import { lastSteps, metricName, nextCheaperText, runsNeededTexts, sizingFinding, unevaluatedTexts } from '../charts/sizing.js';
+import { MAXIMUM_REPORTED } from '../charts/text.js';
+import { measuredCell } from './metric-cells.js';
+import { basisOf, type Check, type Overview, type Remark, remark, SIGNS, sentence, worstFirst } from './overview.js';
+import { type Drawn, left, questionText, right, table, verdictCell } from './page.js';
+import { sensitivityRemarks } from './sensitivity.js';
+
+const METRICS_MAX = 6;
+/** The number of tested values that are shown on each side of the answer. */
+const AROUND = 2;
+
+export function comparisonOverview(result: ComparisonResult, { charts }: Drawn): Overview {
+  const { a, b, rows, rerun, files } = result;
+  const differs = ({ verdict }: ComparedRow) => verdict === 'lower' || verdict === 'higher';
+  const main = mainRow(result);
+  const others = rows.filter((row) => row !== main && differs(row) && row.operation === 'all');
+  const body = [...(main ? [main] : []), ...others].slice(0, METRICS_MAX).map((row) => [
+    comparedName(row),
+    ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
+    differs(row) && row.difference !== null ? signed(row.difference, row.unit) : differs(row) ? row.verdict : 'not significant',
+  ]);
+  const columns = ['Metric', right('A', 10), right('B', 10), right('B − A', 9)];
+  const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
+    first === undefined ? [] : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, first),
+  );
+  return {
+    question: questionText(result),
+    answer: sentence(comparisonFinding(result)),
+    warnings: [...(result.notes ?? []), ...oneSidedTexts(result)].map(sentence),
+    checks: comparedChecks(result),
+    numbers: { table: table(columns, body), noun: 'metric' },
+    findings: [
+      remark('Designs', `A: ${a.name}; B: ${b.name}`),
+      ...reasons,
+      ...sensitivityRemarks(result.sensitivity),
+      remark('Finding', `${rows.filter(differs).length} of ${rows.length} metrics differ significantly`),
+    ],
+    steps: [],
+    ...{ basis: basisOf(result), rerun, files, charts },
+  };
+}
+
+/** The expectations of both designs, each with its result in A and in B. */
+function comparedChecks(result: ComparisonResult): Check[] {
+  const { a: { expectations: ofA = [] }, b: { expectations: ofB = [] } } = result;
+  const all = [...ofA, ...ofB.filter(({ text }) => ofA.every((each) => each.text !== text))];
+  const checks = all.map(({ text, metric }): Check => {
+    const row = metric && result.rows.find((each) => isRowOf(metric, each));
+    const sides = (['a', 'b'] as const).flatMap((side) => {
+      const { verdict } = result[side].expectations?.find((each) => each.text === text) ?? {};
+      return verdict === undefined ? [] : { side, verdict };
+    });
+    const observed = sides.map(
+      ({ side, verdict }) => `${side.toUpperCase()} ${SIGNS[verdict]}${row ? ` ${sideText(row, side)}` : ''}`,
+    );
+    return { verdict: worst(sides.map(({ verdict }) => verdict)), text, observed: observed.join(', ') };
+  });
+  return worstFirst(checks);
+}
+
+export const sizingOverview = (result: SizingResult, drawn: Drawn): Overview => ({
+  ...searchOverview(result, drawn),
+  answer: sentence(sizingFinding(result)),
+  findings: [...ifAny('Margin', nextCheaperText(result)), ...sensitivityRemarks(result.sensitivity)],
+});
+
+export function limitOverview(result: LimitResult, drawn: Drawn): Overview {
+  const overloads = result.overloads.map(
+    (each) => `at ${loadText(result, each.load)} (${each.factor} × the limit): ${afterText(each)}`,
+  );
+  return {
+    ...searchOverview(result, drawn),
+    answer: sentence(limitFinding(result)),
+    findings: [
+      ...ifAny('Bottleneck', bottleneckText(result)),
+      ...ifAny('Overload', overloads.join('; ') || undefined),
+      ...ifAny('Margin', beyondText(result)),
+    ],
+    steps: [...runsNeededTexts(result).map((text) => remark('Next', text)), ...ifAny('Next', needsText(result))],
+  };
+}
+
+const ifAny = (label: string, text: string | undefined): Remark[] => (text === undefined ? [] : [remark(label, text)]);
+
+/** What `size` and `limit` have in common. The table has the tested values that are nearest to the answer. */
+function searchOverview(result: SizingResult | LimitResult, { charts }: Drawn): Omit<Overview, 'answer' | 'findings'> {
+  const { answer, unit, parameter, notes = [], rerun, files } = result;
+  const steps = lastSteps(result);
+  const at = steps.findIndex(({ number }) => number === answer?.number);
+  const near = at < 0 ? steps : steps.slice(Math.max(0, at - AROUND), at + AROUND + 1);
+  const rows = near.map((step) => {
+    const { brief: _, ...cell } = measuredCell({ ...step, unit });
+    return [step.text, cell, verdictCell(step.verdict, step === steps[at] ? { small: '(answer)' } : {})];
+  });
+  const columns = [parameter.label, right(metricName(result), 10, { interval: '95 % interval' }), left('Verdict', 9)];
+  return {
+    question: questionText(result),
+    warnings: [...notes, ...unevaluatedTexts(result), ...(result.maximum ? [MAXIMUM_REPORTED] : [])].map(sentence),
+    checks: [],
+    numbers: { table: table(columns, rows), noun: 'value' },
+    steps: runsNeededTexts(result).map((text) => remark('Next', text)),
+    ...{ basis: basisOf(result), rerun, files, charts },
+  };
+}

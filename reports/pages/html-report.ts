@@ -1,0 +1,114 @@
+/**
+ * Writes a result as a self-contained HTML file: the overview, the system diagram, a few charts, and then every section
+ * of the page, collapsed.
+ *
+ * The file has no scripts or external resources, so it works offline, in email and under a strict content security
+ * policy. Lists and pictures outside the collapsed sections are limited, so that the length of the report is too.
+ */
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import { formatCount } from '../../src/analysis/format.js';
+import { short } from '../charts/text.js';
+import { escapeHtml, POLICY, writeBlocks } from './html.js';
+import { REPORT_STYLE, STYLE } from './html-style.js';
+import { type Check, checkText, distinctLabels, type Overview, type Remark, SIGNS } from './overview.js';
+import { type Block, type ChartBlock, capped, type ResultPage, shownOn, table, titled } from './page.js';
+
+/** Limits that keep the overview on one screen. */
+const SHOWN_MAX = { checks: 6, findings: 3, rows: 12, charts: 5, characters: 330 };
+
+export function writeHtml({ title, overview, blocks }: ResultPage, assumptions: readonly Assumption[]): string {
+  const { diagram, numbers } = overview;
+  const [lead, ...others] = overview.charts.slice(0, SHOWN_MAX.charts);
+  const featured = new Set([lead, diagram, ...others].map((chart) => chart?.name));
+  const numbersTable = numbers ? `<div class="numbers">${writeBlocks(capped(numbers.table, SHOWN_MAX.rows))}</div>` : '';
+  const proof = lead === undefined ? numbersTable : writeBlocks([lead]) + numbersTable;
+  const rows = assumptions.map(({ topic, text }) => [topic, text]);
+  const assumed = titled('Assumptions', 'assumptions', capped(table(['Topic', 'Assumption'], rows), Infinity));
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    '<link rel="icon" href="data:,">',
+    `<title>${escapeHtml(title)}</title>`,
+    `<style>${STYLE}${REPORT_STYLE}</style>`,
+    '</head>',
+    '<body>',
+    '<main>',
+    '<section class="overview">',
+    `<div class="summary">${summary(title, overview)}</div>`,
+    proof === '' ? '' : `<div class="proof">${proof}</div>`,
+    '</section>',
+    diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
+    others.length > 0 ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>` : '',
+    '<section class="details"><h2>Details</h2>',
+    ...sectionsOf([...without(featured, blocks), ...assumed]).map(collapsed),
+    '</section>',
+    '</main>',
+    '</body>',
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+function summary(title: string, overview: Overview): string {
+  const { question, verdict, answer, warnings, checks, findings, steps, basis } = overview;
+  const label = verdict ?? 'answer';
+  const more = checks.length - SHOWN_MAX.checks;
+  const remarks = distinctLabels([...findings.slice(0, SHOWN_MAX.findings), ...steps]);
+  return [
+    `<h1>${escapeHtml(title)}</h1>`,
+    question === '' ? '' : `<p class="question">${escapeHtml(question)}</p>`,
+    `<section class="verdict ${label}"><p><strong>${label}</strong> ${brief(answer)}</p></section>`,
+    warnings.length === 0 ? '' : `<div class="warnings">${warnings.map(warning).join('')}</div>`,
+    checks.length === 0
+      ? ''
+      : `<ul class="checks" aria-label="Expectations">${checks.slice(0, SHOWN_MAX.checks).map(check).join('')}</ul>`,
+    more > 0 ? `<p class="note">The details below list ${formatCount(more, 'more expectation')}.</p>` : '',
+    remarks.length === 0 ? '' : `<dl class="remarks">${remarks.map(remark).join('')}</dl>`,
+    `<p class="note">Based on ${escapeHtml(basis)}.</p>`,
+  ].join('\n');
+}
+
+const brief = (text: string): string => escapeHtml(short(text, SHOWN_MAX.characters));
+
+const warning = (text: string): string => `<p><b>Warning:</b> ${escapeHtml(text)}</p>`;
+
+const check = (each: Check): string =>
+  `<li><b class="sign ${each.verdict}" role="img" aria-label="${each.verdict}">${SIGNS[each.verdict]}</b>` +
+  `<code>${brief(checkText(each))}</code><span>${brief(each.observed)}</span></li>`;
+
+const remark = ({ label, text, isCommand }: Remark): string =>
+  `${label === '' ? '' : `<dt>${escapeHtml(label)}</dt>`}<dd>${isCommand ? `<code>${escapeHtml(text)}</code>` : brief(text)}</dd>`;
+
+/** Removes the charts that the report has already shown. */
+const without = (charts: ReadonlySet<string | undefined>, blocks: readonly Block[]): Block[] =>
+  shownOn('pages', blocks).flatMap((block): Block[] => {
+    if (block.kind === 'details') return [{ ...block, blocks: without(charts, block.blocks) }];
+    return block.kind === 'chart' && charts.has(block.name) ? [] : [block];
+  });
+
+interface Section {
+  readonly id: string;
+  readonly text: string;
+  readonly blocks: Block[];
+}
+
+/** Splits blocks at their headings. The blocks before the first heading give the result in full. */
+function sectionsOf(blocks: readonly Block[]): readonly Section[] {
+  const sections: Section[] = [{ id: 'result', text: 'Result in full', blocks: [] }];
+  for (const block of blocks) {
+    const { blocks: last } = sections.at(-1)!;
+    if (block.kind === 'heading') sections.push({ ...block, blocks: [] });
+    else if (block.kind === 'answer') last.push({ kind: 'list', texts: block.texts });
+    else if (block.kind === 'verdict') last.push({ kind: 'list', texts: [block.text, ...block.reasons] });
+    else if (block.kind !== 'question') last.push(block);
+  }
+  const isLast = ({ id }: Section) => Number(id === 'reproduce');
+  return sections.filter((each) => each.blocks.length > 0).sort((a, b) => isLast(a) - isLast(b));
+}
+
+const collapsed = ({ id, text, blocks }: Section): string =>
+  `<details class="section" id="${id}"><summary>${escapeHtml(text)}</summary>${writeBlocks(blocks)}</details>`;

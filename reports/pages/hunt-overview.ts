@@ -1,0 +1,69 @@
+/** The overview of a hunt: what failed and how to replay it, or how much was searched and what was never reached. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.js';
+import { findings, huntCharts } from '../charts/index.js';
+import { capital, listed } from '../charts/text.js';
+import { howOften, regressionsText, seedsText, shrunkText, totalsText, unchecked, warningsOf } from './hunt-text.js';
+import { type Check, command, type Overview, type Remark, remark, sentence, stopped } from './overview.js';
+import { type Drawn, questionText } from './page.js';
+
+const FAULTS_MAX = 4;
+
+export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
+  const { verdict, failures, regressions, reasons, seeds, digest, rerun, files } = result;
+  const [first] = failures;
+  const past = regressionsText(result);
+  // The reasons begin with the failures, which have their own lines.
+  const others = reasons.filter((text) => failures.every(({ signature }) => !text.startsWith(`${signature}: seed`)));
+  return {
+    question: questionText(result),
+    verdict,
+    answer: first === undefined ? `${capital(totalsText(result))}.` : failureText(first, result),
+    warnings: [
+      ...unchecked(result).map((each) => `${formatCount(each.seeds.length, 'run')} inconclusive: ${each.why}`),
+      ...warningsOf(result, true),
+    ].map(sentence),
+    checks: checksOf(result),
+    findings: [
+      ...(first === undefined ? [] : explained(first)),
+      ...others.map((text) => remark('Reason', text)),
+      ...(past === undefined || regressions.some((each) => each.verdict !== 'pass') ? [] : [remark('Regressions', past)]),
+      ...(first === undefined ? findings(huntCharts, result) : []).map((text) => remark('Coverage', text)),
+    ],
+    steps: first?.minimal ? [command('Replay', first.minimal.replay)] : [],
+    basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
+    ...{ rerun, files, charts },
+  };
+}
+
+function failureText(first: FailureGroup, { failures, seeds }: HuntResult): string {
+  const more = failures.length - 1;
+  const others = more === 0 ? '' : `; the hunt found ${formatCount(more, 'other failure')}`;
+  return `${first.signature} fails in ${howOften(first, seeds)}${others}.`;
+}
+
+function explained({ explanation, minimal }: FailureGroup): Remark[] {
+  if (minimal === null) return [remark('Failure', explanation)];
+  const faults = listed(minimal.faults, FAULTS_MAX) || 'The failure occurs without any injected fault';
+  return [
+    remark('Failure', minimal.explanation),
+    remark('Cause', `${stopped(faults)} ${capital(shrunkText(minimal))}`),
+    ...(minimal.context === '' ? [] : [remark('Context', minimal.context)]),
+  ];
+}
+
+/** The failures, followed by the expectations that no failure names. */
+function checksOf({ failures, expectations, seeds }: HuntResult): Check[] {
+  const held = expectations.filter(({ expectation }) =>
+    failures.every(({ signature }) => !signature.startsWith(expectation)),
+  );
+  return [
+    ...failures.map((each): Check => ({ verdict: 'fail', text: each.signature, observed: howOften(each, seeds) })),
+    ...held.map(({ expectation: text, checked }): Check =>
+      checked === 0
+        ? { verdict: 'inconclusive', text, observed: 'nothing was checked' }
+        : { verdict: 'pass', text, observed: `no violation in ${formatCount(checked, 'check')}` },
+    ),
+  ];
+}

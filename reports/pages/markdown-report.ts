@@ -1,0 +1,45 @@
+/**
+ * Writes a result as a section of a design document: the answer, the evidence with at most three pictures, the
+ * assumptions, and how to reproduce it.
+ */
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import { escapeMarkdown, writeBlocks } from './markdown.js';
+import { checkText, distinctLabels, type Remark, stopped } from './overview.js';
+import { type Block, capped, paragraph, type ResultPage, table, verdictCell } from './page.js';
+
+const PICTURES_MAX = 3;
+const FINDINGS_MAX = 4;
+const ROWS_MAX = 40;
+
+export function writeMarkdown({ title, overview }: ResultPage, assumptions: readonly Assumption[]): string {
+  const { question, verdict, answer, warnings, checks, numbers, findings, steps, charts, diagram } = overview;
+  const rows = checks.map((check) => [checkText(check), verdictCell(check.verdict), check.observed]);
+  const pictures = [...charts.slice(0, 1), ...(diagram ? [diagram] : []), ...charts.slice(1)];
+  const commands = steps.filter(({ isCommand }) => isCommand);
+  const remarks = [...findings.slice(0, FINDINGS_MAX), ...steps.filter(({ isCommand }) => !isCommand)];
+  const parts = [
+    `## ${escapeMarkdown(title)}`,
+    question === '' ? '' : labelled('Question', question),
+    labelled(verdict === undefined ? 'Answer' : `Answer (${verdict.toUpperCase()})`, answer),
+    ...warnings.map((text) => `> ${labelled('Warning', text)}`),
+    writeBlocks([
+      ...capped(table(['Expectation', 'Verdict', 'Observed'], rows), ROWS_MAX),
+      ...(numbers ? capped(numbers.table, ROWS_MAX) : []),
+    ]),
+    remarks.map(({ label, text }) => `- ${labelled(label, text)}`).join('\n'),
+    writeBlocks(pictures.slice(0, PICTURES_MAX)),
+    assumptions.length === 0 ? '' : '### Assumptions',
+    assumptions.map(({ topic, text }) => `- ${labelled(topic, stopped(text))}`).join('\n'),
+    '### How to reproduce',
+    writeBlocks([
+      paragraph(`The result is based on ${overview.basis}.`),
+      { kind: 'code', text: overview.rerun },
+      ...commands.map(code),
+    ]),
+  ];
+  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+const labelled = (label: string, text: string): string => `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
+
+const code = ({ label, text }: Remark): Block => ({ kind: 'code', about: label, text });

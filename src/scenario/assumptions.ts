@@ -1,0 +1,78 @@
+/** Lists what a scenario assumes, in the notation of scenario files, for the readers of a report. */
+
+import { formatCount } from '../analysis/format.js';
+import type { Assumption } from '../analysis/results/assumption.js';
+import { groupRepeated } from '../analysis/results/repeated.js';
+import { firstFew } from '../kernel/text.js';
+import { LINK_DEFAULTS, printLink } from '../language/links/link.js';
+import { durationNotation } from '../language/quantity-format.js';
+import { clientTree, nodeTree, type Tree } from './print.js';
+import { defaultSettings } from './read/params.js';
+import type { Scenario } from './scenario.js';
+import type { LoadedScenario } from './source.js';
+
+const FAULTS_MAX = 8;
+
+/**
+ * The load, the nodes with the parameters that are not defaults, the network, the faults and the models' limits.
+ *
+ * @param varied a sentence that says which values of the scenario the experiment replaces
+ */
+export function assumptionsOf({ scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>, varied?: string): Assumption[] {
+  const { clients, nodes, duration } = scenario;
+  const countOf = (name: string) => nodes.find((group) => group.name === name)?.count;
+  const used = [...new Set(nodes.map(({ model }) => model))].flatMap((name) => models.get(name) ?? []);
+  return [
+    ...(varied === undefined ? [] : [{ topic: 'Varied', text: `${varied}. The other entries describe the scenario file.` }]),
+    ...clients.map((group) => {
+      const { history: _, object: __, ...tree } = clientTree(group, duration);
+      return { topic: `Load from ${group.name}`, text: inline(tree) };
+    }),
+    ...nodes.map((group) => {
+      const model = models.get(group.model);
+      const { model: _, count: __, params, ...rest } = nodeTree(group, models, countOf);
+      const defaults = model && nodeTree({ ...group, params: defaultSettings(model) }, models, countOf).params;
+      const changed = entriesOf(params).filter(
+        ([name, value]) => !entriesOf(defaults).some((each) => inline(each) === inline([name, value])),
+      );
+      const settings = inline({ ...Object.fromEntries(changed), ...rest }) || 'default parameters';
+      return { topic: `Nodes of ${group.name}`, text: `${group.count} × ${group.model}; ${settings}` };
+    }),
+    { topic: 'Network', text: networkText(scenario) },
+    { topic: 'Faults', text: faultsText(scenario) },
+    { topic: 'Duration', text: durationText(scenario) },
+    ...used.flatMap(({ name, leavesOut }) =>
+      leavesOut ? [{ topic: `The model ${name} leaves out`, text: leavesOut }] : [],
+    ),
+  ];
+}
+
+function networkText({ network }: Scenario): string {
+  const { length } = network.links;
+  const { latency, ...rest } = printLink(network);
+  const own = entriesOf(rest).filter(([name, value]) => inline(value) !== inline(printLink(LINK_DEFAULTS)[name]));
+  const links = length === 0 ? '' : `; ${formatCount(length, 'link rule')} with other values`;
+  return inline({ latency, ...Object.fromEntries(own) }) + links;
+}
+
+const faultsText = ({ faults }: Scenario): string =>
+  firstFew(
+    groupRepeated(faults).map(({ text }) => text),
+    FAULTS_MAX,
+  ) || 'none';
+
+const durationText = ({ duration, warmUp }: Scenario): string =>
+  `${durationNotation(duration)} of simulated time${warmUp > 0 ? `, of which the first ${durationNotation(warmUp)} are not measured` : ''}`;
+
+const entriesOf = (tree: Tree): (readonly [string, Tree])[] =>
+  Object.entries(tree ?? {}).filter(([, value]) => value !== undefined);
+
+/** Writes a tree on one line, such as `threads: 32, calls: { db: { timeout: 1s } }`. */
+function inline(tree: Tree, isNested = false): string {
+  if (typeof tree !== 'object' || tree === null) return String(tree);
+  if (Array.isArray(tree)) return `[${tree.map((each) => inline(each, true)).join(', ')}]`;
+  const text = entriesOf(tree)
+    .map(([name, value]) => `${name}: ${inline(value, true)}`)
+    .join(', ');
+  return isNested ? `{ ${text} }` : text;
+}
