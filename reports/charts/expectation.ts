@@ -2,7 +2,7 @@
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
-import { boundedSubjectOf, counterpart } from '../../src/analysis/results/subject.js';
+import { boundedSubjectOf, counterpart, tightestFirst } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
@@ -29,18 +29,29 @@ export const failedBound = ({ result, detail }: ReportData): ExpectationResult |
     ({ text, metric }) => metric !== undefined && text === detail.failure?.expectation,
   );
 
+/** The bound that the report of a run is about: the failed one, else an inconclusive one, else the tightest. */
+export function leadBound(data: ReportData): ExpectationResult | undefined {
+  const { verdict, expectations } = data.result;
+  if (verdict === 'fail') return failedBound(data);
+  return (
+    expectations.find((each) => each.metric && each.verdict !== 'pass') ?? tightestFirst(expectations)[0]
+  );
+}
+
+const VERBS = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
+
 export const expectation: Chart = {
   ...COMMON,
   question: 'How far is the metric from its bound?',
   howToRead: () =>
     'The dot is the metric over all runs, and the bar its 95 % confidence interval. The dashed line is the bound.',
-  applies: (data) => failedBound(data)?.metric?.value != null,
+  applies: (data) => leadBound(data)?.metric?.value != null,
   spec(data) {
-    const { text, metric, observed } = failedBound(data)!;
+    const { text, verdict, metric, observed } = leadBound(data)!;
     const rows = [{ series: metric!.name, ...marksOf(metric) }];
     return runFrame(
       data,
-      { title: `${text} fails: ${observed}`, subtitle: remarks(metric!, rows) },
+      { title: `${text} ${VERBS[verdict]}: ${observed}`, subtitle: remarks(metric!, rows) },
       dotsAgainst(metric!, rows, null),
     );
   },

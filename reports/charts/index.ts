@@ -7,7 +7,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
 import { comparison } from './comparison.js';
-import { expectation, expectationByValue, failedBound, sweptBound } from './expectation.js';
+import { expectation, expectationByValue, leadBound, sweptBound } from './expectation.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -124,24 +124,44 @@ export interface Choice<Data = ReportData> {
 }
 
 /**
- * Chooses the charts of a run: the `selected` ones, or all. If a bound has failed, the chart of its metric comes first.
- * The operation and message diagrams come next if the run failed, and last otherwise.
+ * Chooses the charts of a run: the `selected` ones, or all. The chart that proves the answer comes first, and is drawn
+ * even if it is not selected. The operation and message diagrams come next if the run failed, and last otherwise.
  */
 export function chooseCharts(
   data: ReportData,
   selected: readonly string[] | undefined,
   families: FamilyCharts,
 ): Choice {
-  const failed = data.detail.failure !== undefined;
-  const rank = ({ name }: Chart) => Number(!failed && OF_A_FAILURE.includes(name));
+  const { failure } = data.detail;
+  const isExplained = failure !== undefined && (failure.operations.length > 0 || failure.context !== '');
+  const rank = ({ name }: Chart) => Number(!isExplained && OF_A_FAILURE.includes(name));
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
-  const { metric } = failedBound(data) ?? {};
-  const own = ordered.filter(({ name }) => name === metric?.chart);
-  // If specific operations show the failure, they are better evidence than a chart of the failing metric.
-  const hasWitness = (data.detail.failure?.operations.length ?? 0) > 0;
-  const lead = hasWitness ? [] : [...own, expectation].filter((chart) => chart.applies(data)).slice(0, 1);
-  const always = [...lead.map(({ name }) => name), ...(failed ? OF_A_FAILURE : [])];
+  const lead = proofsOf(data, ordered)
+    .filter((chart) => chart.applies(data))
+    .slice(0, 1);
+  const isBounded = leadBound(data) !== undefined;
+  const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   return choose([...new Set([...lead, ...ordered])], data, selected, families, always);
+}
+
+/** The charts that can prove the answer of a run, best first. */
+function proofsOf(data: ReportData, all: readonly Chart[]): readonly Chart[] {
+  const { result, detail } = data;
+  if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
+  const { metric } = leadBound(data) ?? {};
+  const { kind } = result.steadiness;
+  if (metric === undefined) {
+    if (result.verdict === 'fail' && detail.failure?.context) return [spaceTime];
+    if (result.faults.length > 0) return [throughput];
+    return kind === 'growing' ? [stationsOverTime] : [];
+  }
+  const { row, unit, chart } = metric;
+  const own = all.filter(({ name }) => name === chart);
+  const isOfClients = data.throughputOverTime.some(({ client }) => client === row.of);
+  const isOfStation = data.stationsOverTime.some(({ station }) => station === row.of);
+  if (!isOfClients) return [...own, ...(isOfStation && unit !== 'ms' ? [stationsOverTime] : []), expectation];
+  const ofLatency = kind === 'steady' ? [latencyPercentiles, latencyOverTime] : [latencyOverTime];
+  return [...own, ...(unit === 'ms' ? ofLatency : [throughput]), expectation];
 }
 
 /**

@@ -3,8 +3,18 @@
 import { formatBytes, formatCount } from '../../src/analysis/format.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
 import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } from '../charts/miss-ratio.js';
-import { type Block, chartBlocks, type Drawn, note, only, type ResultPage, right, table, titled } from './page.js';
 import { remark, sentence } from './overview.js';
+import {
+  type Block,
+  chartBlocks,
+  type Drawn,
+  note,
+  only,
+  type ResultPage,
+  right,
+  table,
+  titled,
+} from './page.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 /** Terminal width available for the policy columns. */
@@ -16,7 +26,9 @@ export function composeCache(result: CacheResult, drawn: Drawn): ResultPage {
   const requests = formatCount(result.requests, 'request');
   const bytes = workingSet.bytes === null ? '' : `, ${formatBytes(workingSet.bytes)}`;
   const incomplete = stopped === null ? [] : [`Stopped after ${requests}: ${stopped.message}`];
-  const [answer = 'The trace has no requests', ...others] = metrics.map((metric) => findingOf(result, metric));
+  const [answer = 'The trace has no requests', ...others] = metrics.map((metric) =>
+    findingOf(result, metric),
+  );
   return {
     title: result.trace,
     overview: {
@@ -26,7 +38,12 @@ export function composeCache(result: CacheResult, drawn: Drawn): ResultPage {
       checks: [],
       findings: others.map((text) => remark('Finding', text)),
       steps: [],
-      ...{ basis: `${requests}, seed ${result.seed}`, rerun: result.rerun, files: result.files, charts: drawn.charts },
+      ...{
+        basis: `${requests}, seed ${result.seed}`,
+        rerun: result.rerun,
+        files: result.files,
+        charts: drawn.charts,
+      },
     },
     blocks: [
       { kind: 'answer', texts: [...incomplete, ...metrics.map((metric) => findingOf(result, metric))] },

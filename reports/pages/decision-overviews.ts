@@ -1,15 +1,46 @@
 /** The overviews of `foretell compare`, `size` and `limit`. */
 
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import { counterpart, isRowOf } from '../../src/analysis/results/subject.js';
-import type { ComparedRow, ComparisonResult, Search, SizingResult } from '../../src/analysis/results/sweep.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
+import type { ComparedRow, ComparisonResult, SizingResult } from '../../src/analysis/results/sweep.js';
 import { worst } from '../../src/analysis/verdict.js';
-import { comparedName, comparisonFinding, mainRow, oneSidedTexts, sideOf, sideText, signed } from '../charts/comparison-text.js';
-import { afterText, beyondText, bottleneckText, limitFinding, loadText, needsText } from '../charts/limit-text.js';
-import { lastSteps, metricName, nextCheaperText, runsNeededTexts, sizingFinding, unevaluatedTexts } from '../charts/sizing.js';
+import {
+  comparedName,
+  comparisonFinding,
+  mainRow,
+  oneSidedTexts,
+  sideOf,
+  sideText,
+  signed,
+} from '../charts/comparison-text.js';
+import {
+  afterText,
+  beyondText,
+  bottleneckText,
+  limitFinding,
+  loadText,
+  needsText,
+} from '../charts/limit-text.js';
+import {
+  lastSteps,
+  metricName,
+  nextCheaperText,
+  runsNeededTexts,
+  sizingFinding,
+  unevaluatedTexts,
+} from '../charts/sizing.js';
 import { MAXIMUM_REPORTED } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, type Check, type Overview, type Remark, remark, SIGNS, sentence, worstFirst } from './overview.js';
+import {
+  basisOf,
+  type Check,
+  type Overview,
+  type Remark,
+  remark,
+  SIGNS,
+  sentence,
+  worstFirst,
+} from './overview.js';
 import { type Drawn, left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
 
@@ -22,14 +53,22 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
   const differs = ({ verdict }: ComparedRow) => verdict === 'lower' || verdict === 'higher';
   const main = mainRow(result);
   const others = rows.filter((row) => row !== main && differs(row) && row.operation === 'all');
-  const body = [...(main ? [main] : []), ...others].slice(0, METRICS_MAX).map((row) => [
-    comparedName(row),
-    ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
-    differs(row) && row.difference !== null ? signed(row.difference, row.unit) : differs(row) ? row.verdict : 'not significant',
-  ]);
+  const body = [...(main ? [main] : []), ...others]
+    .slice(0, METRICS_MAX)
+    .map((row) => [
+      comparedName(row),
+      ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
+      differs(row) && row.difference !== null
+        ? signed(row.difference, row.unit)
+        : differs(row)
+          ? row.verdict
+          : 'not significant',
+    ]);
   const columns = ['Metric', right('A', 10), right('B', 10), right('B − A', 9)];
   const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
-    first === undefined ? [] : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, first),
+    first === undefined
+      ? []
+      : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, first),
   );
   return {
     question: questionText(result),
@@ -50,7 +89,10 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
 
 /** The expectations of both designs, each with its result in A and in B. */
 function comparedChecks(result: ComparisonResult): Check[] {
-  const { a: { expectations: ofA = [] }, b: { expectations: ofB = [] } } = result;
+  const {
+    a: { expectations: ofA = [] },
+    b: { expectations: ofB = [] },
+  } = result;
   const all = [...ofA, ...ofB.filter(({ text }) => ofA.every((each) => each.text !== text))];
   const checks = all.map(({ text, metric }): Check => {
     const row = metric && result.rows.find((each) => isRowOf(metric, each));
@@ -84,14 +126,21 @@ export function limitOverview(result: LimitResult, drawn: Drawn): Overview {
       ...ifAny('Overload', overloads.join('; ') || undefined),
       ...ifAny('Margin', beyondText(result)),
     ],
-    steps: [...runsNeededTexts(result).map((text) => remark('Next', text)), ...ifAny('Next', needsText(result))],
+    steps: [
+      ...runsNeededTexts(result).map((text) => remark('Next', text)),
+      ...ifAny('Next', needsText(result)),
+    ],
   };
 }
 
-const ifAny = (label: string, text: string | undefined): Remark[] => (text === undefined ? [] : [remark(label, text)]);
+const ifAny = (label: string, text: string | undefined): Remark[] =>
+  text === undefined ? [] : [remark(label, text)];
 
 /** What `size` and `limit` have in common. The table has the tested values that are nearest to the answer. */
-function searchOverview(result: SizingResult | LimitResult, { charts }: Drawn): Omit<Overview, 'answer' | 'findings'> {
+function searchOverview(
+  result: SizingResult | LimitResult,
+  { charts }: Drawn,
+): Omit<Overview, 'answer' | 'findings'> {
   const { answer, unit, parameter, notes = [], rerun, files } = result;
   const steps = lastSteps(result);
   const at = steps.findIndex(({ number }) => number === answer?.number);
@@ -100,10 +149,16 @@ function searchOverview(result: SizingResult | LimitResult, { charts }: Drawn): 
     const { brief: _, ...cell } = measuredCell({ ...step, unit });
     return [step.text, cell, verdictCell(step.verdict, step === steps[at] ? { small: '(answer)' } : {})];
   });
-  const columns = [parameter.label, right(metricName(result), 10, { interval: '95 % interval' }), left('Verdict', 9)];
+  const columns = [
+    parameter.label,
+    right(metricName(result), 10, { interval: '95 % interval' }),
+    left('Verdict', 9),
+  ];
   return {
     question: questionText(result),
-    warnings: [...notes, ...unevaluatedTexts(result), ...(result.maximum ? [MAXIMUM_REPORTED] : [])].map(sentence),
+    warnings: [...notes, ...unevaluatedTexts(result), ...(result.maximum ? [MAXIMUM_REPORTED] : [])].map(
+      sentence,
+    ),
     checks: [],
     numbers: { table: table(columns, rows), noun: 'value' },
     steps: runsNeededTexts(result).map((text) => remark('Next', text)),

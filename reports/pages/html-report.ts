@@ -5,25 +5,35 @@
  * The file has no scripts or external resources, so it works offline, in email and under a strict content security
  * policy. Lists and pictures outside the collapsed sections are limited, so that the length of the report is too.
  */
-import type { Assumption } from '../../src/analysis/results/assumption.js';
+
 import { formatCount } from '../../src/analysis/format.js';
+import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { short } from '../charts/text.js';
 import { escapeHtml, POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
 import { type Check, checkText, distinctLabels, type Overview, type Remark, SIGNS } from './overview.js';
-import { type Block, type ChartBlock, capped, type ResultPage, shownOn, table, titled } from './page.js';
+import { type Block, capped, type ResultPage, shownOn, table, titled } from './page.js';
 
 /** Limits that keep the overview on one screen. */
 const SHOWN_MAX = { checks: 6, findings: 3, rows: 12, charts: 5, characters: 330 };
 
-export function writeHtml({ title, overview, blocks }: ResultPage, assumptions: readonly Assumption[]): string {
+export function writeHtml(
+  { title, overview, blocks }: ResultPage,
+  assumptions: readonly Assumption[],
+): string {
   const { diagram, numbers } = overview;
   const [lead, ...others] = overview.charts.slice(0, SHOWN_MAX.charts);
   const featured = new Set([lead, diagram, ...others].map((chart) => chart?.name));
-  const numbersTable = numbers ? `<div class="numbers">${writeBlocks(capped(numbers.table, SHOWN_MAX.rows))}</div>` : '';
+  const numbersTable = numbers
+    ? `<div class="numbers">${writeBlocks(capped(numbers.table, SHOWN_MAX.rows))}</div>`
+    : '';
   const proof = lead === undefined ? numbersTable : writeBlocks([lead]) + numbersTable;
   const rows = assumptions.map(({ topic, text }) => [topic, text]);
-  const assumed = titled('Assumptions', 'assumptions', capped(table(['Topic', 'Assumption'], rows), Infinity));
+  const assumed = titled(
+    'Assumptions',
+    'assumptions',
+    capped(table(['Topic', 'Assumption'], rows), Infinity),
+  );
   return [
     '<!doctype html>',
     '<html lang="en">',
@@ -42,7 +52,9 @@ export function writeHtml({ title, overview, blocks }: ResultPage, assumptions: 
     proof === '' ? '' : `<div class="proof">${proof}</div>`,
     '</section>',
     diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
-    others.length > 0 ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>` : '',
+    others.length > 0
+      ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>`
+      : '',
     '<section class="details"><h2>Details</h2>',
     ...sectionsOf([...without(featured, blocks), ...assumed]).map(collapsed),
     '</section>',

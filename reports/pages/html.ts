@@ -1,13 +1,11 @@
 /** Writes blocks as HTML. All text is escaped by {@link escapeHtml}. */
 import { seconds } from '../charts/text.js';
-import { STYLE } from './html-style.js';
 import {
   addressOf,
   type Block,
   type Cell,
   type ChartBlock,
   factTable,
-  type Page,
   shownOn,
   type Table,
   type TimelineLine,

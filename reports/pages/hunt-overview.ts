@@ -4,7 +4,15 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
-import { howOften, regressionsText, seedsText, shrunkText, totalsText, unchecked, warningsOf } from './hunt-text.js';
+import {
+  howOften,
+  regressionsText,
+  seedsText,
+  shrunkText,
+  totalsText,
+  unchecked,
+  warningsOf,
+} from './hunt-text.js';
 import { type Check, command, type Overview, type Remark, remark, sentence, stopped } from './overview.js';
 import { type Drawn, questionText } from './page.js';
 
@@ -15,20 +23,26 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
   const [first] = failures;
   const past = regressionsText(result);
   // The reasons begin with the failures, which have their own lines.
-  const others = reasons.filter((text) => failures.every(({ signature }) => !text.startsWith(`${signature}: seed`)));
+  const others = reasons.filter((text) =>
+    failures.every(({ signature }) => !text.startsWith(`${signature}: seed`)),
+  );
   return {
     question: questionText(result),
     verdict,
     answer: first === undefined ? `${capital(totalsText(result))}.` : failureText(first, result),
     warnings: [
-      ...unchecked(result).map((each) => `${formatCount(each.seeds.length, 'run')} inconclusive: ${each.why}`),
+      ...unchecked(result).map(
+        (each) => `${formatCount(each.seeds.length, 'run')} inconclusive: ${each.why}`,
+      ),
       ...warningsOf(result, true),
     ].map(sentence),
     checks: checksOf(result),
     findings: [
       ...(first === undefined ? [] : explained(first)),
       ...others.map((text) => remark('Reason', text)),
-      ...(past === undefined || regressions.some((each) => each.verdict !== 'pass') ? [] : [remark('Regressions', past)]),
+      ...(past === undefined || regressions.some((each) => each.verdict !== 'pass')
+        ? []
+        : [remark('Regressions', past)]),
       ...(first === undefined ? findings(huntCharts, result) : []).map((text) => remark('Coverage', text)),
     ],
     steps: first?.minimal ? [command('Replay', first.minimal.replay)] : [],
@@ -59,11 +73,14 @@ function checksOf({ failures, expectations, seeds }: HuntResult): Check[] {
     failures.every(({ signature }) => !signature.startsWith(expectation)),
   );
   return [
-    ...failures.map((each): Check => ({ verdict: 'fail', text: each.signature, observed: howOften(each, seeds) })),
-    ...held.map(({ expectation: text, checked }): Check =>
-      checked === 0
-        ? { verdict: 'inconclusive', text, observed: 'nothing was checked' }
-        : { verdict: 'pass', text, observed: `no violation in ${formatCount(checked, 'check')}` },
+    ...failures.map(
+      (each): Check => ({ verdict: 'fail', text: each.signature, observed: howOften(each, seeds) }),
+    ),
+    ...held.map(
+      ({ expectation: text, checked }): Check =>
+        checked === 0
+          ? { verdict: 'inconclusive', text, observed: 'nothing was checked' }
+          : { verdict: 'pass', text, observed: `no violation in ${formatCount(checked, 'check')}` },
     ),
   ];
 }

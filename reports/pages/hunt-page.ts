@@ -4,6 +4,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
+import { huntOverview } from './hunt-overview.js';
 import {
   conditionBlocks,
   faultBlocks,
@@ -11,7 +12,6 @@ import {
   requiredBlocks,
   unknownBlocks,
 } from './hunt-tables.js';
-import { huntOverview } from './hunt-overview.js';
 import { howOften, regressionsText, seedsText, shrunkText, totalsText, warningsOf } from './hunt-text.js';
 import {
   type Block,
@@ -19,9 +19,9 @@ import {
   type Drawn,
   note,
   only,
-  type ResultPage,
   paragraph,
   question,
+  type ResultPage,
   right,
   table,
   titled,

@@ -148,7 +148,10 @@ async function draw<Data>(
 
 /** The title and the notes that `frame` has put into a specification. A family's chart may have neither. */
 function textsOf(spec: Spec, chart: { readonly title: string }): Pick<ChartBlock, 'finding' | 'notes'> {
-  const { title, usermeta } = spec as { title?: { text?: string | string[] }; usermeta?: { notes?: string[] } };
+  const { title, usermeta } = spec as {
+    title?: { text?: string | string[] };
+    usermeta?: { notes?: string[] };
+  };
   return { finding: [title?.text ?? chart.title].flat().join(' '), notes: usermeta?.notes ?? [] };
 }
 

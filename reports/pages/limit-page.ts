@@ -11,8 +11,8 @@ import {
   timeText,
 } from '../charts/limit-text.js';
 import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
-import { searchBlocks } from './decision-pages.js';
 import { limitOverview } from './decision-overviews.js';
+import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
@@ -21,8 +21,8 @@ import {
   type Drawn,
   left,
   note,
-  type ResultPage,
   question,
+  type ResultPage,
   right,
   table,
   titled,

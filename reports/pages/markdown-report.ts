@@ -4,7 +4,7 @@
  */
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { escapeMarkdown, writeBlocks } from './markdown.js';
-import { checkText, distinctLabels, type Remark, stopped } from './overview.js';
+import { checkText, type Remark, stopped } from './overview.js';
 import { type Block, capped, paragraph, type ResultPage, table, verdictCell } from './page.js';
 
 const PICTURES_MAX = 3;
@@ -40,6 +40,7 @@ export function writeMarkdown({ title, overview }: ResultPage, assumptions: read
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-const labelled = (label: string, text: string): string => `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
+const labelled = (label: string, text: string): string =>
+  `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
 
 const code = ({ label, text }: Remark): Block => ({ kind: 'code', about: label, text });

@@ -1,10 +1,11 @@
 /** Writes blocks as Markdown (CommonMark with tables). All text is escaped by {@link escapeMarkdown}. */
 import { seconds } from '../charts/text.js';
-import { addressOf, type Block, type Cell, factTable, type Page, shownOn, type Table } from './page.js';
+import { addressOf, type Block, type Cell, factTable, shownOn, type Table } from './page.js';
 import { printable } from './printable.js';
 
 /** A chart refers to its file in the folder `charts`. */
-export const writeBlocks = (blocks: readonly Block[]): string => shownOn('pages', blocks).map(block).join('\n\n');
+export const writeBlocks = (blocks: readonly Block[]): string =>
+  shownOn('pages', blocks).map(block).join('\n\n');
 
 /** Escapes a line of plain text, so that nothing is interpreted as markup or HTML. */
 export function escapeMarkdown(text: string): string {
@@ -58,10 +59,9 @@ function block(item: Block): string {
     case 'chart':
       return `![${escapeMarkdown(item.finding)}](charts/${item.name}.svg)`;
     case 'details':
-      return [
-        `**${escapeMarkdown(item.summary)}**`,
-        ...shownOn('pages', item.blocks).map(block),
-      ].join('\n\n');
+      return [`**${escapeMarkdown(item.summary)}**`, ...shownOn('pages', item.blocks).map(block)].join(
+        '\n\n',
+      );
   }
 }
 

@@ -59,7 +59,9 @@ export const stopped = (text: string): string => (/[.?…]$/.test(text) ? text :
 
 /** Makes a sentence of a text that starts with an ordinary word. Names such as `p99(app)` keep their case. */
 export const sentence = (text: string): string =>
-  stopped(/^(the|a|an|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :]/.test(text) ? capital(text) : text);
+  stopped(
+    /^(the|a|an|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :]/.test(text) ? capital(text) : text,
+  );
 
 /** A remark. If the text already starts with the label, the label is not repeated. */
 export const remark = (label: string, text: string): Remark => ({
@@ -69,15 +71,21 @@ export const remark = (label: string, text: string): Remark => ({
 export const command = (label: string, text: string): Remark => ({ label, text, isCommand: true });
 
 /** The text of a check, with a remark if it does not affect the verdict. */
-export const checkText = ({ text, isOptional }: Check): string => (isOptional ? `${text} (not required)` : text);
+export const checkText = ({ text, isOptional }: Check): string =>
+  isOptional ? `${text} (not required)` : text;
 
 const RANKS: Readonly<Record<Verdict, number>> = { fail: 0, inconclusive: 1, pass: 2 };
 
 export const worstFirst = (checks: readonly Check[]): Check[] =>
   checks.toSorted((a, b) => RANKS[a.verdict] - RANKS[b.verdict]);
 
-export const basisOf = ({ seeds, digest }: { readonly seeds: readonly string[]; readonly digest?: string }): string =>
-  `${seedsText(seeds)}${digest === undefined ? '' : `, digest ${digest}`}`;
+export const basisOf = ({
+  seeds,
+  digest,
+}: {
+  readonly seeds: readonly string[];
+  readonly digest?: string;
+}): string => `${seedsText(seeds)}${digest === undefined ? '' : `, digest ${digest}`}`;
 
 /** Blanks each label that repeats the label before it. */
 export const distinctLabels = (remarks: readonly Remark[]): Remark[] =>

@@ -4,12 +4,11 @@
  * The page must explain what happened to readers who do not know the scenario.
  */
 
-import { formatCount, formatPlural } from '../../src/analysis/format.js';
+import { formatPlural } from '../../src/analysis/format.js';
 import type { DataTable } from '../../src/analysis/results/data-table.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { expectation, failedBound } from '../charts/expectation.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import {
@@ -21,9 +20,9 @@ import {
   left,
   note,
   only,
-  type Page,
   paragraph,
   question,
+  type ResultPage,
   right,
   table,
   titled,
@@ -31,8 +30,9 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
+import { runOverview } from './run-overview.js';
 import { sensitivityBlocks } from './sensitivity.js';
-import { clientRates } from './stations.js';
+import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
@@ -45,16 +45,17 @@ const LISTED_MAX = 6;
 const FAULTS_MAX = 200;
 const OUTAGE_CLIENTS_MAX = 4;
 
-export function composePage(data: ReportData, drawn: Drawn): Page {
+export function composePage(data: ReportData, drawn: Drawn): ResultPage {
   const { result, detail } = data;
-  const lead = leadOf(data, drawn);
+  const overview = runOverview(data, drawn);
   return {
     title: result.scenario,
+    overview,
     blocks: [
       ...question(result, result.settings),
-      verdict(data),
+      { kind: 'verdict', verdict: result.verdict, text: overview.answer, reasons: result.reasons },
       ...only('pages', outages(data)),
-      ...failures(data, lead),
+      ...failures(data),
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...informational(data),
@@ -68,7 +69,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
       ...resourceBlocks(result.resources),
-      ...chartBlocks({ ...drawn, charts: drawn.charts.slice(lead.length) }),
+      ...chartBlocks(drawn),
       ...faults(data),
       ...reproduce(result, {
         rerun: detail.rerun,
@@ -82,28 +83,6 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
 /** Terminal output of `foretell run`. */
 export const summary = printed(composePage);
 
-function verdict({ result }: ReportData): Block {
-  const runs = formatCount(result.seeds.length, 'run');
-  const total = result.expectations.length;
-  const count = result.expectations.filter((row) => row.verdict === result.verdict).length;
-  const of = `${count} of ${total} expectations`;
-  const texts = {
-    pass:
-      total === 0
-        ? `No expectation is stated, and nothing failed in ${runs}.`
-        : `All expectations passed in ${runs}.`,
-    fail:
-      count === 0
-        ? `The scenario did not pass in ${runs}, for the ${result.reasons.length === 1 ? 'reason' : 'reasons'} below.`
-        : `${of} failed in ${runs}.`,
-    inconclusive:
-      count === 0
-        ? `The result is inconclusive after ${runs}.`
-        : `${of} ${count === 1 ? 'is' : 'are'} inconclusive in ${runs}.`,
-  };
-  return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: result.reasons };
-}
-
 /** A note if the metrics do not describe a steady state. */
 function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
   if (found.kind === 'steady') return [];
@@ -113,7 +92,7 @@ function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
 
 /** The longest outage of each client group. */
 function outages({ result }: ReportData): Block[] {
-  const clients = [...new Set(clientRates(result.rows).map((row) => row.of))];
+  const clients = clientNames(result.rows);
   const several = result.seeds.length > 1;
   return clients.slice(0, OUTAGE_CLIENTS_MAX).flatMap((client): Block[] => {
     const rows = result.rows.filter(({ of, value }) => of === client && value !== null);
@@ -135,15 +114,8 @@ function outages({ result }: ReportData): Block[] {
   });
 }
 
-/** Returns the chart of the failing metric, which is shown directly below the failure instead of with the other charts. */
-function leadOf(data: ReportData, { charts }: Drawn): Block[] {
-  const { metric } = failedBound(data) ?? {};
-  if (metric === undefined) return [];
-  return charts.slice(0, 1).filter(({ name }) => name === metric.chart || name === expectation.name);
-}
-
 /** One section for each failure, with its own evidence. Terminals show only the first. */
-function failures({ result, detail }: ReportData, lead: readonly Block[]): Block[] {
+function failures({ result, detail }: ReportData): Block[] {
   const { failure: first, violated = [] } = detail;
   const failing = detail.operations.filter((row) => row.failing);
   const isRequired = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
@@ -151,7 +123,6 @@ function failures({ result, detail }: ReportData, lead: readonly Block[]): Block
   const cause = isFailed ? result.cause?.text : undefined;
   return [
     ...(first === undefined ? [] : failure(first, failing, isFailed, 'failure', cause)),
-    ...only('pages', lead),
     ...only(
       'pages',
       violated.flatMap((each, i) => failure(each, each.rows, isRequired(each), `failure-${i + 2}`)),

@@ -23,7 +23,9 @@ function influential({ base, guesses }: Sensitivity) {
   const named = guesses
     .filter(({ ends }) => ends.some(differs))
     .slice(0, NAMED)
-    .map(({ label, ends }) => `${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`);
+    .map(
+      ({ label, ends }) => `${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`,
+    );
   return { named, endText };
 }
 
@@ -32,7 +34,9 @@ export function sensitivityRemarks(sensitivity: Sensitivity | undefined): Remark
   if (sensitivity === undefined) return [];
   const { named } = influential(sensitivity);
   const none = sensitivity.base === null ? [] : [`No input changes ${sensitivity.statistic}.`];
-  return [...(named.length === 0 ? none : named), ...sensitivity.notes].map((text) => remark('Sensitivity', text));
+  return [...(named.length === 0 ? none : named), ...sensitivity.notes].map((text) =>
+    remark('Sensitivity', text),
+  );
 }
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {

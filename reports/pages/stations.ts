@@ -30,6 +30,21 @@ export function clientRates(rows: readonly Row[]): readonly Row[] {
   return rows.filter(({ metric, of }) => metric === 'throughput' && !stations.has(of));
 }
 
+export const clientNames = (rows: readonly Row[]): readonly string[] => [
+  ...new Set(clientRates(rows).map(({ of }) => of)),
+];
+
+/** A metric of all operations of a client group. */
+export const clientMetric = (
+  rows: readonly Row[],
+  of: string,
+  metric: string,
+  quantile?: number,
+): Row | undefined =>
+  rows.find(
+    (row) => row.of === of && row.operation === 'all' && row.metric === metric && row.quantile === quantile,
+  );
+
 export function stationNames(rows: readonly Row[]): readonly string[] {
   return [...new Set(rows.filter(({ metric }) => MARKS.includes(metric)).map(({ of }) => of))];
 }

@@ -157,6 +157,7 @@ export function axesOf(result: SweepResult) {
   const [first, second] = varying as [number, number];
   const [column, line] = valuesOf(first).length < valuesOf(second).length ? [first, second] : [second, first];
   const [across, down] = [valuesOf(column), valuesOf(line)];
-  const pointAt = (x: number, y: number) => result.points.find(({ at }) => at[column] === x && at[line] === y);
+  const pointAt = (x: number, y: number) =>
+    result.points.find(({ at }) => at[column] === x && at[line] === y);
   return across.length > ACROSS_MAX ? undefined : { column, line, across, down, pointAt };
 }

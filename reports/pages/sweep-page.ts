@@ -3,16 +3,11 @@
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
-import {
-  parameterTitle,
-  pointsDone,
-  settingsText,
-  valueText,
-  varyingParameters,
-} from '../charts/sweep-variants.js';
+import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
 import { counted } from '../charts/text.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
+import { basisOf } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -22,10 +17,10 @@ import {
   left,
   note,
   only,
-  type ResultPage,
-  questionText,
   paragraph,
   question,
+  questionText,
+  type ResultPage,
   right,
   table,
   titled,
@@ -33,7 +28,6 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { busiestStations, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
-import { basisOf } from './overview.js';
 import { axesOf, namingParameters, sweepOverview } from './sweep-overview.js';
 import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';

@@ -4,16 +4,24 @@
  * If the overview is too long, lists are shortened in the order of `CUTS`, and the last line says what is missing.
  */
 import { formatCount } from '../../src/analysis/format.js';
-import { greatest } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
-import { type Check, checkText, command, distinctLabels, type Overview, type Remark, SIGNS } from './overview.js';
+import {
+  type Check,
+  checkText,
+  command,
+  distinctLabels,
+  type Overview,
+  type Remark,
+  SIGNS,
+} from './overview.js';
 import { printable } from './printable.js';
 import { tableLines } from './terminal-table.js';
 import { clip, type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
 const LINES_MAX = { pass: 25, inconclusive: 40, fail: 40 };
 /** The maximum number of lines of one text. */
-const TEXT_LINES_MAX = { question: 2, answer: 5, check: 3, remark: 6 };
+const TEXT_LINES_MAX = { question: 3, answer: 5, check: 3, remark: 6, warning: 8 };
+const OBSERVED_WIDTH_MIN = 20;
 const INDENT = '  ';
 
 /** How many items of each list are shown. */
@@ -112,28 +120,31 @@ function head(title: string, overview: Overview, shown: Shown, { width, paint }:
 /** One line per expectation, with the observed values in a column. A value that does not fit goes below. */
 function checkLines(checks: readonly Check[], { width, paint }: Writing): string[] {
   const room = width - INDENT.length - 2;
-  const fits = (check: Check, column: number) =>
-    checkText(check).length + 2 <= column && column + check.observed.length <= room;
-  const column = greatest(
-    checks.map((check) => checkText(check).length + 2),
-    (each) => checks.filter((check) => fits(check, each)).length,
-  );
-  return checks.flatMap((check) => {
+  const lengths = checks.map((check) => checkText(check).length + 2);
+  const column = Math.max(0, ...lengths.filter((length) => length <= room - OBSERVED_WIDTH_MIN));
+  return checks.flatMap((check, i) => {
     const text = printable(checkText(check));
-    const lines = fits(check, column!)
-      ? [(text.padEnd(column!) + printable(check.observed)).trimEnd()]
-      : [
-          ...wrapped(text, room, TEXT_LINES_MAX.check),
-          ...wrapped(check.observed, room - INDENT.length, TEXT_LINES_MAX.check).map((line) => INDENT + line),
-        ];
+    const beside = wrapped(check.observed, room - column, Infinity);
+    const lines =
+      lengths[i]! <= column && beside.length <= 2
+        ? (beside.length === 0 ? [''] : beside).map((line, y) =>
+            ((y === 0 ? text : '').padEnd(column) + line).trimEnd(),
+          )
+        : [
+            ...wrapped(text, room, TEXT_LINES_MAX.check),
+            ...wrapped(check.observed, room - INDENT.length, TEXT_LINES_MAX.check).map(
+              (line) => INDENT + line,
+            ),
+          ];
     const sign = toneOf(check.verdict, paint)(SIGNS[check.verdict]);
-    return lines.map((line, i) => `${INDENT}${i === 0 ? sign : ' '} ${line}`);
+    return lines.map((line, y) => `${INDENT}${y === 0 ? sign : ' '} ${line}`);
   });
 }
 
 function remarkLines(remark: Remark, margin: number, { width, paint }: Writing, isFooter = false): string[] {
   const { label, text, isCommand } = remark;
-  const lines = isCommand ? [printable(text)] : wrapped(text, width - margin, TEXT_LINES_MAX.remark);
+  const max = label === WARNING ? TEXT_LINES_MAX.warning : TEXT_LINES_MAX.remark;
+  const lines = isCommand ? [printable(text)] : wrapped(text, width - margin, max);
   const tone = label === WARNING ? paint.yellow : isFooter ? paint.dim : paint.bold;
   const lead = label === '' ? ' '.repeat(margin) : `${tone(`${label}:`.padStart(margin - 1))} `;
   return lines.map((line, i) => (i === 0 ? lead : ' '.repeat(margin)) + line);
@@ -154,9 +165,13 @@ function moreText(overview: Overview, shown: Shown): string {
   return `--verbose shows ${listed([...cut, 'all details'])}`;
 }
 
-/** Wraps a text, and ends it with an ellipsis if it needs more than `max` lines. */
+/** A character that `printable` removes, so it can stand for a space at which a line must not break. */
+const GLUE = String.fromCharCode(1);
+
+/** Wraps a text, and keeps numbers with their units. Ends with an ellipsis if it needs more than `max` lines. */
 function wrapped(text: string, width: number, max: number): string[] {
-  const lines = wrap(printable(text), width);
+  const glued = printable(text).replace(/(?<=\d) (?=(%|[nµm]?s|min)(\W|$))/g, GLUE);
+  const lines = wrap(glued, width).map((line) => line.replaceAll(GLUE, ' '));
   if (lines.length <= max) return lines;
   return [...lines.slice(0, max - 1), clip(`${lines[max - 1]} …`, width)];
 }

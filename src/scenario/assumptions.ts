@@ -18,12 +18,17 @@ const FAULTS_MAX = 8;
  *
  * @param varied a sentence that says which values of the scenario the experiment replaces
  */
-export function assumptionsOf({ scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>, varied?: string): Assumption[] {
+export function assumptionsOf(
+  { scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>,
+  varied?: string,
+): Assumption[] {
   const { clients, nodes, duration } = scenario;
   const countOf = (name: string) => nodes.find((group) => group.name === name)?.count;
   const used = [...new Set(nodes.map(({ model }) => model))].flatMap((name) => models.get(name) ?? []);
   return [
-    ...(varied === undefined ? [] : [{ topic: 'Varied', text: `${varied}. The other entries describe the scenario file.` }]),
+    ...(varied === undefined
+      ? []
+      : [{ topic: 'Varied', text: `${varied}. The other entries describe the scenario file.` }]),
     ...clients.map((group) => {
       const { history: _, object: __, ...tree } = clientTree(group, duration);
       return { topic: `Load from ${group.name}`, text: inline(tree) };
@@ -31,7 +36,8 @@ export function assumptionsOf({ scenario, models }: Pick<LoadedScenario, 'scenar
     ...nodes.map((group) => {
       const model = models.get(group.model);
       const { model: _, count: __, params, ...rest } = nodeTree(group, models, countOf);
-      const defaults = model && nodeTree({ ...group, params: defaultSettings(model) }, models, countOf).params;
+      const defaults =
+        model && nodeTree({ ...group, params: defaultSettings(model) }, models, countOf).params;
       const changed = entriesOf(params).filter(
         ([name, value]) => !entriesOf(defaults).some((each) => inline(each) === inline([name, value])),
       );
@@ -50,7 +56,7 @@ export function assumptionsOf({ scenario, models }: Pick<LoadedScenario, 'scenar
 function networkText({ network }: Scenario): string {
   const { length } = network.links;
   const { latency, ...rest } = printLink(network);
-  const own = entriesOf(rest).filter(([name, value]) => inline(value) !== inline(printLink(LINK_DEFAULTS)[name]));
+  const own = entriesOf(rest).filter(([name, value]) => value !== LINK_DEFAULTS[name as keyof typeof rest]);
   const links = length === 0 ? '' : `; ${formatCount(length, 'link rule')} with other values`;
   return inline({ latency, ...Object.fromEntries(own) }) + links;
 }

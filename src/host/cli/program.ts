@@ -16,6 +16,7 @@ import {
   searches,
   sensitivity,
   untilCi,
+  verbose,
 } from './shared-options.js';
 
 const SEEDS_MAX = 1_000_000_000;

@@ -8,8 +8,8 @@ import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Experiment } from '../../experiment/experiment.js';
-import { datasetsIn } from '../../scenario/family.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
+import { datasetsIn } from '../../scenario/family.js';
 import type { LoadedScenario } from '../../scenario/source.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
@@ -140,7 +140,9 @@ export async function contentsOf(
     contents.set('spans.perfetto.json', traceEventsJson(traces));
   }
   const chosen = { ...options, families, ...(charts.length > 0 && { charts }) };
-  return withReport(contents, options, ({ renderReport }) => renderReport(data, { ...chosen, assumptions: assumptionsOf({ scenario, models }) }));
+  return withReport(contents, options, ({ renderReport }) =>
+    renderReport(data, { ...chosen, assumptions: assumptionsOf({ scenario, models }) }),
+  );
 }
 
 /** Hashes the parts to a name of 12 hex digits. */

@@ -12,10 +12,10 @@ import type { Both } from '../../../experiment/compare.js';
 import { labelsOf } from '../../../experiment/sweep.js';
 import type { SeedOptions } from '../../../experiment/until-ci.js';
 import { combineDigests } from '../../../kernel/digest.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
-import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { EXIT, exitOf, UsageError } from '../exit.js';
 import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
@@ -84,7 +84,9 @@ function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
   const isIn = (all: readonly Assumption[], { topic, text }: Assumption) =>
     all.some((each) => each.topic === topic && each.text === text);
   const own = (letter: string, all: readonly Assumption[], others: readonly Assumption[]) =>
-    all.filter((each) => !isIn(others, each)).map((each) => ({ ...each, topic: `${each.topic} (${letter})` }));
+    all
+      .filter((each) => !isIn(others, each))
+      .map((each) => ({ ...each, topic: `${each.topic} (${letter})` }));
   return [...own('A', a, b), ...own('B', b, a), ...a.filter((each) => isIn(b, each))];
 }
 

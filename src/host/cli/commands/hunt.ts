@@ -10,8 +10,8 @@ import type { HuntResult } from '../../../analysis/results/hunt.js';
 import { type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
 import { hasChecks } from '../../../experiment/hunt.js';
 import type { Runner } from '../../../experiment/runs.js';
-import { tryFolder } from '../../files/read-write.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
@@ -64,7 +64,10 @@ async function huntFile(
   const name = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
   const { minimals, contents } = await reportFailures(hunted, join(home, name), options, runner);
   const result = hunted.result(minimals, hashOf([source.sources(), ...parts]));
-  const assumptions = assumptionsOf(loaded, 'Each run draws its own faults, and may vary the load and the parameters');
+  const assumptions = assumptionsOf(
+    loaded,
+    'Each run draws its own faults, and may vary the load and the parameters',
+  );
   return keepAndPrint(
     result,
     { home, name },

@@ -3,8 +3,8 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { runLimit } from '../../../experiment/limit/run.js';
-import { tryFolder } from '../../files/read-write.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';

@@ -14,9 +14,9 @@ import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js
 import { planSweep, type SweepPlan, type SweepRequest } from '../../../experiment/sweep/plan.js';
 import { runSweep } from '../../../experiment/sweep/run.js';
 import { firstFew, listed } from '../../../kernel/text.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
-import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, exitOf } from '../exit.js';
@@ -47,7 +47,13 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
   const { families, models } = await loadModels(source.modelFiles([]));
-  const swept = plan.parameters.map(({ label, values }) => `${label} (${firstFew(values.map(({ text }) => text), VALUES_MAX)})`);
+  const swept = plan.parameters.map(
+    ({ label, values }) =>
+      `${label} (${firstFew(
+        values.map(({ text }) => text),
+        VALUES_MAX,
+      )})`,
+  );
   const assumptions = assumptionsOf({ scenario: plan.scenario, models }, `The sweep sets ${listed(swept)}`);
   const contents = () => contentsOf(result, store, { ...options, families, assumptions });
   await keepAndPrint(

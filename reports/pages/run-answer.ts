@@ -1,0 +1,131 @@
+/** Writes the answer of a run: one sentence that says what was found, with the numbers. */
+
+import {
+  formatBeside,
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatRate,
+  formatRatio,
+  trimZeros,
+} from '../../src/analysis/format.js';
+import type {
+  ExpectationResult,
+  MetricResult,
+  ReportData,
+  Result,
+} from '../../src/analysis/results/result.js';
+import { tightestFirst } from '../../src/analysis/results/subject.js';
+import { listed } from '../charts/text.js';
+import { measuredCell } from './metric-cells.js';
+import { sentence } from './overview.js';
+import { clientMetric, clientNames } from './stations.js';
+
+/** The number of results that the answer of a passing run names. */
+const CLAUSES_MAX = 2;
+
+export interface Answer {
+  readonly text: string;
+  /** The reason for the verdict that the answer states, if any. */
+  readonly reason?: string;
+  /** The part of that reason that has no room in the answer. */
+  readonly rest?: string;
+}
+
+export function answerOf(data: ReportData): Answer {
+  const { verdict, expectations, reasons } = data.result;
+  if (verdict === 'pass') return { text: sentence(passed(data.result)) };
+  const [first = `the verdict is ${verdict}`] = reasons;
+  const shown = reasons.find((text) => text.startsWith(`${data.detail.failure?.expectation}: `));
+  // The report explains one failure in detail, so the answer is about that one, unless an exception precedes it.
+  const reason =
+    (verdict === 'fail' && expectations.some((each) => isReasonOf(each, first)) && shown) || first;
+  const subject = expectations.find((each) => isReasonOf(each, reason));
+  const { head, rest } = split(subject === undefined ? reason : (subject.reason ?? subject.observed));
+  if (subject === undefined) return { text: sentence(head), reason, rest };
+  if (verdict === 'inconclusive')
+    return { text: sentence(`${subject.text} is inconclusive: ${head}`), reason, rest };
+  const { metric, text, checked } = subject;
+  if (metric !== undefined && isViolated(metric)) {
+    const side = metric.value! > metric.bound ? 'above' : 'below';
+    return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason };
+  }
+  const kind = violationOf(data, subject);
+  const often =
+    subject.seeds.length === 0 || data.result.seeds.length === 1
+      ? ''
+      : ` in ${subject.seeds.length} of ${formatCount(data.result.seeds.length, 'run')}`;
+  if (kind !== undefined)
+    return {
+      text: `${text} fails${often}: there is ${kind} among ${formatCount(checked, 'operation')}.`,
+      reason,
+    };
+  return {
+    text: sentence(`${text} fails${head.startsWith('fails ') ? head.slice('fails'.length) : `: ${head}`}`),
+    reason,
+    rest,
+  };
+}
+
+export const isReasonOf = ({ text, verdict }: ExpectationResult, reason: string): boolean =>
+  verdict !== 'pass' && reason.startsWith(`${text}: `);
+
+/** The kind of violation that the report's failure names, such as `a stale read`. */
+export function violationOf(
+  { detail: { failure } }: ReportData,
+  { text }: ExpectationResult,
+): string | undefined {
+  if (failure?.expectation !== text || failure.operations.length === 0) return undefined;
+  return failure.title.startsWith(`${text}: `) ? failure.title.slice(text.length + 2) : undefined;
+}
+
+/** Splits a text after its first sentence. */
+function split(text: string): { readonly head: string; readonly rest: string } {
+  const [head = '', ...others] = text.split(/(?<=\.) (?=[A-Z])/);
+  return { head, rest: others.join(' ') };
+}
+
+const isViolated = ({ value, bound, better }: MetricResult): boolean =>
+  value !== null && (better === 'lower' ? value > bound : value < bound);
+
+const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {
+  ms: (value, digits) => formatDuration(value * 1e6, digits),
+  ratio: formatRatio,
+  '1/s': formatRate,
+};
+const formatOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatNumber;
+const BOUND_DIGITS = 6;
+
+const valueText = (metric: MetricResult): string =>
+  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatOf(metric))}`;
+const boundText = (metric: MetricResult): string => trimZeros(formatOf(metric)(metric.bound, BOUND_DIGITS));
+
+/** Names the first expectation and the tightest bound, and then what else the runs found. */
+function passed(result: Result): string {
+  const { expectations, informational } = result;
+  const named = new Set([...expectations.slice(0, 1), ...tightestFirst(expectations), ...expectations]);
+  const byMetric = new Map([...named].toReversed().map((each) => [each.metric?.name ?? each.text, each]));
+  const clauses = [...named]
+    .filter((each) => byMetric.get(each.metric?.name ?? each.text) === each)
+    .slice(0, CLAUSES_MAX)
+    .map(({ metric, text, observed }) =>
+      metric?.value == null
+        ? `${text} holds${/^[\d,]+ [a-z]+s\b/.test(observed) ? ' over' : ':'} ${observed.split(/[;,] /)[0]}`
+        : `${valueText(metric)} (bound: ${boundText(metric)})`,
+    );
+  const violated = informational.filter(({ finding }) => finding === 'fail').map(({ text }) => text);
+  const but = violated.length === 0 ? '' : `; not required, but violated: ${listed(violated, CLAUSES_MAX)}`;
+  const { length } = expectations;
+  if (length === 0) return `no expectation is stated${clientText(result)}${but}`;
+  const lead =
+    length === 1 ? '' : length === 2 ? 'Both expectations pass: ' : `All ${length} expectations pass: `;
+  return `${lead}${clauses.join(', and ')}${but}`;
+}
+
+function clientText({ rows }: Result): string {
+  const [client] = clientNames(rows);
+  if (client === undefined) return ', and nothing failed';
+  const text = (metric: string, quantile?: number) =>
+    measuredCell(clientMetric(rows, client, metric, quantile)).text;
+  return `; for ${client}, availability is ${text('availability')} and p99 latency is ${text('latency', 0.99)}`;
+}

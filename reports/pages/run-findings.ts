@@ -1,0 +1,136 @@
+/** Selects what the overview of a run says about cause, bottleneck and recovery, and which step it suggests next. */
+
+import { edgeName, formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import { firstOf, OF_CLIENTS } from '../../src/analysis/results/first-to-fail.js';
+import type { ReportData, Result } from '../../src/analysis/results/result.js';
+import type { TimelineEvent } from '../../src/analysis/results/system.js';
+import { greatest } from '../../src/kernel/collect.js';
+import { firstFew } from '../../src/kernel/text.js';
+import { failedBound } from '../charts/expectation.js';
+import { seconds } from '../charts/text.js';
+import { measuredCell } from './metric-cells.js';
+import { command, type Remark, remark } from './overview.js';
+import { sensitivityRemarks } from './sensitivity.js';
+
+const FAULTS_MAX = 3;
+const MEASURES_MAX = 2;
+/** A resource is named only if it is at least this busy. */
+const BUSY_MIN = 0.1;
+
+/** @param evidence what else is known about the failure that the answer states */
+export function findingsOf(data: ReportData, evidence: string): Remark[] {
+  const { result } = data;
+  const { verdict, cause, faults, yearly } = result;
+  const timeline = result.system?.timeline ?? [];
+  const saturated = saturationOf(timeline);
+  const impact = OF_CLIENTS.map((kind) => firstOf(timeline, [kind])).find((event) => event !== undefined);
+  const recovery = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
+  const isFailed = verdict === 'fail';
+  // Utilisation and latency do not explain a violation of correctness.
+  const isOfLoad = !isFailed || !isViolation(data);
+  const planned = firstFew(
+    faults.map(({ text }) => text),
+    FAULTS_MAX,
+  );
+  const all: readonly (readonly [string, string | false | undefined])[] = [
+    ['Cause', isFailed && cause?.text],
+    ['Evidence', evidence],
+    [
+      'Per year',
+      yearly &&
+        `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`,
+    ],
+    [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
+    ['Bottleneck', isOfLoad && saturated && since(saturated)],
+    ['Impact', isOfLoad && impact && since(impact)],
+    ['Recovery', isOfLoad && recovery?.text],
+    ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
+    ['Slowest', isOfLoad && saturated === undefined && impact?.kind !== 'failed' && slowestText(result)],
+    ['Measured', !isFailed && measuresText(data)],
+  ];
+  const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
+  // Whoever asks for the sensitivity wants to see it, but not instead of the cause of a failure.
+  return found.toSpliced(isFailed ? 1 : 0, 0, ...sensitivityRemarks(result.sensitivity));
+}
+
+/** The next steps after a failure: an experiment that tests a remedy, and the command that replays the failure. */
+export function stepsOf(data: ReportData): Remark[] {
+  const { result, detail } = data;
+  if (result.verdict !== 'fail') return [];
+  const replay = detail.failure === undefined ? [] : [command('Replay', detail.failure.replay)];
+  return [...remedyOf(data), ...replay];
+}
+
+function remedyOf(data: ReportData): Remark[] {
+  const { result } = data;
+  const { timeline = [], nodes = [], edges = [] } = result.system ?? {};
+  const next = (text: string) => [remark('Next', text)];
+  if (isViolation(data))
+    return next(
+      'Follow the events that lead to the violation in the report. After you change the design, replay this run',
+    );
+  const retries = firstOf(timeline, ['retries']);
+  const full = firstOf(timeline, ['full']);
+  if (retries !== undefined && full !== undefined)
+    return next(
+      `Retries on ${retries.at} add to the overload. Try a retry budget or a circuit breaker there, or limit the queue of ${full.at}`,
+    );
+  const group = nodes.find(({ name }) => name === full?.at);
+  if (group !== undefined)
+    return next(
+      `Test whether more capacity helps: run again with --set nodes.${group.name}.count=${2 * group.count}`,
+    );
+  if (edges.some((edge) => edgeName(edge) === full?.at))
+    return next(`Test whether a larger connection pool on ${full!.at} helps`);
+  if (result.steadiness.kind === 'growing')
+    return next(
+      'Add capacity or reduce the load; foretell limit finds the highest load that the design sustains',
+    );
+  if (result.cause?.faults.length)
+    return next('Change how the design handles the fault, and test the change with foretell compare');
+  return failedBound(data) === undefined || result.sensitivity !== undefined
+    ? []
+    : next('Run again with --sensitivity to find the inputs that affect the result most');
+}
+
+/** Whether the failure consists of specific operations, messages or states, rather than of a metric. */
+const isViolation = ({ detail: { failure } }: ReportData): boolean =>
+  failure !== undefined &&
+  (failure.operations.length > 0 || failure.steps !== undefined || failure.context !== '');
+
+const saturationOf = (timeline: readonly TimelineEvent[]) => firstOf(timeline, ['full', 'backlog']);
+
+const since = ({ time_s, text }: TimelineEvent): string =>
+  `From ${seconds(time_s, 1)}, ${text.replace(/^(The|A|An) /, (word) => word.toLowerCase())}`;
+
+function busiestText({ resources = [] }: Result): string | false {
+  const most = greatest(resources, ({ utilisation }) => utilisation ?? 0);
+  const utilisation = most?.utilisation ?? 0;
+  return (
+    utilisation >= BUSY_MIN &&
+    `${most!.resource} of ${most!.group}, at ${formatRatio(utilisation, 2)} utilisation`
+  );
+}
+
+function slowestText({ system }: Result): string | undefined {
+  const path = system?.paths.find(({ among, operation }) => among === 'slowest' && operation === 'all');
+  const [hop] = path?.hops ?? [];
+  return (
+    hop &&
+    `the slowest 1 % of the operations of ${path!.client} take ${formatDuration(path!.mean_ms * 1e6)}, of which ${formatRatio(hop.mean_ms / path!.mean_ms, 2)} is ${hop.hop}`
+  );
+}
+
+/** The means of the first measures that the models define. */
+const measuresText = ({ measures }: ReportData): string =>
+  measures
+    .filter(
+      ({ quantile, value, unfinished, after_ms }) =>
+        quantile === null && value && !unfinished && after_ms === undefined,
+    )
+    .slice(0, MEASURES_MAX)
+    .map(
+      (row) =>
+        `${row.measure}: ${measuredCell(row).text}${row.unit === 'ratio' || row.samples === 1 ? '' : ' on average'}`,
+    )
+    .join('; ');

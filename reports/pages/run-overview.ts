@@ -1,0 +1,120 @@
+/** The overview of a run: the answer, the expectations, one line per client group, the cause and the next step. */
+
+import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
+import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
+import { measuredCell } from './metric-cells.js';
+import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { type Drawn, questionText, right, table } from './page.js';
+import { answerOf, isReasonOf, violationOf } from './run-answer.js';
+import { findingsOf, stepsOf } from './run-findings.js';
+import { clientMetric, clientNames } from './stations.js';
+
+export function runOverview(data: ReportData, { charts, system = [] }: Drawn): Overview {
+  const { result, detail } = data;
+  const { verdict, files } = result;
+  const { text: answer, reason, rest = '' } = answerOf(data);
+  const { failure } = detail;
+  const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
+  const isAdvice = verdict === 'inconclusive' && rest !== '';
+  const diagram = system.find(({ name }) => name === 'system-graph');
+  const breakdown = system.filter(({ name }) => name === 'critical-path');
+  return {
+    question: questionText(result, result.settings),
+    verdict,
+    answer,
+    warnings: warningsOf(data, reason).map(sentence),
+    checks: checksOf(data),
+    numbers: clientTable(data),
+    findings: findingsOf(data, isAdvice ? '' : (isWitnessed && failure.context) || rest),
+    steps: isAdvice ? [remark('Next', rest)] : stepsOf(data),
+    basis: basisOf(result),
+    rerun: detail.rerun,
+    files,
+    charts: charts.toSpliced(2, 0, ...breakdown),
+    diagram,
+  };
+}
+
+/** The problems that no expectation covers, and why the metrics do not describe a steady state. */
+function warningsOf({ result }: ReportData, answered: string | undefined): string[] {
+  const { reasons, expectations, steadiness } = result;
+  const unsteady = steadiness.kind === 'growing' || steadiness.kind === 'too short' ? [steadiness.text] : [];
+  const subjectOf = (text: string) => text.toLowerCase().split(' ', 4).join(' ');
+  const others = reasons.filter(
+    (text) =>
+      text !== answered &&
+      !expectations.some((each) => isReasonOf(each, text)) &&
+      !unsteady.some((each) => subjectOf(each) === subjectOf(text)),
+  );
+  return [...others, ...unsteady];
+}
+
+function checksOf(data: ReportData): Check[] {
+  const { expectations, informational } = data.result;
+  const required = expectations.map((each) => ({
+    ...{ verdict: each.verdict, text: each.text },
+    observed: each.verdict === 'fail' ? failedText(data, each) : heldText(each),
+  }));
+  const optional = informational.map(({ text, finding, observed, checked }): Check => {
+    const verdict = finding === 'not checked' ? 'inconclusive' : finding;
+    return { verdict, text, observed: heldText({ verdict, observed, checked }), isOptional: true };
+  });
+  return [...worstFirst(required), ...worstFirst(optional)];
+}
+
+/** A checker reports only how much it has checked, so the text adds what it found. */
+function heldText({
+  verdict,
+  observed,
+  checked,
+}: Pick<ExpectationResult, 'verdict' | 'observed' | 'checked'>): string {
+  if (
+    !new RegExp(`^${formatCount(checked)} (operation|check|message|transaction)s?\\b(?! lost)`).test(observed)
+  )
+    return observed;
+  return `${{ pass: 'holds over', fail: 'violated in', inconclusive: 'undecided after' }[verdict]} ${observed}`;
+}
+
+function failedText(data: ReportData, expectation: ExpectationResult): string {
+  const kind = violationOf(data, expectation);
+  if (kind === undefined) return heldText(expectation);
+  const { seeds } = data.result;
+  return seeds.length === 1 ? kind : `${kind}; fails in ${expectation.seeds.length} of ${seeds.length} runs`;
+}
+
+function clientTable({ result: { rows, faults } }: ReportData): Overview['numbers'] {
+  const clients = clientNames(rows);
+  if (clients.length === 0) return undefined;
+  const hasOutage =
+    faults.length > 0 &&
+    clients.some((client) => (clientMetric(rows, client, 'availability')?.value ?? 1) < 1);
+  const body = clients.map((client) => {
+    const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
+    const rate = of('throughput')?.value;
+    return [
+      client,
+      rate == null ? '–' : formatRate(rate),
+      cellOf(of('availability')),
+      ...[0.5, 0.99].map((quantile) => cellOf(of('latency', quantile))),
+      ...(hasOutage ? [cellOf(of('worst outage'))] : []),
+    ];
+  });
+  const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
+  return {
+    table: table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body),
+    noun: 'client group',
+  };
+}
+
+/** A value, or the reason why it is missing in words that need no key. */
+function cellOf(row: Row | undefined): string {
+  if (row?.quantile !== undefined && (row.missing === 'failed' || row.missing === 'timeout'))
+    return `> ${trimZeros(formatRatio(1 - row.quantile))} failed`;
+  return (row?.missing && MISSING[row.missing]) ?? measuredCell(row).text;
+}
+
+const MISSING: Partial<Record<NonNullable<Row['missing']>, string>> = {
+  'too few': 'too few samples',
+  'too short': 'run too short',
+  growing: 'keeps growing',
+};
