@@ -15,6 +15,7 @@ import type { HttpProxy } from './http-proxy/types.js';
 
 export const httpProxy: Model<HttpProxy> = {
   name: 'caching/http-proxy',
+  kind: 'cache',
   about:
     'A caching HTTP proxy or a tier of a CDN. It can behave like Varnish, nginx, Squid or Traffic Server.',
   source:

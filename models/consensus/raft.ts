@@ -25,6 +25,7 @@ import { measures, type Raft, RULES } from '../kit/raft/types.js';
 
 export const raft: Model<Raft> = {
   name: 'consensus/raft',
+  kind: 'store',
   about: 'A key-value store replicated by Raft, with elections, snapshots and membership changes.',
   source: 'Ongaro and Ousterhout 2014 (extended version); Ongaro, dissertation, 2014',
   leavesOut:

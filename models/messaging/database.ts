@@ -9,6 +9,7 @@ import { type Database, params } from './database/types.js';
 
 export const database: Model<Database> = {
   name: 'messaging/database',
+  kind: 'store',
   about:
     'A key-value database with a transactional outbox (published by polling or change data capture) and an inbox for idempotent consumers.',
   source:

@@ -37,6 +37,7 @@ import type { Broker, State } from './queue/types.js';
 
 export const queue: Model<Broker> = {
   name: 'messaging/queue',
+  kind: 'queue',
   about:
     'A work queue or topic with acknowledgements, redelivery, dead letters and replication; it can behave like RabbitMQ, NATS JetStream or BullMQ.',
   source:

@@ -55,6 +55,7 @@ type Ctx = Context<ReadModel>;
 
 export const readModel: Model<ReadModel> = {
   name: 'messaging/read-model',
+  kind: 'store',
   about:
     'A read-only copy of a database, updated by the messages that the database publishes (CQRS). Version tokens let users read their own writes.',
   source:

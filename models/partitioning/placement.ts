@@ -25,6 +25,7 @@ const POINTS_MAX = 1_000_000;
 
 export const placement: Model<Placement> = {
   name: 'partitioning/placement',
+  kind: 'store',
   about:
     'Measures a partitioning algorithm: load balance, keys moved by membership changes, and lookup cost.',
   source:

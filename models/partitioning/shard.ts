@@ -57,6 +57,7 @@ interface Shard {
 
 export const shard: Model<Shard> = {
   name: 'partitioning/shard',
+  kind: 'store',
   about: 'A shard with a request queue and an optional cache. It stores the newest version of each key.',
   source:
     'DeCandia et al., Dynamo, SOSP 2007, §4, for versioned keys that the caller locates; Mattson et al., ' +

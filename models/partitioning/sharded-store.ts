@@ -43,6 +43,7 @@ import { onConfig, report } from './sharded-store/views.js';
 
 export const shardedStore: Model<ShardedStore> = {
   name: 'partitioning/sharded-store',
+  kind: 'store',
   about: 'A replicated key-value store partitioned into slots, which move between nodes during operation.',
   source:
     'Lin et al., "PacificA", MSR-TR-2008-25; Lamport et al., "Vertical Paxos and Primary-Backup Replication", PODC 2009; Adya et al., "Slicer", OSDI 2016; Redis Cluster specification; Clark et al., NSDI 2005 (pre-copy); Lee et al., "RIFL", SOSP 2015',

@@ -24,6 +24,7 @@ const SAMPLE_MAX = 64;
 
 export const tablets: Model<Tablets> = {
   name: 'partitioning/tablets',
+  kind: 'balancer',
   about:
     'A router for range partitioning. Key ranges (tablets) split when hot, merge when cold, and move between servers.',
   source:

@@ -54,6 +54,7 @@ type Ctx = Context<Tenants>;
 
 export const tenants: Model<Tenants> = {
   name: 'partitioning/tenants',
+  kind: 'balancer',
   about:
     'A router that isolates tenants with cells or shuffle sharding, and measures how many tenants one faulty tenant affects.',
   source:

@@ -30,6 +30,7 @@ const params = {
 
 export const dispatcher = defineModel({
   name: 'queueing/dispatcher',
+  kind: 'balancer',
   about:
     'A load balancer that picks a server at random, round-robin or by load, or sends redundant copies to several servers.',
   source:

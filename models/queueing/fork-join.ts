@@ -63,6 +63,7 @@ interface State {
 
 export const forkJoin = defineModel({
   name: 'queueing/fork-join',
+  kind: 'balancer',
   about:
     'Sends each request to many leaf servers, optionally hedges slow requests, and responds when enough leaves have responded.',
   source:

@@ -37,6 +37,7 @@ type Ctx = Context<Source>;
 
 export const source: Model<Source> = {
   name: 'queueing/source',
+  kind: 'client',
   about: 'An open-loop source that sends requests singly or in batches and does not wait for responses.',
   source: 'Kleinrock, Queueing Systems, volume 1 (1975), §1.1 and §4.5 (bulk arrivals)',
   leavesOut: 'The source does not record a history of operations. Use a client group if you need a history.',

@@ -24,6 +24,7 @@ import { logSynced, syncLog } from './durable-log.js';
 
 export const chain: Model<Chain> = {
   name: 'replication/chain',
+  kind: 'store',
   about:
     'A key-value store with chain replication. The first node of the group is the master, which manages the chain’s membership.',
   source:

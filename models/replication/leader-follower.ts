@@ -31,6 +31,7 @@ import { type LeaderFollower, measures, RULES, type State } from './leader-follo
 
 export const leaderFollower: Model<LeaderFollower> = {
   name: 'replication/leader-follower',
+  kind: 'store',
   about: 'A key-value store with a leader and followers: synchronous, semi-synchronous or asynchronous.',
   source:
     'Gray, Helland, O\'Neil and Shasha, "The dangers of replication and a solution", SIGMOD 1996; Hayashibara et al., SRDS 2004 (phi accrual); Kleppmann, "How to do distributed locking", 2016 (fencing)',

@@ -29,6 +29,7 @@ import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } 
 
 export const leaderless: Model<Leaderless> = {
   name: 'replication/leaderless',
+  kind: 'store',
   about: 'A key-value store without a leader: quorums, read repair, hinted handoff and anti-entropy.',
   source: 'DeCandia et al. 2007 (Dynamo); Bailis et al. 2012 (PBS) for the delays and measures',
   leavesOut:

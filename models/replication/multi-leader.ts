@@ -34,6 +34,7 @@ import { type Ctx, type MultiLeader, measures, RULES, type State } from './multi
 /** Creates the model with the given implementation of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   name: 'replication/multi-leader',
+  kind: 'store',
   about:
     'A store in which every member accepts writes and replicates them asynchronously. Conflicts are resolved by last-write-wins, merging or CRDTs.',
   source:

@@ -40,6 +40,7 @@ type Ctx = Context<Gateway>;
 
 export const gateway: Model<Gateway> = {
   name: 'traffic/gateway',
+  kind: 'balancer',
   about:
     'A rate limiter in front of servers. The limit can be global, per key or per tenant. The counters are kept on each node or in a shared store.',
   source:

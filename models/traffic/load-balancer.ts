@@ -26,6 +26,7 @@ import type { Ctx, LoadBalancer, State } from './load-balancer/types.js';
 
 export const loadBalancer: Model<LoadBalancer> = {
   name: 'traffic/load-balancer',
+  kind: 'balancer',
   about:
     'A load balancer with health checks, slow start, queues and retries. It can behave like nginx or HAProxy.',
   source:

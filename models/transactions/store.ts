@@ -37,6 +37,7 @@ const ADVERTISE_EVERY = SECOND;
 
 export const store: Model<Store> = {
   name: 'transactions/store',
+  kind: 'store',
   about:
     'A transactional key-value store with seven isolation levels, two-phase commit across shards, and Raft replication within each shard.',
   source:

@@ -1,5 +1,6 @@
-/** Defines the charts of a system of services. Import this module lazily, because it loads dagre. */
+/** Defines the charts of a system of services. */
 import type { Chart } from '../../src/analysis/results/chart.js';
+import type { Diagram } from '../../src/analysis/results/diagram.js';
 import { criticalPathSpec } from './system/critical-path.js';
 import { graphSpec } from './system/graph.js';
 import { hopByHopSpec } from './system/hop-by-hop.js';
@@ -10,22 +11,20 @@ import type { Source } from './text.js';
 const GRAPHS_MAX = 6;
 
 /**
- * Creates the charts `critical-path`, `hop-by-hop` and `system-graph`. Named variants get `system-graph-1` and so on.
+ * Creates the charts `system-graph`, `critical-path` and `hop-by-hop`. Named variants get `system-graph-1` and so on.
+ *
+ * @param diagram the diagram of a single run, which may have no variant because it was not traced
  */
-export function systemCharts(variants: readonly Variant[]): readonly Chart<Source>[] {
+export function systemCharts(variants: readonly Variant[], diagram?: Diagram): readonly Chart<Source>[] {
+  const graphs = diagram
+    ? [graphChart('system-graph', diagram, '')]
+    : variants.flatMap(({ name, system }, i) =>
+        system.diagram && variants.length <= GRAPHS_MAX
+          ? graphChart(`system-graph-${i + 1}`, system.diagram, name)
+          : [],
+      );
+  if (variants.length === 0) return graphs;
   const { name, system } = variants[0]!;
-  const graphs = variants.map(
-    (variant, i): Chart<Source> => ({
-      name: name === '' ? 'system-graph' : `system-graph-${i + 1}`,
-      title: 'System diagram',
-      question: 'Which services call each other, at what rate, and with what latency and errors?',
-      howToRead: () =>
-        'A box is a node group, with the time that a request works and waits there. An arrow shows calls as the caller sees them, including retries and downstream calls. A percentile reads "no response" if too many calls failed to measure it. Wasted work is work for callers that have stopped waiting. Tail latency is the latency of the slowest 1 % of successful operations.',
-      needs: 'calls',
-      applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
-      spec: (source) => graphSpec(source, variant),
-    }),
-  );
   return [
     ...graphs,
     {
@@ -50,3 +49,14 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
     },
   ];
 }
+
+const graphChart = (name: string, diagram: Diagram, variant: string): Chart<Source> => ({
+  name,
+  title: 'System diagram',
+  question: 'Which components call each other, at what rate, and how busy are they?',
+  howToRead: () =>
+    'A box is a group of nodes, and its bar shows the utilisation of its busiest resource. An arrow shows the rate of calls and their latency as the caller sees it, or their error rate if calls fail. On a dashed arrow, the sender does not wait for a response. Amber marks faults and errors. Red marks what made an expectation fail.',
+  needs: 'calls',
+  applies: () => diagram.edges.length > 0,
+  spec: (source) => graphSpec(source, diagram, variant),
+});

@@ -5,6 +5,7 @@
  */
 
 import type { Chart } from '../../src/analysis/results/chart.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import {
   type Choice,
@@ -19,6 +20,7 @@ import {
 } from '../charts/index.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
 import type { Variant } from '../charts/system/text.js';
+import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
@@ -61,13 +63,16 @@ type Choose<Data> = (
   families: FamilyCharts,
 ) => Choice<Data>;
 
+/** The source and the traced variants of a result, and its report data if it is a single run. */
+type Systems = readonly [Source, readonly Variant[], ReportData?];
+
 /** Renders the charts, pages and tables for one kind of result. Rejects only for bugs in a chart. */
 const reportOf =
   <Data>(
     chosen: Choose<Data>,
     compose: (data: Data, drawn: Drawn) => Page,
     csv: (data: Data) => string,
-    systems?: (data: Data) => readonly [Source, readonly Variant[]],
+    systems?: (data: Data) => Systems,
   ) =>
   async (result: Data, options: ReportOptions = {}): Promise<Report> => {
     const data = printableData(result);
@@ -79,7 +84,7 @@ const reportOf =
       ...choice.empty.map((chart) => `${chart.title}: omitted, because there are no ${chart.needs}.`),
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
-    const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
+    const system = systems === undefined ? [] : await drawSystems(systems(data), options, files);
     const { title, blocks } = compose(data, { charts, missing, system, families });
     const page = {
       title,
@@ -105,7 +110,7 @@ export const renderReport = reportOf(
   chooseCharts,
   composePage,
   ({ result }) => rowsCsv(result.rows),
-  (data) => [data.result, variantsOfRun(data)],
+  (data) => [data.result, variantsOfRun(data), data],
 );
 export const renderSweep = reportOf<SweepResult>(chooseSweepCharts, composeSweep, sweepCsv, (result) => [
   result,
@@ -150,15 +155,14 @@ async function draw<Data>(
 }
 
 async function drawSystems(
-  { scenario, version }: Source,
-  variants: readonly Variant[],
+  [{ scenario, version }, variants, run]: Systems,
   options: ReportOptions,
   files: Files,
 ) {
-  if (variants.length === 0) return [];
-  const { systemCharts } = await import('../charts/system.js');
-  const source: Source = { scenario, version, seeds: [variants[0]!.system.seed] };
-  return draw(source, choose(systemCharts(variants), source, undefined), options, files);
+  const seed = run?.detail.seed ?? variants[0]?.system.seed;
+  if (seed === undefined) return [];
+  const source: Source = { scenario, version, seeds: [seed] };
+  return draw(source, choose(systemCharts(variants, run?.diagram), source, undefined), options, files);
 }
 
 /** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */

@@ -31,7 +31,7 @@ const picture = ({ system = [] }: Drawn, name: string): Block[] =>
 
 /** The findings and the graph, for the top of a run's page. */
 export function systemAtAGlance({ result: { system, seeds } }: ReportData, drawn: Drawn): Block[] {
-  if (system === undefined || system.findings.length === 0) return [];
+  if (system === undefined || system.findings.length === 0) return picture(drawn, 'system-graph');
   const which = seeds.length > 1 ? `, one of ${seeds.length}` : '';
   return [
     { kind: 'heading', text: `At a glance: the run with seed ${system.seed}${which}`, id: 'glance' },

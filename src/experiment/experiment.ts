@@ -16,11 +16,12 @@ import { createCauseFinder, withCause } from './cause.js';
 import { reportWithDatasets } from './datasets.js';
 import { type Span, secondHalf, windowRows } from './detail/window.js';
 import { detailOf } from './detail.js';
+import { diagramOf } from './diagram.js';
 import { focusOf, simulateAndFollow } from './follow.js';
 import { cutShort } from './interrupted.js';
 import type { FinishedRun, RunOptions, RunOutcome } from './run-one.js';
 import type { Models, Simulated } from './simulate.js';
-import type { RunSummary } from './summary.js';
+import { metricsOfRun, type RunSummary } from './summary.js';
 import { theoryOf } from './theory.js';
 import { unrepeatable } from './unrepeatable.js';
 
@@ -141,7 +142,11 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         window,
       });
       const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
-      return { result, report, record, traces };
+      const diagram = diagramOf(scenario, models, {
+        ...{ record, metrics: metricsOfRun(scenario, record), expectations: result.expectations },
+        ...{ system, loads: again.loads, causes: result.cause?.faults },
+      });
+      return { result, report: { ...report, diagram }, record, traces };
     },
   };
 }

@@ -10,6 +10,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';
+import { diagramOf } from './diagram.js';
 import { disturbanceOf } from './disturbance.js';
 import { focusOf, simulateAndFollow } from './follow.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
@@ -99,11 +100,15 @@ export function runOne(
     linearizableObject,
     disturbanceOf(scenario, record, models, options),
   );
+  const { metrics, evaluations: expectations } = summary;
+  const system = withFocus?.(focusOf(scenario, expectations, record));
   return {
     kind: 'finished',
     seed,
     summary,
     span: spanToShow(record, [...summary.evaluations, ...summary.informational]),
-    ...(withFocus && { system: withFocus(focusOf(scenario, summary.evaluations, record)) }),
+    ...(system && {
+      system: { ...system, diagram: diagramOf(scenario, models, { record, metrics, expectations, system }) },
+    }),
   };
 }

@@ -40,19 +40,7 @@ export function summarise(
   disturbance?: Disturbance,
 ): RunSummary {
   const { seed, digest, events, endedAt, stopped, faults, counters, measures, violations } = record;
-  const { duration, warmUp } = scenario;
-  const recorder = createMetrics({ duration, warmUp, endedAt, faults, clients: scenario.clients });
-  for (const client of record.clients)
-    for (const operation of client.operations) recorder.record(client.name, operation);
-  const { metrics } = recorder;
-  for (const [client, operations] of record.unrecorded) metrics.clients.set(client, operations);
-  for (const station of record.stations)
-    metrics.stations.set(stationKey(station.group, station.resource), station);
-  for (const meter of record.meters) metrics.meters.set(stationKey(meter.group, meter.name), meter);
-  for (const { name, target } of scenario.clients) {
-    const { sojourn } = record.stations.find(({ group }) => group === target)?.moments ?? ALL_MOMENTS;
-    if (sojourn < Infinity) metrics.moments.set(name, sojourn);
-  }
+  const metrics = metricsOfRun(scenario, record);
   const all = (expectations: readonly Expectation[]) =>
     expectations.map((expectation) =>
       evaluate(expectation, { scenario, record, metrics, linearizable, disturbance }),
@@ -69,4 +57,22 @@ export function summarise(
     if (data !== undefined) collected.set(dataset.name, data);
   }
   return { ...facts, metrics, outages, collected, evaluations, informational };
+}
+
+export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
+  const { endedAt, faults } = record;
+  const { duration, warmUp } = scenario;
+  const recorder = createMetrics({ duration, warmUp, endedAt, faults, clients: scenario.clients });
+  for (const client of record.clients)
+    for (const operation of client.operations) recorder.record(client.name, operation);
+  const { metrics } = recorder;
+  for (const [client, operations] of record.unrecorded) metrics.clients.set(client, operations);
+  for (const station of record.stations)
+    metrics.stations.set(stationKey(station.group, station.resource), station);
+  for (const meter of record.meters) metrics.meters.set(stationKey(meter.group, meter.name), meter);
+  for (const { name, target } of scenario.clients) {
+    const { sojourn } = record.stations.find(({ group }) => group === target)?.moments ?? ALL_MOMENTS;
+    if (sojourn < Infinity) metrics.moments.set(name, sojourn);
+  }
+  return metrics;
 }

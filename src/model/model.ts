@@ -199,6 +199,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly source: string;
   /** The aspects of the real system that are not modelled. */
   readonly leavesOut: string;
+  /** The kind of component, which selects the icon and colour in the system diagram. The default is `service`. */
+  readonly kind?: 'client' | 'balancer' | 'service' | 'cache' | 'store' | 'queue';
   /** The operations that the model accepts, with descriptions. If omitted, it accepts any operation. */
   readonly operations?: Readonly<Record<string, string>>;
   /** Maximum number of nodes in a group; no limit if omitted. */

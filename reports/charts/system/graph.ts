@@ -1,96 +1,118 @@
-/** Draws the call graph of a system, with the metrics of its nodes and edges. */
-
+/** Draws the scene of the system diagram as a Vega-Lite chart. */
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
+import type { Diagram } from '../../../src/analysis/results/diagram.js';
+import { groupedBy } from '../../../src/kernel/collect.js';
 import { frame } from '../frame.js';
-import { group } from '../marks.js';
-import { type Source, seconds } from '../text.js';
-import { FAILING, INK, LABEL_SIZE, OKABE_ITO, WIDTH } from '../theme.js';
-import { type Box, LINE_HEIGHT, layoutOf, type Point } from './layout.js';
-import type { Variant } from './text.js';
+import { group, type Row } from '../marks.js';
+import type { Source } from '../text.js';
+import { FAILING, INK } from '../theme.js';
+import { KINDS } from './kinds.js';
+import type { Box } from './layout.js';
+import { type SceneEdge, type SceneNode, sceneOf } from './scene.js';
 
-const COLORS = {
-  normal: { stroke: INK.line, fill: '#f3f6f9' },
-  affected: { stroke: OKABE_ITO.orange, fill: '#fff4dc' },
-  first: { stroke: FAILING, fill: '#fde7e4' },
+const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
+const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
+
+/** Encodings whose fields hold pixels, colours and paths, without scales. */
+const pixels = (field: string): Spec => ({ field, type: 'quantitative', scale: null, axis: null });
+const literal = (field: string): Spec => ({ field, type: 'nominal', scale: null });
+const AT = { x: pixels('x'), y: pixels('y') };
+const PAINT = {
+  fill: literal('fill'),
+  stroke: literal('stroke'),
+  strokeWidth: { field: 'thickness', type: 'quantitative', scale: null },
 };
 
-/** Encodings whose fields hold pixels and colours, without scales. */
-const pixels = (field: string): Spec => ({ field, type: 'quantitative', scale: null, axis: null });
-const color = (field: string): Spec => ({ field, type: 'nominal', scale: null });
-const AT = { x: pixels('x'), y: pixels('y') };
-
-export function graphSpec(source: Source, { name, system }: Variant): Spec {
-  const { width, height, nodes, edges } = layoutOf(system);
-  const first = firstToFail(system.timeline);
-  const found =
-    first === undefined ? 'Call graph' : `First to fail: ${first.at}, at ${seconds(first.time_s, 2)}`;
-  const lines = edges
-    .flatMap(({ points, state }) => [points, arrowhead(points)].map((line) => ({ line, state })))
-    .flatMap(({ line, state }, id) =>
-      line.map(({ x, y }, order) => ({ id, order, x, y, stroke: COLORS[state].stroke })),
-    );
-  const boxes = [
-    ...nodes.map((box) => ({ ...corners(box, 0), ...COLORS[box.state] })),
-    ...edges.map((box) => ({ ...corners(box, 5), stroke: 'white', fill: 'white' })),
-  ];
-  const texts = [...nodes, ...edges].map(textRows);
-  const label = { ...AT, text: { field: 'text' }, color: color('color') };
+/** @param name the name of the variant, or an empty string for a single run */
+export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
+  const { width, height, title, nodes, edges } = sceneOf(diagram);
+  const styles = groupedBy(
+    [...nodes, ...edges].flatMap(({ texts }) => texts),
+    ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
+  );
   const layer = [
-    ...group(lines, { ...AT, detail: { field: 'id' }, order: { field: 'order' }, stroke: color('stroke') }, [
-      { mark: { type: 'line', strokeWidth: 1.8, strokeJoin: 'round' } },
-    ]),
-    ...group(
-      boxes,
-      { ...AT, x2: { field: 'x2' }, y2: { field: 'y2' }, fill: color('fill'), stroke: color('stroke') },
-      [{ mark: { type: 'rect', cornerRadius: 6, strokeWidth: 1.8 } }],
-    ),
-    ...group(
-      texts.map((rows) => rows[0]!),
-      label,
-      [{ mark: { type: 'text', fontSize: LABEL_SIZE, fontWeight: 'bold' } }],
-    ),
-    ...group(
-      texts.flatMap((rows) => rows.slice(1)),
-      label,
-      [{ mark: { type: 'text', fontSize: LABEL_SIZE } }],
-    ),
+    ...paths(edges.filter(({ isOneWay }) => !isOneWay).map(line)),
+    ...paths(edges.filter(({ isOneWay }) => isOneWay).map(line), { strokeDash: [5, 4], strokeCap: 'butt' }),
+    ...boxes(nodes.flatMap(cards), 8),
+    ...boxes(nodes.flatMap(bars), 2.5),
+    ...paths([...edges.map(arrowhead), ...nodes.map(icon)]),
+    ...[...styles.values()].flatMap((texts) => {
+      const { size, isBold, anchor } = texts[0]!;
+      const font = { fontSize: size, fontWeight: isBold ? 'bold' : 'normal' };
+      return group(
+        texts.map(({ x, y, text, tone }) => ({ x, y, text, color: TONES[tone] })),
+        { ...AT, text: { field: 'text' }, color: literal('color') },
+        [
+          {
+            mark: {
+              type: 'text',
+              ...font,
+              baseline: 'alphabetic',
+              align: anchor === 'end' ? 'right' : 'left',
+            },
+          },
+        ],
+      );
+    }),
   ];
   return frame(
     source,
-    {
-      title: name === '' ? found : `${name}. ${found}`,
-      subtitle: [
-        'Values cover the whole run. Times in boxes are means.',
-        first !== undefined && 'Red: first to fail. Orange: also affected.',
-      ],
-    },
-    { width: Math.max(1.1 * WIDTH, width), height, view: { stroke: null }, layer },
+    { title: name === '' ? title : `${name}: ${title}`, subtitle: [] },
+    { width, height, view: { stroke: null }, layer },
   );
 }
 
-const corners = ({ x, y, width, height }: Box, inset: number) => ({
-  x: x - width / 2 + inset,
-  x2: x + width / 2 - inset,
-  y: y - height / 2 + inset,
-  y2: y + height / 2 - inset,
+/** Vega draws a symbol of size 4 at the scale of its path. */
+const paths = (rows: readonly Row[], mark: Spec = {}) =>
+  group(rows, { ...AT, ...PAINT, shape: literal('path') }, [
+    { mark: { type: 'point', size: 4, strokeJoin: 'round', strokeCap: 'round', ...mark } },
+  ]);
+
+const boxes = (rows: readonly Row[], cornerRadius: number) =>
+  group(rows, { ...AT, x2: { field: 'x2' }, y2: { field: 'y2' }, ...PAINT }, [
+    { mark: { type: 'rect', cornerRadius } },
+  ]);
+
+const corners = ({ x, y, width, height }: Box) => ({ x, y, x2: x + width, y2: y + height });
+
+const stroked = (path: string, stroke: string, thickness: number) => ({
+  x: 0,
+  y: 0,
+  path,
+  stroke,
+  thickness,
+  fill: null,
 });
 
-const textRows = ({ x, y, lines, state }: Box) =>
-  lines.map((text, i) => ({
-    text,
-    x,
-    y: y + (i - (lines.length - 1) / 2) * LINE_HEIGHT,
-    color: state === 'first' && i === lines.length - 1 ? FAILING : INK.text,
+const line = ({ path, state, thickness }: SceneEdge) => stroked(path, LINES[state], thickness);
+
+const arrowhead = (edge: SceneEdge) => ({
+  ...stroked(edge.arrowhead, LINES[edge.state], 0),
+  fill: LINES[edge.state],
+});
+
+const icon = ({ icon: { path, x, y }, kind }: SceneNode) => ({
+  ...stroked(path, KINDS[kind].ink, 1.5),
+  x,
+  y,
+});
+
+const cards = ({ box, stack, kind, state }: SceneNode) =>
+  [...stack, box].map((each) => ({
+    ...corners(each),
+    fill: state === 'cause' ? '#fdf1f0' : KINDS[kind].tint,
+    stroke: state === 'normal' ? KINDS[kind].line : LINES[state],
+    thickness: state !== 'normal' && each === box ? 1.8 : 1,
   }));
 
-export function arrowhead(points: readonly Point[]): readonly Point[] {
-  const [from, tip] = points.slice(-2) as [Point, Point];
-  const [dx, dy] = [tip.x - from.x, tip.y - from.y];
-  const unit = 4.5 / (Math.sqrt(dx * dx + dy * dy) || 1);
-  const barb = (side: number) => ({
-    x: tip.x - (2 * dx + side * dy) * unit,
-    y: tip.y - (2 * dy - side * dx) * unit,
-  });
-  return [barb(1), tip, barb(-1)];
+function bars({ bar, kind, state }: SceneNode): Row[] {
+  if (bar === undefined) return [];
+  const { track, utilisation } = bar;
+  return [
+    { ...corners(track), fill: '#dde1e8' },
+    {
+      ...corners({ ...track, width: track.width * utilisation }),
+      fill: state === 'cause' ? FAILING : KINDS[kind].ink,
+    },
+  ].map((row) => ({ ...row, stroke: null, thickness: 0 }));
 }

@@ -1,14 +1,12 @@
-/** Lays out the call graph of a system with dagre, and writes the labels of its nodes and edges. */
-import { Graph, layout } from '@dagrejs/dagre';
-import { edgeName } from '../../../src/analysis/format.js';
-import { firstToFail, OF_CLIENTS } from '../../../src/analysis/results/first-to-fail.js';
-import type { EdgeMetrics, NodeMetrics, System } from '../../../src/analysis/results/system.js';
-import { number, percent, seconds, short } from '../text.js';
-import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
-import { ms, percentileText } from './text.js';
-
-export const LINE_HEIGHT = 16;
-const NAME_MAX = 32;
+/**
+ * Lays out a directed graph in layers (Sugiyama, Tagawa and Toda, 1981), with a limit on the width of a layer.
+ *
+ * Layers of nodes alternate with layers of labels. An arrow crosses a layer in a straight lane of its own, and bends only
+ * in the empty gaps between layers. Arrows, boxes and labels therefore cannot overlap.
+ */
+import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { type Link, layersOf, type Shape, type Slot } from './layers.js';
+import { order, place, spread } from './placement.js';
 
 /** A position in pixels, measured from the top left corner. */
 export interface Point {
@@ -16,128 +14,188 @@ export interface Point {
   readonly y: number;
 }
 
-/** A node, or the label of an edge; `x` and `y` are its centre. */
-export interface Box extends Point {
-  /** The name of the group, or of the edge, such as `shop → payments`. */
-  readonly name: string;
+export interface Size {
   readonly width: number;
   readonly height: number;
-  readonly lines: readonly string[];
-  /** `affected` means that the timeline mentions the node or edge. `first` means that it was the first to fail. */
-  readonly state: 'normal' | 'affected' | 'first';
 }
 
-type Group = Pick<NodeMetrics, 'name' | 'count'>;
+/** A rectangle; `x` and `y` are its top left corner. */
+export interface Box extends Point, Size {}
 
-export interface Layout {
-  readonly width: number;
-  readonly height: number;
+/** `from` and `to` are indices of nodes. */
+export interface Graph {
+  readonly nodes: readonly Size[];
+  readonly edges: readonly { readonly from: number; readonly to: number; readonly label: Size }[];
+}
+
+export interface Route {
+  /** A chain of cubic Bézier curves: the start, then three points for each curve. It ends at the base of the arrowhead. */
+  readonly points: readonly Point[];
+  readonly tip: Point;
+  readonly label: Box;
+}
+
+export interface Layout extends Size {
+  readonly direction: 'down' | 'right';
   readonly nodes: readonly Box[];
-  readonly edges: readonly (Box & { readonly points: readonly Point[] })[];
+  readonly edges: readonly Route[];
 }
+
+/** The width of a design document's text, in pixels. */
+const PAGE_WIDTH = 700;
+const MARGIN = 4;
+const ARROW = 8;
+/** The distance between a label and its arrow, and how far an arrow from a node to itself sticks out. */
+const BESIDE = 6;
+const LOOP = 22;
+/** The limits on the width of a layer that are tried, in pixels. */
+const LIMITS = [Infinity, 1400, 1100, 900, 780, 690, 540, 380];
 
 /**
- * Lays out the graph from left to right if that fits the page or is the narrower layout, and otherwise from top to
- * bottom.
+ * Tries both directions and several widths, and returns the layout that can be shown largest.
+ *
+ * @param aspect the width of the available area divided by its height; by default the area is a page of a document
  */
-export function layoutOf(system: System): Layout {
-  const across = arranged(system, 'LR');
-  if (across.width <= 1.4 * WIDTH) return across;
-  const down = arranged(system, 'TB');
-  return down.width < across.width ? down : across;
+export function layoutOf(graph: Graph, aspect?: number): Layout {
+  const cost = ({ width, height }: Size) =>
+    aspect === undefined
+      ? (height + 250) * (Math.max(width, PAGE_WIDTH) / PAGE_WIDTH) ** 3
+      : Math.max(width, height * aspect);
+  const candidates = (['right', 'down'] as const).flatMap((direction) => {
+    const shape = shapeOf(graph, direction);
+    const distinct = new Map(
+      LIMITS.map((limit) => layersOf(shape, limit)).map((each) => [String(each.ranks), each]),
+    );
+    return [...distinct.values()].map(({ layers, chains }) => {
+      const crossings = order(layers);
+      place(layers);
+      const layout = routed(graph, direction, layers, chains);
+      return { layout, cost: cost(layout) * (1 + (0.4 * crossings) / (graph.edges.length + 4)) };
+    });
+  });
+  return greatest(candidates, (each) => -each.cost)!.layout;
 }
 
-/** @param groups node groups to show even if they receive no calls */
-export function arranged(
-  { nodes, edges, timeline, paths }: Pick<System, 'nodes' | 'edges' | 'timeline' | 'paths'>,
-  rankdir: 'LR' | 'TB',
-  groups: readonly Group[] = [],
+/** Measures a size across the layers' direction of flow and along it. */
+const turned = ({ width, height }: Size, direction: Layout['direction']) =>
+  direction === 'down' ? { across: width, along: height } : { across: height, along: width };
+
+function shapeOf({ nodes, edges }: Graph, direction: Layout['direction']): Shape {
+  return {
+    nodes: nodes.map((size, i) => {
+      const { across, along } = turned(size, direction);
+      const loop = edges.find(({ from, to }) => from === i && to === i);
+      const label = loop && turned(loop.label, direction);
+      return {
+        before: across / 2,
+        after: across / 2 + (label ? LOOP + BESIDE + label.across : 0),
+        depth: Math.max(along, label?.along ?? 0),
+      };
+    }),
+    edges: edges.map(({ from, to, label }) => {
+      const { across, along } = turned(label, direction);
+      // A label stands to the right of a vertical arrow, and above a horizontal one.
+      const [before, after] = direction === 'down' ? [0, BESIDE + across] : [BESIDE + across, 0];
+      return { from, to, label: { before, after, depth: along } };
+    }),
+  };
+}
+
+/** Converts the positions within the layers to pixels, and draws the arrows. */
+function routed(
+  graph: Graph,
+  direction: Layout['direction'],
+  layers: readonly (readonly Slot[])[],
+  chains: readonly (readonly Link[])[],
 ): Layout {
-  const first = firstToFail(timeline);
-  // A failure seen by clients is shown on their outgoing edge, not on the client box.
-  const calls = first && OF_CLIENTS.includes(first.kind) && edges.find(({ from }) => from === first.at);
-  const slowest = paths.find(({ among }) => among === 'slowest');
-  const longest = slowest?.hops[0];
-  const box = (name: string, texts: readonly (string | false)[]) => {
-    const isFirst = first !== undefined && name === (calls ? edgeName(calls) : first.at);
-    const faults = timeline.filter(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
-    const fault = faults.find(({ incidental }) => !incidental) ?? faults[0];
-    const lines = [
-      ...texts,
-      longest?.at === name && `${percent(longest.mean_ms / slowest!.mean_ms)} of tail latency`,
-      fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
-      isFirst && `failed first, at ${seconds(first.time_s, 2)}`,
-    ].filter((text) => text !== false);
-    const isAffected =
-      (fault !== undefined && !fault.incidental) ||
-      timeline.some(({ at, kind, incidental }) => at === name && kind !== 'load' && !incidental);
+  const slots = layers.flat();
+  const ofNode = graph.nodes.map((_, i) => slots.find(({ node }) => node === i)!);
+  const sizeOf = (node: number) => turned(graph.nodes[node]!, direction);
+  const [exits, entries] = [new Map<Link, number>(), new Map<Link, number>()];
+  for (const slot of slots) {
+    const reach = slot.node === undefined ? 0 : sizeOf(slot.node).across / 2 - 14;
+    connect(slot, reach, slot.down, 'lower', exits);
+    connect(slot, reach, slot.up, 'upper', entries);
+  }
+  const depths = layers.map((layer) => Math.max(0, ...layer.map(({ depth }) => depth)));
+  const gaps = layers.map((layer) => {
+    const shifts = layer.flatMap(({ down }) =>
+      down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
+    );
+    return shifts.length === 0
+      ? 0
+      : ARROW + Math.round(Math.min(64, 3 + 2.2 * Math.sqrt(Math.max(...shifts))));
+  });
+  const starts = layers.map((_, i) => MARGIN + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
+  const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN;
+  const point = (across: number, along: number): Point =>
+    direction === 'down' ? { x: across - least, y: along } : { x: along, y: across - least };
+  const nodes = ofNode.map(({ at, before, layer }, i) => ({
+    ...point(at - before, starts[layer]!),
+    ...graph.nodes[i]!,
+  }));
+
+  const loop = (node: number, label: Size): Route => {
+    const { at, before, layer } = ofNode[node]!;
+    const [side, middle] = [at + before, starts[layer]! + sizeOf(node).along / 2];
+    const [out, back, far] = [middle - 11, middle + 11, side + LOOP + 4];
+    const along = Math.max(starts[layer]!, middle - turned(label, direction).along / 2);
     return {
-      name,
-      lines,
-      state: isFirst ? 'first' : isAffected ? 'affected' : 'normal',
-      width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.92))) + 16,
-      height: lines.length * LINE_HEIGHT + 12,
+      points: [point(side, out), point(far, out), point(far, back), point(side + ARROW, back)],
+      tip: point(side, back),
+      label: { ...point(side + LOOP + BESIDE, along), ...label },
     };
   };
-  const graph = new Graph().setGraph({ rankdir, nodesep: 24, ranksep: 30, marginx: 4, marginy: 4 });
-  const names = [
-    ...new Set([...edges.flatMap(({ from, to }) => [from, to]), ...groups.map(({ name }) => name)]),
-  ];
-  // Use generated ids, because dagre stores nodes in plain objects, where a name such as `constructor` would collide.
-  const id = (name: string) => `n${names.indexOf(name)}`;
-  for (const name of names) {
-    const node = nodes.find((each) => each.name === name);
-    const idle = groups.find((each) => each.name === name);
-    graph.setNode(
-      id(name),
-      box(name, node ? nodeLines(node) : idle ? [titleOf(idle)] : [short(name, NAME_MAX), 'clients']),
-    );
-  }
-  for (const edge of edges)
-    graph.setEdge(id(edge.from), id(edge.to), { ...box(edgeName(edge), edgeLines(edge)), labelpos: 'c' });
-  layout(graph);
-  const { width, height } = graph.graph();
-  return {
-    width,
-    height,
-    nodes: names.map((name) => graph.node(id(name))),
-    edges: edges.map(({ from, to }) => graph.edge(id(from), id(to))),
-  };
+  const edges = graph.edges.map(({ from, to, label }, i): Route => {
+    if (from === to) return loop(from, label);
+    const chain = chains[i]!;
+    const [first, last] = [chain[0]!, chain.at(-1)!];
+    const isReversed = first.upper.node !== from;
+    const top = starts[first.upper.layer]! + sizeOf(first.upper.node!).along;
+    const points = [point(exits.get(first)!, top + (isReversed ? ARROW : 0))];
+    for (const link of chain) {
+      const { layer } = link.upper;
+      const [a, b] = [exits.get(link)!, entries.get(link)!];
+      const start = starts[layer]! + depths[layer]! + (link === first && isReversed ? ARROW : 0);
+      const end = starts[layer + 1]! - (link === last && !isReversed ? ARROW : 0);
+      const middle = (start + end) / 2;
+      points.push(
+        points.at(-1)!,
+        point(a, start),
+        point(a, start),
+        point(a, middle),
+        point(b, middle),
+        point(b, end),
+      );
+    }
+    const slot = chain.find(({ lower }) => lower.depth > 0)!.lower;
+    const across = slot.before > 0 ? slot.at - slot.before : slot.at + BESIDE;
+    return {
+      points: isReversed ? points.reverse() : points,
+      tip: isReversed ? point(exits.get(first)!, top) : point(entries.get(last)!, starts[last.lower.layer]!),
+      label: { ...point(across, starts[slot.layer]!), ...label },
+    };
+  });
+  const most = Math.max(...slots.map(({ at, after }) => at + after)) + MARGIN;
+  const corner = slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN);
+  return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges };
 }
 
-const titleOf = ({ name, count }: Group) =>
-  `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`;
-
-const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeMetrics) => [
-  titleOf({ name, count }),
-  working_ms > 0 && `works ${ms(working_ms)}`,
-  waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
-  ...resources.map(
-    (each) => each.size > 0 && `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`,
-  ),
-  ...resources.map(
-    (each) =>
-      each.queue >= 0.5 &&
-      `queue ${number(each.queue / count)}${count > 1 ? ' each' : ''}, max ${number(each.queueMax)}`,
-  ),
-  abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
-];
-
-function edgeLines(edge: EdgeMetrics) {
-  const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } =
-    edge;
-  const passed = oneWay_per_s > 0 && `${number(oneWay_per_s)}/s one way`;
-  if (rate_per_s === 0) return [passed || `${number(edge.attempts_per_s)} attempts/s`];
-  return [
-    `${number(rate_per_s)}/s`,
-    passed,
-    `p50 ${percentileText(edge.p50)}`,
-    `p99 ${percentileText(edge.p99)}`,
-    failed > 0 && `${percent(failed)} fail`,
-    degraded > 0 && `${percent(degraded)} fall back`,
-    retriesPerCall > 0 && `${number(retriesPerCall)} retries/call`,
-    hedgesPerCall > 0 && `${number(hedgesPerCall)} hedges/call`,
-    pool !== undefined && `pool ${percent(pool.utilisation)} busy`,
-    breakerOpen_s !== null && `breaker open ${seconds(breakerOpen_s, 1)}`,
-  ];
+/** Chooses where arrows meet one side of a slot: at most `reach` from its centre, and as straight as possible. */
+function connect(
+  { at }: Slot,
+  reach: number,
+  links: readonly Link[],
+  other: keyof Link,
+  ports: Map<Link, number>,
+): void {
+  const sorted = links.toSorted((a, b) => a[other].at - b[other].at);
+  const apart = Math.min(12, (2 * reach) / Math.max(1, links.length - 1));
+  const wishes = sorted.map((link, i) => {
+    const [low, high] = [at - reach + i * apart, at + reach - (links.length - 1 - i) * apart];
+    const far = link[other].at;
+    const wish = Math.abs(far - at) <= reach ? far : at + (Math.sign(far - at) * reach) / 2;
+    return { wish: Math.min(high, Math.max(low, wish)), weight: 1, apart };
+  });
+  for (const [i, port] of spread(wishes).entries()) ports.set(sorted[i]!, port);
 }

@@ -24,6 +24,7 @@ import {
   verdict,
 } from './definition.js';
 import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
+import type { Diagram } from './diagram.js';
 import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 import { yearly } from './yearly.js';
@@ -202,6 +203,8 @@ export type NoResponse = Extract<NoValue, 'timeout' | 'failed' | 'not finished'>
 export interface ReportData {
   readonly result: Result;
   readonly detail: RunDetail;
+  /** The system diagram of the run in `detail`. */
+  readonly diagram?: Diagram;
   /** Latency over time, of all runs. */
   readonly latencyOverTime: readonly {
     readonly client: string;

@@ -11,6 +11,7 @@ import {
   text,
   texts,
 } from './definition.js';
+import { diagram } from './diagram.js';
 
 const part = oneOf(
   'Where the time is spent. "queue" is waiting at a node, "pool" is waiting for a connection, and "backoff" is the pause before a retry. "silence" is waiting for a response that no node is working on.',
@@ -195,6 +196,7 @@ export const system = record(
     nodes: list('The node groups, in scenario order.', node),
     paths: list('The critical paths, by client group and operation.', path),
     traces: list('Example traces, by client group.', trace),
+    diagram: diagram.exactOptional(),
   },
 );
 

@@ -1,6 +1,6 @@
 /** The messages between the page and its web workers. */
 
-import type { Layout } from '../../../reports/charts/system/layout.js';
+import type { Scene } from '../../../reports/charts/system/scene.js';
 import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData } from '../../analysis/results/result.js';
@@ -43,7 +43,7 @@ export interface Metrics {
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
-  readonly layout: Layout;
+  readonly layout: Scene;
   /** The report's page, without charts. */
   readonly blocks: readonly Block[];
   readonly charts: readonly Picture[];

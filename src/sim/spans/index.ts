@@ -18,6 +18,7 @@ import { findingsOf } from './findings.js';
 import { Gauge } from './gauge.js';
 import { Jobs } from './jobs.js';
 import { Ledger } from './ledger.js';
+import { type Load, loadOf } from './loads.js';
 import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
@@ -32,6 +33,8 @@ export type Follow = 'system' | 'spans';
 
 export interface Followed {
   readonly system: System;
+  /** The load over time on each edge of `system`. */
+  readonly loads: readonly Load[];
   /** Rebuilds the timeline and the findings, taking verdicts and tested causes into account. */
   withFocus(focus: Focus): System;
   /**
@@ -121,6 +124,7 @@ export class Spans implements Observer {
       const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
       return { seed, findings: findingsOf({ ...seen, timeline }, meters, tested?.text), timeline, ...seen };
     };
-    return { system: withFocus({}), withFocus, traces };
+    const loads = edges.map((edge) => loadOf(edge, { duration: scenario.duration, step: records.step }));
+    return { system: withFocus({}), loads, withFocus, traces };
   }
 }

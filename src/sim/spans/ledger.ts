@@ -70,6 +70,8 @@ function edgeRecord(from: string, to: string, period: Period) {
     failing: createSeries(period),
     retrying: createSeries(period),
     holding: createSeries(period),
+    /** Time series with one value per one-way or forwarded request. */
+    passing: createSeries(period),
   };
 }
 

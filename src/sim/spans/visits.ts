@@ -175,6 +175,7 @@ export class Visits implements RequestObserver {
     const { now } = this.world.kernel;
     const edge = this.ledger.edge(node, to.group.name);
     if (isMeasured(this.ledger.period, now)) edge.counts.oneWay++;
+    addValue(edge.passing, now, 1);
     if (visit?.node !== node) return;
     this.leave(id, visit, 'ok');
     if (attempt === undefined) return;

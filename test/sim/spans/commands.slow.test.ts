@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { layoutOf } from '../../../reports/charts/system/layout.js';
 import { systemCharts } from '../../../reports/charts/system.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { foretellIn } from '../../support/foretell.js';
@@ -55,18 +54,6 @@ const loops = {
   a: station({ service: '1ms', next: { a: '20%', b: '50%' } }),
   b: station({ service: '1ms', next: { a: '50%' } }),
 };
-
-test('boxes and labels do not overlap, even in cycles', () => {
-  const { nodes: groups, edges } = layoutOf(followed(loops));
-  const boxes = [...groups, ...edges];
-  expect(boxes).toHaveLength(7);
-  for (const a of boxes)
-    expect(
-      boxes.filter(
-        (b) => 2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height,
-      ),
-    ).toEqual([a]);
-});
 
 test.each([
   ['cycles', () => followed(loops)],

@@ -1,6 +1,6 @@
 /** Prepares a result for the page: the graph's layout, the report's blocks and the charts' specifications. */
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
-import { arranged } from '../../../../reports/charts/system/layout.js';
+import { sceneOf } from '../../../../reports/charts/system/scene.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
@@ -9,11 +9,9 @@ import type { ReportData } from '../../../analysis/results/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Metrics, Picture } from '../messages.js';
 
-const NO_CALLS = { nodes: [], edges: [], timeline: [], paths: [] };
-
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
+  const layout = sceneOf(report.diagram!, { aspect: 1 });
   if (stage === 'preview')
     return { kind: 'metrics', stage, report: brief(report), layout, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
@@ -23,7 +21,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       report,
     ),
     ...(result.system
-      ? pictures(choose(systemCharts(variantsOfRun(report)), source, undefined), source)
+      ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });

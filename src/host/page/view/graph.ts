@@ -1,22 +1,19 @@
-/** Draws the call graph. Each node and link is a button whose `data-name` attribute holds its name. */
-import { arrowhead } from '../../../../reports/charts/system/graph.js';
-import { type Box, type Layout, LINE_HEIGHT, type Point } from '../../../../reports/charts/system/layout.js';
+/** Draws the system diagram. Each node and link is a button whose `data-name` attribute holds its name. */
+import { KINDS } from '../../../../reports/charts/system/kinds.js';
+import type { Scene, SceneEdge, SceneNode } from '../../../../reports/charts/system/scene.js';
 import { byId, refill, svg } from '../dom.js';
 
 /** The smallest scale of the graph. A graph that is still too wide scrolls, so that its texts stay readable. */
 const SCALE_MIN = 0.7;
 
-export function showGraph({ width, height, nodes, edges }: Layout): void {
+export function showGraph({ width, height, nodes, edges }: Scene): void {
   const style = `max-width: ${width}px; min-width: ${SCALE_MIN * width}px; max-height: max(100%, ${SCALE_MIN * height}px)`;
-  const parts = [
-    ...edges.map((edge) => part('link', edge, [line(edge.points), line(arrowhead(edge.points))])),
-    ...nodes.map((node) => part('node', node, [])),
-  ];
   refill(byId('graph'), [
     svg(
       'svg',
       { viewBox: `0 0 ${width} ${height}`, style, role: 'group', 'aria-label': 'Call graph' },
-      ...parts,
+      ...edges.map(link),
+      ...nodes.map(node),
     ),
   ]);
 }
@@ -27,24 +24,53 @@ export function highlight(names: readonly string[]): void {
     each.classList.toggle('current', names.includes(each.dataset.name!));
 }
 
-const line = (points: readonly Point[]) =>
-  svg('polyline', { points: points.map(({ x, y }) => `${x},${y}`).join(' ') });
+const link = (edge: SceneEdge) =>
+  part('link', edge, [
+    svg('path', {
+      d: edge.path,
+      'stroke-width': edge.thickness,
+      'stroke-dasharray': edge.isOneWay ? '5 4' : 'none',
+    }),
+    svg('path', { d: edge.arrowhead, class: 'solid' }),
+    svg('rect', { ...edge.label }),
+  ]);
+
+function node(each: SceneNode) {
+  const { box, stack, icon, bar, kind } = each;
+  const drawn = part('node', each, [
+    ...[...stack, box].map((card) => svg('rect', { ...card, rx: 8 })),
+    svg('path', { d: icon.path, transform: `translate(${icon.x} ${icon.y})`, 'stroke-width': 1.5 }),
+    ...(bar
+      ? [
+          svg('rect', { ...bar.track, rx: 2.5 }),
+          svg('rect', { ...bar.track, width: bar.track.width * bar.utilisation, rx: 2.5, class: 'solid' }),
+        ]
+      : []),
+  ]);
+  drawn.style.setProperty('--kind', KINDS[kind].ink);
+  return drawn;
+}
 
 const part = (
-  kind: 'node' | 'link',
-  { name, x, y, width, height, lines, state }: Box,
-  arrow: readonly Node[],
+  role: 'node' | 'link',
+  { name, texts, state }: SceneNode | SceneEdge,
+  shapes: readonly Node[],
 ) =>
   svg(
     'g',
     {
-      class: `part ${kind} ${state}`,
+      class: `part ${role} ${state}`,
       role: 'button',
       tabindex: 0,
       'data-name': name,
-      'aria-label': `${kind} ${name}: ${lines.join(', ')}`,
+      'aria-label': `${role} ${name}: ${texts.map(({ text }) => text).join(', ')}`,
     },
-    ...arrow,
-    svg('rect', { x: x - width / 2, y: y - height / 2, width, height, rx: 8 }),
-    ...lines.map((text, i) => svg('text', { x, y: y + (i - (lines.length - 1) / 2) * LINE_HEIGHT }, text)),
+    ...shapes,
+    ...texts.map(({ x, y, text, size, isBold, anchor }) =>
+      svg(
+        'text',
+        { x, y, style: `font-size: ${size}px; font-weight: ${isBold ? 700 : 400}; text-anchor: ${anchor}` },
+        text,
+      ),
+    ),
   );

@@ -1,0 +1,135 @@
+/** Writes the texts of the system diagram, for the whole run or for one moment. */
+import type {
+  Diagram,
+  DiagramEdge,
+  DiagramFault,
+  DiagramGroup,
+} from '../../../src/analysis/results/diagram.js';
+import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { capital, listed, number, percent, seconds } from '../text.js';
+
+/** `fault` marks injected faults and errors. `cause` marks what made an expectation fail. */
+export type Tone = 'ink' | 'soft' | 'fault' | 'cause';
+
+/** The index of a time window, or `undefined` for the whole run. */
+export type Window = number | undefined;
+
+/** Smaller shares of errors and retries are not shown. */
+const ERRORS_MIN = 0.001;
+const RETRIES_MIN = 0.05;
+
+const valueIn = (window: Window, whole: number, windows: readonly number[]) =>
+  window === undefined ? whole : (windows[window] ?? 0);
+
+/** The lines of an edge's label: its rate, its latency or error rate, and its retries if there are many. */
+export function edgeLines(edge: DiagramEdge, window: Window): readonly { text: string; tone: Tone }[] {
+  const rate = valueIn(window, edge.rate_per_s, edge.rates_per_s);
+  const failed = valueIn(window, edge.failed, edge.failures);
+  const retries = valueIn(window, edge.retries_per_s, edge.retryRates_per_s);
+  const { p50_ms, p99_ms } = edge;
+  const latency = p99_ms !== null ? `p99 ${time(p99_ms)}` : p50_ms !== null && `p50 ${time(p50_ms)}`;
+  return [
+    { text: `${compact(rate)}/s`, tone: 'ink' as const },
+    failed >= ERRORS_MIN
+      ? { text: `${percent(failed)} fail`, tone: 'fault' as const }
+      : window === undefined && latency !== false && { text: latency, tone: 'soft' as const },
+    retries > RETRIES_MIN * rate &&
+      edge.retries_per_s > RETRIES_MIN * edge.rate_per_s && {
+        text: `+${compact(retries)}/s retries`,
+        tone: 'soft' as const,
+      },
+  ].filter((line) => line !== false);
+}
+
+/** The busiest resource of a group, if it has one with a capacity, and the length of all its queues. */
+export function loadOf({ resources }: DiagramGroup, window: Window) {
+  const limited = resources.flatMap(({ name, utilisation, utilisations }) =>
+    utilisation === null ? [] : { name, utilisation: valueIn(window, utilisation, utilisations) },
+  );
+  return {
+    busiest: greatest(limited, ({ utilisation }) => utilisation),
+    queue: sumOf(resources, ({ queue, queues }) => valueIn(window, queue, queues)),
+  };
+}
+
+/** The line under a group's name, such as `service × 4` or `× 4 · 120 queued`. */
+export function groupLine(group: DiagramGroup, window: Window): string {
+  const { queue } = loadOf(group, window);
+  const replicas = group.count > 1 ? `× ${compact(group.count)}` : '';
+  if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
+  return group.kind === 'client' ? 'clients' : `${group.kind} ${replicas}`.trim();
+}
+
+export const wholePercent = (share: number): string =>
+  share > 0 && share < 0.005 ? '< 1 %' : `${Math.round(100 * share)} %`;
+
+/** What a fault did to a node. Other kinds of faults are shown by their name. */
+const HAPPENED: Readonly<Record<string, string>> = {
+  crash: 'crashed',
+  pause: 'paused',
+  partition: 'cut off',
+  slow: 'slowed',
+  fail: 'failing',
+};
+
+const hitIn = ({ name }: DiagramGroup, { nodes }: DiagramFault) =>
+  nodes.filter((node) => node === name || node.startsWith(`${name}/`));
+
+export const faultsOf = ({ faults }: Diagram, group: DiagramGroup): readonly DiagramFault[] =>
+  faults.filter((fault) => hitIn(group, fault).length > 0);
+
+/** Describes a fault of a group, such as `1 of 3 crashed at 20 s`. */
+export function faultLine(group: DiagramGroup, fault: DiagramFault): string {
+  const hit = hitIn(group, fault).length;
+  const part = hit < group.count ? `${hit} of ${group.count} ` : '';
+  return `${part}${HAPPENED[fault.kind] ?? `${fault.kind} fault`} at ${seconds(fault.from_s, 1)}`;
+}
+
+/** The finding: what made an expectation fail, or else which resource is the busiest. */
+export function titleOf({ failure, groups, edges }: Diagram): string {
+  if (failure !== undefined) return `${failure.expectation} fails: ${failure.at}`;
+  const loads = groups.flatMap((group) => {
+    const { busiest } = loadOf(group, undefined);
+    return busiest === undefined ? [] : { group, ...busiest };
+  });
+  const most = greatest(loads, ({ utilisation }) => utilisation);
+  return most === undefined
+    ? capital(listed(edges.map(({ to }) => to)))
+    : `${most.group.name} is the busiest component`;
+}
+
+/** At most three digits: `0.25`, `41.2`, `980`, `12.5k`, `1.2M`. */
+function compact(value: number): string {
+  if (value >= 999.5) return value >= 999_500 ? `${number(value / 1e6)}M` : `${number(value / 1e3)}k`;
+  return number(Number(value.toPrecision(value < 100 ? 2 : 3)));
+}
+
+function time(ms: number): string {
+  if (ms >= 999.5) return `${compact(ms / 1000)} s`;
+  return ms < 0.1 ? `${compact(Math.round(ms * 1000))} µs` : `${compact(ms)} ms`;
+}
+
+/** Characters by their width in DejaVu Sans, in em, rounded up. All others are at most 1 em wide. */
+const WIDTHS: readonly (readonly [RegExp, number])[] = [
+  [/[ijlI .,·:/'J]/, 0.33],
+  [/[ftr()-]/, 0.41],
+  [/[csz_]/, 0.55],
+  [/[a-ln-vx-z0-9µ]/, 0.64],
+  [/[A-LN-VX-Z]/, 0.79],
+  [/[w×+<>]/, 0.84],
+];
+
+/** The width of a text in pixels. */
+export const widthOf = (text: string, size: number, isBold = false): number =>
+  size *
+  (isBold ? 1.13 : 1) *
+  sumOf([...text], (char) => WIDTHS.find(([chars]) => chars.test(char))?.[1] ?? 1);
+
+/** Cuts out the middle of a text that is wider than `room`, because names usually differ at their ends. */
+export function fitted(text: string, room: number, size: number, isBold = false): string {
+  const chars = [...text];
+  let cut = text;
+  for (let kept = chars.length - 1; kept > 1 && widthOf(cut, size, isBold) > room; kept--)
+    cut = `${chars.slice(0, Math.ceil(kept / 2)).join('')}…${chars.slice(-Math.floor(kept / 2)).join('')}`;
+  return cut;
+}

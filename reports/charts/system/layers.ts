@@ -1,0 +1,127 @@
+/** Assigns the nodes of a graph to layers, and gives each arrow a lane in every layer that it crosses. */
+import { greatest, sumOf } from '../../../src/kernel/collect.js';
+
+/** The room that something takes on both sides of its position in a layer, and in the direction of the arrows. */
+interface Extent {
+  readonly before: number;
+  readonly after: number;
+  readonly depth: number;
+}
+
+export interface Shape {
+  readonly nodes: readonly Extent[];
+  readonly edges: readonly { readonly from: number; readonly to: number; readonly label: Extent }[];
+}
+
+/** A place in a layer. It holds a node, or the lane of an arrow with or without its label. */
+export interface Slot extends Extent {
+  readonly node: number | undefined;
+  readonly layer: number;
+  readonly up: Link[];
+  readonly down: Link[];
+  /** The position within the layer. */
+  at: number;
+}
+
+/** The part of an arrow between two adjacent layers. */
+export interface Link {
+  readonly upper: Slot;
+  readonly lower: Slot;
+}
+
+/** The distance between the slots of a layer. */
+export const APART = 16;
+const LANE: Extent = { before: 0, after: 0, depth: 0 };
+
+const breadth = ({ before, after }: Extent) => before + after + APART;
+
+/**
+ * Nodes of rank `r` are in layer `2r`, and labels are in the odd layers. `chains` has the links of each edge.
+ *
+ * @param limit the width above which nodes move to a later layer
+ */
+export function layersOf(shape: Shape, limit: number) {
+  const sequence = sorted(shape);
+  const arcs = shape.edges.map(({ from, to }) =>
+    sequence.indexOf(from) < sequence.indexOf(to) ? { from, to } : { from: to, to: from },
+  );
+  const ranks = ranked(
+    shape,
+    sequence,
+    arcs.filter(({ from, to }) => from !== to),
+    limit,
+  );
+  const layers = Array.from({ length: 2 * Math.max(0, ...ranks) + 1 }, (): Slot[] => []);
+  const add = (extent: Extent, layer: number, node?: number) => {
+    const slot: Slot = { ...extent, node, layer, up: [], down: [], at: 0 };
+    layers[layer]!.push(slot);
+    return slot;
+  };
+  const ofNode = shape.nodes.map((extent, i) => add(extent, 2 * ranks[i]!, i));
+  const chains = arcs.map((): Link[] => []);
+  const span = (i: number) => ranks[arcs[i]!.to]! - ranks[arcs[i]!.from]!;
+  // Short arrows come first, because a long arrow can put its label in the least crowded layer.
+  for (const i of [...arcs.keys()].filter((each) => span(each) > 0).sort((a, b) => span(a) - span(b))) {
+    const [top, bottom] = [ofNode[arcs[i]!.from]!, ofNode[arcs[i]!.to]!];
+    const choices = Array.from({ length: span(i) }, (_, n) => bottom.layer - 1 - 2 * n);
+    const labelled = greatest(choices, (layer) => -Math.max(sumOf(layers[layer]!, breadth), 420));
+    for (let upper = top; upper !== bottom; ) {
+      const layer = upper.layer + 1;
+      const lower =
+        layer === bottom.layer ? bottom : add(layer === labelled ? shape.edges[i]!.label : LANE, layer);
+      const link = { upper, lower };
+      for (const links of [upper.down, lower.up, chains[i]!]) links.push(link);
+      upper = lower;
+    }
+  }
+  return { ranks, layers, chains };
+}
+
+/** Sorts the nodes so that callers come before callees. Only an edge that closes a cycle points backwards. */
+function sorted({ nodes, edges }: Shape): readonly number[] {
+  const seen = new Set<number>();
+  const finished: number[] = [];
+  const visit = (node: number) => {
+    if (seen.has(node)) return;
+    seen.add(node);
+    for (const { from, to } of edges.toReversed()) if (from === node) visit(to);
+    finished.push(node);
+  };
+  for (const node of nodes.keys()) visit(node);
+  return finished.reverse();
+}
+
+type Arcs = readonly { readonly from: number; readonly to: number }[];
+
+/** Fills one rank after the other, as Coffman and Graham (1972) do. Nodes with long chains of callees go first. */
+function ranked({ nodes }: Shape, sequence: readonly number[], arcs: Arcs, limit: number): readonly number[] {
+  const callers = nodes.map((_, i) => arcs.filter(({ to }) => to === i).map(({ from }) => from));
+  const callees = nodes.map((_, i) => arcs.filter(({ from }) => from === i).map(({ to }) => to));
+  const heights = nodes.map(() => 0);
+  for (const node of sequence.toReversed())
+    heights[node] = Math.max(0, ...callees[node]!.map((to) => heights[to]! + 1));
+  const ranks = nodes.map(() => Infinity);
+  const widthOf = (rank: number) =>
+    sumOf([...nodes.keys()], (i) => (ranks[i] === rank ? breadth(nodes[i]!) : 0)) +
+    APART * (arcs.filter(({ from, to }) => ranks[from]! < rank && ranks[to]! > rank).length - 1);
+  for (let rank = 0; ranks.includes(Infinity); rank++) {
+    const urgency = (node: number) =>
+      heights[node]! + callers[node]!.length / 2 + Number(callees[node]!.length === 0);
+    const ready = sequence
+      .filter((node) => ranks[node] === Infinity && callers[node]!.every((from) => ranks[from]! < rank))
+      .sort((a, b) => urgency(b) - urgency(a));
+    for (const [i, node] of ready.entries()) {
+      ranks[node] = rank;
+      if (i > 1 && widthOf(rank) > limit) ranks[node] = Infinity;
+    }
+  }
+  // A node with more callees than callers moves towards its callees, which shortens the arrows.
+  for (const node of sequence.toReversed()) {
+    if (callees[node]!.length <= callers[node]!.length) continue;
+    const rank = ranks[node]!;
+    ranks[node] = Math.min(...callees[node]!.map((to) => ranks[to]!)) - 1;
+    if (widthOf(ranks[node]) > limit) ranks[node] = rank;
+  }
+  const used = [...new Set(ranks)].sort((a, b) => a - b);
+  return ranks.map((rank) => used.indexOf(rank));
+}

@@ -1,0 +1,235 @@
+/**
+ * Turns the data of the system diagram into a scene: shapes and texts at positions in pixels. The report's chart and the
+ * browser page both draw this scene.
+ */
+import { edgeName } from '../../../src/analysis/format.js';
+import type { Diagram, DiagramEdge, DiagramGroup } from '../../../src/analysis/results/diagram.js';
+import { put } from '../../../src/kernel/collect.js';
+import { KINDS, type Kind } from './kinds.js';
+import {
+  edgeLines,
+  faultLine,
+  faultsOf,
+  fitted,
+  groupLine,
+  loadOf,
+  type Tone,
+  titleOf,
+  type Window,
+  wholePercent,
+  widthOf,
+} from './labels.js';
+import { type Box, type Layout, layoutOf, type Point, type Route, type Size } from './layout.js';
+
+/** `fault` means that a fault hit the node or that calls on the edge fail. `cause` means that it made an expectation fail. */
+export type State = 'normal' | 'fault' | 'cause';
+
+/** One line of text. `y` is its baseline, and `x` is the end that `anchor` names. */
+export interface SceneText extends Point {
+  readonly text: string;
+  readonly size: number;
+  readonly isBold: boolean;
+  readonly anchor: 'start' | 'end';
+  readonly tone: Tone;
+}
+
+export interface SceneNode {
+  readonly name: string;
+  readonly kind: Kind;
+  readonly state: State;
+  readonly box: Box;
+  /** Boxes to draw behind `box`, in this order, so that a group with replicas looks like a stack. */
+  readonly stack: readonly Box[];
+  /** An SVG path to be stroked, and the point to which its origin moves. */
+  readonly icon: Point & { readonly path: string };
+  readonly texts: readonly SceneText[];
+  /** The utilisation of the busiest resource, from 0 to 1, is the share of `track` that is filled from the left. */
+  readonly bar: { readonly track: Box; readonly utilisation: number } | undefined;
+}
+
+export interface SceneEdge {
+  /** Such as `shop → payments`. */
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+  readonly state: State;
+  /** SVG paths. The line is stroked with `thickness`, which grows with the rate, and the arrowhead is filled. */
+  readonly path: string;
+  readonly arrowhead: string;
+  readonly thickness: number;
+  /** Whether to dash the line, because the sender does not wait for a response. */
+  readonly isOneWay: boolean;
+  /** The room for `texts`, which nothing else enters. */
+  readonly label: Box;
+  readonly texts: readonly SceneText[];
+}
+
+export interface Scene extends Size {
+  /** The finding of the whole run, as a sentence. */
+  readonly title: string;
+  readonly nodes: readonly SceneNode[];
+  readonly edges: readonly SceneEdge[];
+}
+
+export interface View {
+  /** The moment whose load and faults are shown. The default is the whole run. It does not affect any position. */
+  readonly at_s?: number | undefined;
+  /** The width of the available area divided by its height. The default is a page that is 700 pixels wide. */
+  readonly aspect?: number | undefined;
+}
+
+const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
+const [PADDING, TEXT_LEFT] = [10, 38];
+const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
+/** The heights of the parts of a node, and the offset between the boxes of a stack. */
+const [HEAD, BAR, FAULT, STACKED] = [44, 26, 17, 3];
+
+/** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
+const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
+
+export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
+  const { groups, edges, step_s } = diagram;
+  const known = layouts.get(diagram) ?? new Map<number | undefined, Layout>();
+  layouts.set(diagram, known);
+  const layout = known.get(aspect) ?? put(known, aspect, layoutOf(graphOf(diagram), aspect));
+  const window =
+    at_s === undefined ? undefined : Math.min(windowsIn(diagram).length - 1, Math.floor(at_s / step_s));
+  return {
+    width: layout.width,
+    height: layout.height,
+    title: titleOf(diagram),
+    nodes: groups.map((group, i) => nodeOf(diagram, group, layout.nodes[i]!, window, at_s)),
+    edges: edges.map((edge, i) => edgeOf(diagram, edge, layout.edges[i]!, window, at_s)),
+  };
+}
+
+function windowsIn({ groups, edges }: Diagram): readonly number[] {
+  const series = [
+    ...edges.map(({ rates_per_s }) => rates_per_s),
+    ...groups.flatMap(({ resources }) => resources.map(({ queues }) => queues)),
+  ];
+  return Array.from({ length: Math.max(0, ...series.map(({ length }) => length)) }, (_, i) => i);
+}
+
+/** Gives each node and label the room that its texts need at any moment. */
+function graphOf(diagram: Diagram) {
+  const { groups, edges } = diagram;
+  const windows = [undefined, ...windowsIn(diagram)];
+  const widest = (texts: readonly string[]) =>
+    Math.max(0, ...[...new Set(texts)].map((text) => widthOf(text, TEXT_SIZE)));
+  const indexOf = (name: string) => groups.findIndex((group) => group.name === name);
+  return {
+    nodes: groups.map((group): Size => {
+      const { busiest } = loadOf(group, undefined);
+      const faults = faultsOf(diagram, group).map((fault) => faultLine(group, fault));
+      const needed = Math.max(
+        TEXT_LEFT + widthOf(group.name, NAME_SIZE, true),
+        TEXT_LEFT + widest(windows.map((window) => groupLine(group, window))),
+        PADDING + widest(faults),
+        PADDING + widthOf(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
+      );
+      const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
+      const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0);
+      return { width, height };
+    }),
+    edges: edges.map((edge) => {
+      const labels = windows.map((window) => edgeLines(edge, window));
+      const width = Math.max(
+        ...labels.flat().map(({ text, tone }) => widthOf(text, TEXT_SIZE, tone === 'ink')),
+      );
+      const height = LINE * Math.max(...labels.map(({ length }) => length));
+      return { from: indexOf(edge.from), to: indexOf(edge.to), label: { width: Math.ceil(width), height } };
+    }),
+  };
+}
+
+const isBlamed = ({ failure }: Diagram, name: string, at_s = Infinity) =>
+  failure?.at === name && at_s >= failure.time_s;
+
+const textAt = (
+  x: number,
+  y: number,
+  text: string,
+  tone: Tone,
+  more: Partial<SceneText> = {},
+): SceneText => ({
+  ...{ x, y, text, tone, size: TEXT_SIZE, isBold: tone === 'ink', anchor: 'start' },
+  ...more,
+});
+
+function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window, at_s?: number): SceneNode {
+  const { name, kind, count } = group;
+  const { x, y, width, height } = box;
+  const { busiest } = loadOf(group, window);
+  // A fault without a duration is shown for one time window.
+  const active = faultsOf(diagram, group).filter(
+    ({ from_s, to_s }) =>
+      at_s === undefined || (at_s >= from_s && at_s < Math.max(to_s, from_s + diagram.step_s)),
+  );
+  const cause = diagram.failure && active.find(({ isCause }) => isCause);
+  const fault = cause ?? active[0];
+  const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
+  const share = wholePercent(busiest?.utilisation ?? 0);
+  const texts = [
+    textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, true), 'ink', {
+      size: NAME_SIZE,
+    }),
+    textAt(x + TEXT_LEFT, y + 34, groupLine(group, window), 'soft'),
+    busiest &&
+      textAt(
+        left,
+        y + HEAD + 8,
+        fitted(busiest.name, room - widthOf(share, TEXT_SIZE, true) - 6, TEXT_SIZE),
+        'soft',
+      ),
+    busiest && textAt(right, y + HEAD + 8, share, 'ink', { anchor: 'end' }),
+    fault &&
+      textAt(
+        left,
+        y + height - 9,
+        fitted(faultLine(group, fault), room, TEXT_SIZE),
+        cause ? 'cause' : 'fault',
+      ),
+  ];
+  return {
+    name,
+    kind,
+    state: cause || isBlamed(diagram, name, at_s) ? 'cause' : fault ? 'fault' : 'normal',
+    box,
+    stack: [2, 1].filter((n) => n < count).map((n) => ({ ...box, x: x + n * STACKED, y: y + n * STACKED })),
+    icon: { path: KINDS[kind].icon, x: left, y: y + 12 },
+    texts: texts.filter((text) => text !== undefined),
+    bar: busiest && {
+      track: { x: left, y: y + HEAD + 13, width: room, height: 5 },
+      utilisation: busiest.utilisation,
+    },
+  };
+}
+
+function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Window, at_s?: number): SceneEdge {
+  const { from, to, isOneWay } = edge;
+  const { points, tip, label } = route;
+  const name = edgeName(edge);
+  const lines = edgeLines(edge, window);
+  const state = isBlamed(diagram, name, at_s)
+    ? 'cause'
+    : lines.some(({ tone }) => tone === 'fault')
+      ? 'fault'
+      : 'normal';
+  const rate = window === undefined ? edge.rate_per_s : (edge.rates_per_s[window] ?? 0);
+  const most = Math.max(rate, ...diagram.edges.map(({ rate_per_s }) => rate_per_s));
+  const base = points.at(-1)!;
+  const [dx, dy] = [0.55 * (tip.y - base.y), 0.55 * (tip.x - base.x)];
+  return {
+    ...{ name, from, to, state, isOneWay, label },
+    path: `M${pairs(points.slice(0, 1))}C${pairs(points.slice(1))}`,
+    arrowhead: `M${pairs([tip])}L${pairs([-1, 1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy })))}Z`,
+    thickness: Number((1.1 + 1.5 * Math.sqrt(rate / (most || 1))).toFixed(1)),
+    texts: lines.map(({ text, tone }, i) =>
+      textAt(label.x, label.y + 11 + i * LINE, text, state === 'cause' && i === 1 ? 'cause' : tone),
+    ),
+  };
+}
+
+const pairs = (points: readonly Point[]) =>
+  points.map(({ x, y }) => `${Number(x.toFixed(1))},${Number(y.toFixed(1))}`).join(' ');

@@ -1,0 +1,75 @@
+/** The data of the system diagram: the groups of one run, the calls between them, and their load over time. */
+import {
+  count,
+  flag,
+  list,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  type TypeOf,
+  text,
+  texts,
+} from './definition.js';
+
+const windows = (what: string) => list(`${what} in each time window.`, number('A value.'));
+
+const resource = record('A resource that queues or rejects work.', {
+  name: text('Name of the resource.'),
+  utilisation: numberOrNull('Utilisation, from 0 to 1. Null for a queue without servers.'),
+  queue: number('Mean queue length, summed over the nodes.'),
+  utilisations: windows('Utilisation'),
+  queues: windows('Mean queue length'),
+});
+
+const group = record('A client group or a node group.', {
+  name: text('Name of the group.'),
+  kind: oneOf('The kind of component.', ['client', 'balancer', 'service', 'cache', 'store', 'queue']),
+  count: count('Number of nodes. It is 1 for a client group.'),
+  resources: list('The resources that were used.', resource),
+});
+
+const edge = record('The requests from one group to another.', {
+  from: text('The calling group.'),
+  to: text('The called group.'),
+  isOneWay: flag('Whether all requests are forwarded, or sent without waiting for a response.'),
+  rate_per_s: number('Rate of requests, excluding retries.'),
+  retries_per_s: number('Rate of retries.'),
+  failed: number('Share of the calls that failed, from 0 to 1.'),
+  p50_ms: numberOrNull('The median latency, if it was measured.'),
+  p99_ms: numberOrNull('The 99th percentile of the latency, if it was measured.'),
+  rates_per_s: windows('Rate of requests'),
+  retryRates_per_s: windows('Rate of retries'),
+  failures: windows('Share of the attempts that failed'),
+});
+
+const fault = record('A fault that had an effect.', {
+  kind: text('The kind of fault, such as crash.'),
+  nodes: texts('The affected nodes.'),
+  from_s: number('Start of the fault.'),
+  to_s: number('End of the fault.'),
+  isCause: flag('Whether reruns without the fault showed that it caused the failure.'),
+});
+
+const failure = record('The first expectation that failed, and the evidence of what made it fail.', {
+  expectation: text('The expectation as written in the scenario.'),
+  at: text('The group or edge that saturated or failed first, or else the one that the evidence points to.'),
+  evidence: oneOf(
+    'What happened there. "tail" means that slow operations spend most time there, and "subject" that the expectation is about this group. The others are kinds of timeline events.',
+    ['full', 'backlog', 'failing', 'breaker', 'tail', 'subject'],
+  ),
+  time_s: number('When it began, or 0 if it applies to the whole run.'),
+});
+
+export const diagram = record('The data of the system diagram.', {
+  step_s: number('Length of a time window. Windows start at time 0. Sweeps and comparisons have no windows.'),
+  groups: list('The client groups, then the node groups, in scenario order.', group),
+  edges: list('The edges.', edge),
+  faults: list('The faults, in plan order.', fault),
+  failure: failure.exactOptional(),
+});
+
+export type Diagram = TypeOf<typeof diagram>;
+export type DiagramGroup = TypeOf<typeof group>;
+export type DiagramEdge = TypeOf<typeof edge>;
+export type DiagramFault = TypeOf<typeof fault>;

@@ -1,0 +1,164 @@
+/** Collects the data of the system diagram from one run. */
+import { edgeName } from '../analysis/format.js';
+import { quantileOf } from '../analysis/metrics/histogram.js';
+import {
+  type Metrics,
+  type OperationStats,
+  requestsOf,
+  statsOf,
+  timeOf,
+  windowsOf,
+} from '../analysis/metrics/metrics.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../analysis/metrics/resource.js';
+import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
+import { firstToFail } from '../analysis/results/first-to-fail.js';
+import type { EdgeMetrics, System } from '../analysis/results/system.js';
+import { isIdle, type RunRecord } from '../analysis/run-record.js';
+import type { Verdict } from '../analysis/verdict.js';
+import { sumOf } from '../kernel/collect.js';
+import { MILLISECOND, SECOND } from '../kernel/time.js';
+import { groupOf } from '../scenario/expectations/index.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Load } from '../sim/spans/loads.js';
+import { ratio } from '../sim/spans/series.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+import type { Models } from './simulate.js';
+
+interface Run {
+  readonly record: RunRecord;
+  readonly metrics: Metrics;
+  /** The results of the scenario's expectations, in order. */
+  readonly expectations: readonly { readonly verdict: Verdict }[];
+  /** Without span tracing, the only edges are those from the clients to their targets. */
+  readonly system: System | undefined;
+  /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
+  readonly loads?: readonly Load[] | undefined;
+  /** The faults that reruns have shown to be the cause. */
+  readonly causes?: readonly string[] | undefined;
+}
+
+const NO_LOAD: Load = { rates_per_s: [], retryRates_per_s: [], failures: [] };
+
+export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram {
+  const { record, metrics, system, loads, causes = [] } = run;
+  const hasWindows = system === undefined || loads !== undefined;
+  const used = resourcesIn(metrics).filter(
+    ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
+  );
+  const resources = (name: string) =>
+    used
+      .filter(({ group }) => group === name)
+      .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics));
+  const edges =
+    system?.edges.map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD)) ??
+    scenario.clients.map((client) => clientEdge(client, metrics));
+  const failure = failureOf(scenario, run, edges);
+  return {
+    step_s: metrics.step / SECOND,
+    groups: [
+      ...scenario.clients.map(({ name }) => ({ name, kind: 'client' as const, count: 1 })),
+      ...scenario.nodes.map(({ name, model, count }) => ({
+        name,
+        kind: models.get(model)?.kind ?? 'service',
+        count,
+      })),
+    ].map((group) => ({ ...group, resources: resources(group.name) })),
+    edges,
+    faults: record.faults
+      .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+      .map(({ kind, text, nodes, from, to }) => ({
+        ...{ kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
+        isCause: causes.includes(text),
+      })),
+    ...(failure && { failure }),
+  };
+}
+
+/** Three digits are all that the diagram shows. */
+const rounded = (values: readonly number[]) => values.map((value) => Number(value.toPrecision(3)));
+
+const lengthOf = ({ step, duration }: Metrics, window: number) => Math.min(step, duration - window * step);
+
+function resourceOf(resource: ResourceMetrics, metrics: Metrics) {
+  const { name, time, waiting, windows } = resource;
+  const utilisation = utilisationOf(resource) ?? null;
+  // The busy time of windows has no common unit, so it is scaled to agree with the utilisation after the warm-up.
+  const measured = (i: number) =>
+    Math.min(1, Math.max(0, 1 - (metrics.warmUp - i * metrics.step) / lengthOf(metrics, i)));
+  const busy = sumOf([...windows.keys()], (i) => windows[i]!.busy * measured(i));
+  const scale = ratio((utilisation ?? 0) * time, busy);
+  return {
+    name,
+    utilisation,
+    queue: waiting / time,
+    utilisations: rounded(
+      windows.map((each, i) => Math.min(1, ratio(scale * each.busy, lengthOf(metrics, i)))),
+    ),
+    queues: rounded(windows.map((each, i) => ratio(each.waiting, lengthOf(metrics, i)))),
+  };
+}
+
+const tracedEdge = (edge: EdgeMetrics, load: Load): DiagramEdge => ({
+  from: edge.from,
+  to: edge.to,
+  isOneWay: edge.oneWay_per_s > 0 && edge.attempts_per_s === 0,
+  // An edge that only receives retries or hedges has attempts but no calls of its own.
+  rate_per_s: edge.rate_per_s + edge.oneWay_per_s || edge.attempts_per_s,
+  retries_per_s: edge.rate_per_s * edge.retriesPerCall,
+  failed: edge.failed,
+  p50_ms: edge.p50.value_ms,
+  p99_ms: edge.p99.value_ms,
+  rates_per_s: rounded(load.rates_per_s),
+  retryRates_per_s: rounded(load.retryRates_per_s),
+  failures: rounded(load.failures),
+});
+
+function clientEdge({ name, target }: ClientGroup, metrics: Metrics): DiagramEdge {
+  const all = statsOf(metrics, name, undefined, 'always');
+  const windows = windowsOf(metrics, name, undefined);
+  const failed = (stats: OperationStats) => ratio(stats.fail + stats.info, requestsOf(stats));
+  const latency = (quantile: number) => {
+    const value = quantileOf(all.latency, quantile) ?? Infinity;
+    return value === Infinity ? null : value / MILLISECOND;
+  };
+  return {
+    from: name,
+    to: target,
+    isOneWay: false,
+    rate_per_s: ratio(requestsOf(all) * SECOND, timeOf(metrics, 'always', name)),
+    retries_per_s: 0,
+    failed: failed(all),
+    p50_ms: latency(0.5),
+    p99_ms: latency(0.99),
+    rates_per_s: rounded(windows.map((each, i) => (requestsOf(each) * SECOND) / lengthOf(metrics, i))),
+    retryRates_per_s: [],
+    failures: rounded(windows.map(failed)),
+  };
+}
+
+function failureOf(
+  scenario: Scenario,
+  { expectations, system }: Run,
+  edges: readonly DiagramEdge[],
+): Diagram['failure'] {
+  const index = expectations.findIndex(({ verdict }) => verdict === 'fail');
+  const failed = scenario.expect[index];
+  if (failed === undefined) return undefined;
+  const expectation = failed.text;
+  const subject = groupOf(failed);
+  // Saturation explains a missed bound, but not a violated guarantee such as linearizability.
+  const isBound = failed.kind === 'bound' || failed.kind === 'measured';
+  const first = isBound ? firstToFail(system?.timeline ?? []) : undefined;
+  if (
+    first?.kind === 'full' ||
+    first?.kind === 'backlog' ||
+    first?.kind === 'failing' ||
+    first?.kind === 'breaker'
+  )
+    return { expectation, at: first.at, evidence: first.kind, time_s: first.time_s };
+  const tail = system?.paths.find(({ client, among }) => client === subject && among === 'slowest')?.hops[0];
+  if (isBound && tail !== undefined) return { expectation, at: tail.at, evidence: 'tail', time_s: 0 };
+  const calls =
+    scenario.clients.some(({ name }) => name === subject) && edges.find(({ from }) => from === subject);
+  return { expectation, at: calls ? edgeName(calls) : subject, evidence: 'subject', time_s: 0 };
+}
