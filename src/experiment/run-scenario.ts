@@ -1,13 +1,16 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
 import { UsageError } from '../kernel/thrown.js';
+import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { warmedUp } from './pilots.js';
 import { type PrecisionTracker, trackPrecision } from './precision.js';
+import { runShortened } from './run-shortened.js';
 import { type Runner, runAll } from './runs.js';
 import { settingText } from './seeds.js';
+import { type ClockListener, withClockListener } from './simulate/clock-listener.js';
 import { theoryOf } from './theory.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './until-ci.js';
 
@@ -16,7 +19,7 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly sensitivity?: boolean;
 }
 
-/** The finished experiment, or `undefined` if it was interrupted before the first run ended. */
+/** The finished experiment, or `undefined` if it was interrupted too early for any result. */
 export type Ran = (Experiment & { readonly scenario: Scenario }) | undefined;
 
 /** Maximum number of times that the duration is increased. Each new duration is estimated from the latest runs. */
@@ -48,10 +51,16 @@ export async function runScenario(
   }
   const { scenario, seeds, experiment, precision } = ran;
   const { done, finished } = experiment;
-  if (runner.stopped) runner.report(`interrupted after ${done} of ${seeds} runs`);
+  const isCutShort = runner.stopped && done < seeds && precision?.over !== true;
+  if (isCutShort) runner.report(`interrupted after ${done} of ${seeds} runs`);
   else if (precision && untilCi) runner.report(precisionNote(file, done, untilCi, precision));
   if (finished > 0) {
-    const concluded = experiment.conclude(runner.stopped && done < seeds);
+    const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
+    const concluded = withClockListener(
+      (clock) => progress.update(0, '', [clock]),
+      () => experiment.conclude(isCutShort, !runner.stopped),
+    );
+    progress.end();
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./yearly.js');
@@ -65,7 +74,7 @@ export async function runScenario(
     }
     return { ...concluded, result, report: { ...concluded.report, result, detail }, scenario };
   }
-  if (runner.stopped) return undefined;
+  if (runner.stopped) return runShortened(scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
 }
 
@@ -75,6 +84,9 @@ interface Runs {
   readonly seeds: number;
   readonly experiment: Collector;
   readonly precision: PrecisionTracker | undefined;
+  readonly options: ExperimentOptions;
+  /** The latest simulated time that a long run has reported. */
+  readonly reached: Instant;
 }
 
 async function runSeeds(
@@ -87,26 +99,24 @@ async function runSeeds(
   const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
   const point = warm!;
   const { scenario, models } = point;
-  const { version, options } = runner;
+  const { version } = runner;
   const settings = (request.settings ?? []).map(settingText);
-  const experiment = createExperiment(scenario, models, {
-    ...options,
-    file,
-    seeds,
-    settings,
-    version,
-    follow: request.follow,
-  });
+  const options = { ...runner.options, file, seeds, settings, version, follow: request.follow };
+  const experiment = createExperiment(scenario, models, options);
   const { untilCi } = request;
   const precision = untilCi
     ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
     : undefined;
   const jobs = seeds.map((seed) => ({ point, seed }));
-  const work = { label: file, jobs, runs: seeds.length, atMost: precision !== undefined };
+  let reached = 0;
+  const advanced: ClockListener = ({ now }) => {
+    reached = Math.max(reached, now);
+  };
+  const work = { label: file, jobs, runs: seeds.length, atMost: precision !== undefined, advanced };
   for await (const { outcome } of runAll('finished', work, runner)) {
     experiment.add(outcome);
     if (outcome.kind === 'finished') precision?.add(outcome.summary);
     if (precision?.over) break;
   }
-  return { scenario, seeds: seeds.length, experiment, precision };
+  return { scenario, seeds: seeds.length, experiment, precision, options, reached };
 }

@@ -13,6 +13,7 @@ import { invariant } from '../kernel/invariant.js';
 import { UsageError } from '../kernel/thrown.js';
 import type { CaseOutcome } from './hunt/case.js';
 import type { FinishedRun, LostRun, PilotRun, Point, RunOptions } from './run-one.js';
+import type { ClockListener, RunClock } from './simulate/clock-listener.js';
 
 /** One run, defined by a scenario and a seed. */
 export interface Job<P extends Point = Point> {
@@ -32,20 +33,30 @@ export interface Executor {
    * Executes one job. The promise rejects only for a bug in Foretell or an unusable worker. A run that crashes its
    * thread has the outcome `lost`.
    *
-   * @param isOver returns true after Ctrl-C or the time limit; a fleet that has no workers then cancels the job
+   * @param isOver returns true after Ctrl-C or the time limit; a long run is then dropped, and so is a job for
+   * which a fleet has no worker
+   * @param advanced receives the simulated time of a long run
    */
-  run(job: Job, isOver?: () => boolean): Promise<Outcome>;
+  run(job: Job, isOver?: () => boolean, advanced?: ClockListener): Promise<Outcome>;
   /** Cancels all runs in progress, because their outcomes are no longer needed. If absent, they run to completion. */
   drop?(): void;
   end(): Promise<void>;
 }
+
+/** The outcome of a job that an executor has abandoned. */
+export const dropped = ({ seed }: Job): LostRun => ({
+  kind: 'lost',
+  seed,
+  why: 'not needed',
+  isDropped: true,
+});
 
 /** What experiments need from the calling command. */
 export interface Runner {
   readonly options: RunOptions;
   /** Version of Foretell, for results. */
   readonly version: string;
-  /** True after Ctrl-C. No further run is started then. */
+  /** True after Ctrl-C or the time limit of `--for`. No further run is started then, and long runs are dropped. */
   readonly stopped: boolean;
   /** @param runs expected number, or `undefined` if unknown */
   executor(runs: number | undefined): Promise<Executor>;
@@ -58,8 +69,11 @@ export interface Runner {
 }
 
 export interface Progress {
-  /** @param before text before the number of runs, such as `2 of 9 points, ` */
-  update(done: number, before?: string): void;
+  /**
+   * @param before text before the number of runs, such as `2 of 9 points, `
+   * @param clocks the simulated times of the long runs in progress
+   */
+  update(done: number, before?: string, clocks?: readonly RunClock[]): void;
   end(): void;
 }
 
@@ -75,6 +89,10 @@ export interface Work<P extends Point = Point> {
   readonly limitMs?: number | undefined;
   /** Returns the text shown before the number of runs in the progress line. */
   readonly before?: () => string;
+  /** Receives the simulated time of long runs. */
+  readonly advanced?: ClockListener;
+  /** Whether the runs are part of a longer experiment. Worker threads are then worthwhile even for a few runs. */
+  readonly isPart?: boolean;
 }
 
 /**
@@ -93,10 +111,10 @@ type Wanted<K extends Outcome['kind']> = Extract<Outcome, { readonly kind: K }> 
 /** @param kind the kind of outcome that these points produce, unless a run is lost */
 export async function* runAll<K extends Outcome['kind'], P extends Point>(
   kind: K,
-  { jobs, before, ...work }: Work<P>,
+  { jobs, before, advanced, isPart, ...work }: Work<P>,
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
-  const executor = await runner.executor(work.runs);
+  const executor = await runner.executor(isPart ? undefined : work.runs);
   // Without concurrency, do not start the next run early, because the caller may not need it.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
   const progress = runner.progress(work);
@@ -105,6 +123,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   const source = jobs[Symbol.iterator]();
   /** The started jobs, in order. A finished job stays here until all earlier jobs have been yielded. */
   const begun: { readonly job: Job<P>; readonly outcome: Promise<Outcome> }[] = [];
+  const clocks = new Map<Job, RunClock>();
+  const showProgress = () => progress.update(done, before?.(), [...clocks.values()]);
   let underWay = 0;
   let done = 0;
   let enough = false;
@@ -120,13 +140,19 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   };
   const carryOut = async (job: Job<P>): Promise<Outcome> => {
     try {
-      return await executor.run(job, isOver);
+      return await executor.run(job, isOver, (clock) => {
+        clocks.set(job, clock);
+        advanced?.(clock);
+        showProgress();
+      });
     } catch (error) {
       enough = true; // start no further jobs
       throw withJob(job, error);
     } finally {
       underWay -= 1;
-      progress.update(++done, before?.());
+      done += 1;
+      clocks.delete(job);
+      if (!isOver()) showProgress();
       begin();
     }
   };
@@ -155,8 +181,8 @@ export async function* summariesOf(
   seeds: readonly string[],
   runner: Runner,
 ): AsyncGenerator<FinishedRun['summary'], void, void> {
-  // These runs are part of a longer experiment, so worker threads are worthwhile even for a few seeds.
-  const work = { label: point.name, jobs: seeds.map((seed) => ({ point, seed })), runs: undefined };
+  const jobs = seeds.map((seed) => ({ point, seed }));
+  const work = { label: point.name, jobs, runs: seeds.length, isPart: true };
   for await (const { outcome } of runAll('finished', work, runner))
     if (outcome.kind === 'finished') yield outcome.summary;
 }

@@ -10,6 +10,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Clients } from '../../sim/workload/clients.js';
 import { createCheckpoints } from '../../sim/world/contents.js';
 import type { World } from '../../sim/world/world.js';
+import { clockListener } from './clock-listener.js';
 import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the shortest convergence time limit. */
@@ -17,6 +18,10 @@ const CHECKPOINTS_WITHIN = 20;
 /** The maximum number of samples per run, over all replicas. Each replica still gets at least `CHECKPOINTS_MIN`. */
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
+
+/** With a clock listener, a run advances in this many steps. It reports after a step if enough events have passed. */
+const LISTENED_STEPS = 2000;
+const EVENTS_PER_REPORT = 10_000;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
@@ -84,12 +89,19 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
   let nextCheckpoint = checkpoints.length === 0 ? Infinity : every;
   let arrived = false;
   let over = false;
+  const listener = clockListener();
+  const step = listener === undefined ? Infinity : Math.ceil(duration / LISTENED_STEPS);
+  let nextReport = EVENTS_PER_REPORT;
   return {
     runTo(until) {
       arrived = false;
       while (kernel.now < until && !arrived && !over) {
-        const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
+        const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents);
         over = !done && !arrived;
+        if (kernel.events >= nextReport) {
+          nextReport = kernel.events + EVENTS_PER_REPORT;
+          listener?.({ now: Math.min(kernel.now, duration), duration });
+        }
         if (!done || kernel.now < nextCheckpoint) continue;
         for (const each of checkpoints) each.sample();
         nextCheckpoint += every;

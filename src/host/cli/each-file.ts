@@ -4,8 +4,8 @@ import type { Suite } from '../../../reports/pages/ci/suite.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { Runner } from '../../experiment/runs.js';
 import { type CiOptions, reportToCi } from './ci.js';
-import { EXIT, exitOf } from './exit.js';
-import { type RunnerOptions, withRunner } from './runner.js';
+import { EXIT } from './exit.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { mistakeOf } from './user-errors.js';
 
 /** The outcome for one file. */
@@ -41,6 +41,6 @@ export const eachFile = (
       all.map(({ suite }) => suite),
       options,
     );
-    if (runner.stopped) return EXIT.interrupted;
-    return bad ? EXIT.usage : exitOf(all.map(({ verdict }) => verdict));
+    const code = exitUnlessInterrupted(...files.map((_, i) => all[i]?.verdict ?? 'inconclusive'));
+    return bad && code !== EXIT.interrupted ? EXIT.usage : code;
   });

@@ -1,57 +1,74 @@
-/** The progress line on a terminal. */
+/** Shows progress on stderr: as one changing line on a terminal, or as a log with a line every ten seconds. */
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
-import type { Progress, Runner } from '../../experiment/runs.js';
+import type { Runner } from '../../experiment/runs.js';
+import type { RunClock } from '../../experiment/simulate/clock-listener.js';
 
 type Shown = Parameters<Runner['progress']>[0];
 
+export interface ProgressOptions {
+  /** Prints a line every ten seconds, even if stderr is not a terminal. */
+  readonly logProgress?: boolean;
+}
+
+export interface ProgressLine {
+  /** `text` is called only if it is time to print. */
+  show(path: string, text: () => string): void;
+  /** Erases the line on a terminal. */
+  end(): void;
+}
+
 const EVERY_MS = 100;
+const LOG_EVERY_MS = 10_000;
 const SHOW_AFTER_MS = 300;
 export const WIPE = '\r\u001b[K';
 
-/** @param workers returns the current number of remote workers, if there are any */
-export function createProgress(work: Shown, workers: () => number | undefined): Progress {
-  const { show, end } = progressLine(work.label);
-  return {
-    update: (done, before = '') => show((ms) => `${before}${progressText(work, done, ms, workers())}`),
-    end,
-  };
-}
-
-/** Prints nothing if stderr is not a terminal or the work ends quickly. `text` receives the time since the start. */
-export function progressLine(path: string): { show(text: (ms: number) => string): void; end(): void } {
+/** Creates the progress line of a command. It prints nothing if the command ends quickly. */
+export function progressLine({ logProgress = false }: ProgressOptions): ProgressLine {
   const { stderr } = process;
-  if (stderr.isTTY !== true) return { show() {}, end() {} };
-  const began = performance.now();
-  let last = 0;
+  if (!logProgress && stderr.isTTY !== true) return { show() {}, end() {} };
+  let next = performance.now() + (logProgress ? LOG_EVERY_MS : SHOW_AFTER_MS);
   return {
-    show(text) {
+    show(path, text) {
       const now = performance.now();
-      if (now - began < SHOW_AFTER_MS || now - last < EVERY_MS) return;
-      last = now;
-      const line = `${basename(path)}: ${text(now - began)}`;
+      if (now < next) return;
+      next = now + (logProgress ? LOG_EVERY_MS : EVERY_MS);
+      const line = `${basename(path)}: ${text()}`;
       // Truncate the line to the terminal's width, because a wrapped line cannot be erased.
-      stderr.write(`${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
+      stderr.write(logProgress ? `${line}\n` : `${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
     },
-    end: () => void stderr.write(WIPE),
+    end: () => void (logProgress || stderr.write(WIPE)),
   };
 }
 
-/** Formats the progress line, for example `120 of 500 runs, 2 workers, 40.0/s, 10 s left`. */
+/**
+ * Formats the progress line, for example `120 of 500 runs, 2 workers, 40.0/s, 10 s left`, or, if runs are long,
+ * `0 of 5 runs, 1,200 of 4,000 s simulated, 3 min left`.
+ *
+ * @param clocks the simulated times of the runs in progress, oldest first
+ */
 export function progressText(
   { runs, atMost = false, limitMs = Infinity }: Shown,
   done: number,
   ms: number,
   workers?: number,
+  clocks: readonly RunClock[] = [],
 ): string {
   const most = atMost ? 'at most ' : '';
-  const leftMs = Math.min((((runs ?? Infinity) - done) * ms) / done, Math.max(0, limitMs - ms));
+  const worked = clocks.reduce((sum, { now, duration }) => sum + now / duration, done);
+  const leftMs = Math.max(0, Math.min((((runs ?? Infinity) - worked) * ms) / worked, limitMs - ms));
+  const [clock] = clocks;
   return [
-    `${done}${runs === undefined ? '' : ` of ${most}${runs}`} runs`,
+    ...(runs === 1 && clock ? [] : [`${done}${runs === undefined ? '' : ` of ${most}${runs}`} runs`]),
     ...(workers === undefined ? [] : [formatCount(workers, 'worker')]),
-    `${((done / ms) * 1000).toFixed(1)}/s`,
+    clock ? simulatedText(clock) : `${((done / ms) * 1000).toFixed(1)}/s`,
     ...(Number.isFinite(leftMs) ? [`${most}${timeText(leftMs / 1000)} left`] : []),
   ].join(', ');
+}
+
+function simulatedText({ now, duration }: RunClock): string {
+  const [size, unit] = duration < 10e9 ? [1e6, 'ms'] : [1e9, 's'];
+  return `${formatCount(Math.floor(now / size))} of ${formatCount(Math.round(duration / size))} ${unit} simulated`;
 }
 
 export function timeText(seconds: number): string {

@@ -1,22 +1,26 @@
 /**
  * Common parts of commands that run scenarios: options, threads, Ctrl-C and progress.
  *
- * The first Ctrl-C completes the current runs and keeps the results; the second one exits immediately.
+ * The first Ctrl-C, like the time limit of `--for`, abandons long runs and keeps the results so far. The second Ctrl-C
+ * exits immediately.
  */
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import type { Verdict } from '../../analysis/verdict.js';
 import type { RunOptions } from '../../experiment/run-one.js';
 import type { Executor, Runner } from '../../experiment/runs.js';
 import { createInProcess } from '../executors/in-process.js';
 import { version } from '../files/version.js';
-import { EXIT } from './exit.js';
-import { createProgress, WIPE } from './progress.js';
+import { EXIT, exitOf } from './exit.js';
+import { type ProgressOptions, progressLine, progressText, WIPE } from './progress.js';
 
-export interface RunnerOptions extends RunOptions {
+export interface RunnerOptions extends RunOptions, ProgressOptions {
   /** The number of concurrent runs. The default is one per core, or 1 if there are too few runs to justify threads. */
   readonly jobs?: number;
   /** Address of a queue with workers that execute the runs. */
   readonly on?: string;
+  /** The time limit of the whole command, in milliseconds. */
+  readonly for?: number | undefined;
 }
 
 const printLine = (line: string): void =>
@@ -25,12 +29,24 @@ const printLine = (line: string): void =>
 /** With fewer runs than this, starting threads costs more time than it saves. */
 const MIN_RUNS_FOR_THREADS = 4;
 
+/** Whether this process has received Ctrl-C. */
+let interrupted = false;
+
+/**
+ * The exit code of a command: 130 after Ctrl-C, and otherwise that of the verdicts. Pass `inconclusive` for work that
+ * the time limit has cut short.
+ */
+export const exitUnlessInterrupted = (...verdicts: readonly Verdict[]): number =>
+  interrupted ? EXIT.interrupted : exitOf(verdicts);
+
 /** Calls `use` with a runner. If `out` is set, results from remote workers are saved there until the command completes. */
 export async function withRunner<T>(
   {
     jobs,
     on,
     out,
+    for: limitMs = Infinity,
+    logProgress = false,
     queue = 'fast',
     shuffleTies = false,
   }: RunnerOptions & { readonly out?: string | undefined },
@@ -41,10 +57,12 @@ export async function withRunner<T>(
   /** The executor for other threads or machines, if one was started. */
   let others: Executor | undefined;
   let journal: string | undefined;
-  let stopped = false;
+  const deadline = performance.now() + limitMs;
+  const isStopped = () => interrupted || performance.now() >= deadline;
+  const line = progressLine({ logProgress });
   const onInterrupt = () => {
-    if (stopped) process.exit(EXIT.interrupted);
-    stopped = true;
+    if (interrupted) process.exit(EXIT.interrupted);
+    interrupted = true;
   };
   // A model that calls `process.exit(0)` in this thread would otherwise look like success.
   const onExit = (code: number) => {
@@ -60,7 +78,7 @@ export async function withRunner<T>(
       options,
       version: version(),
       get stopped() {
-        return stopped;
+        return isStopped();
       },
       async executor(runs = Infinity) {
         if (on !== undefined) {
@@ -80,14 +98,28 @@ export async function withRunner<T>(
         others ??= createWorkerPool(options, threads);
         return others;
       },
-      progress: (work) => createProgress(work, () => others?.workers),
+      progress(work) {
+        const began = performance.now();
+        const limited = {
+          ...work,
+          limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
+        };
+        return {
+          update: (done, before = '', clocks) =>
+            line.show(
+              work.label,
+              () => before + progressText(limited, done, performance.now() - began, others?.workers, clocks),
+            ),
+          end: line.end,
+        };
+      },
       report: printLine,
       within(ms) {
         const until = performance.now() + ms;
         return () => performance.now() < until;
       },
     });
-    if (journal !== undefined && !stopped) rmSync(journal, { recursive: true, force: true });
+    if (journal !== undefined && !isStopped()) rmSync(journal, { recursive: true, force: true });
     return result;
   } finally {
     await others?.end();

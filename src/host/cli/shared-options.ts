@@ -1,6 +1,6 @@
 /** The options that several commands share. */
 import { type Command, Option } from 'commander';
-import { several, share, someText, wholeNumber } from './option-values.js';
+import { milliseconds, several, share, someText, wholeNumber } from './option-values.js';
 
 /** The maximum number of worker threads. */
 export const JOBS_MAX = 256;
@@ -41,6 +41,11 @@ export function runs(command: Command): Command {
       'number of runs, one per seed (default: the file’s runs)',
       wholeNumber('--runs', 1, RUNS_MAX),
     )
+    .option(
+      '--for <duration>',
+      'stop after this time, such as 30s, and print the best result so far',
+      milliseconds('--for'),
+    )
     .option('--png', 'also write the charts as PNG');
 }
 
@@ -59,7 +64,8 @@ export function common(command: Command): Command {
     )
     .option('--json', 'print the result as one JSON object per file')
     .option('--out <folder>', 'folder for results', 'out')
-    .option('--no-report', 'skip the report; write only the result and the history')
+    .option('--no-report', 'skip the report; write only the result')
+    .addOption(logProgress())
     .addOption(
       new Option(
         '--queue <kind>',
@@ -69,6 +75,13 @@ export function common(command: Command): Command {
         .default('fast'),
     )
     .option('--shuffle-ties', 'run simultaneous events in a random order that depends on the seed');
+}
+
+export function logProgress(): Option {
+  return new Option(
+    '--log-progress',
+    'print a line of progress every ten seconds, even if stderr is not a terminal',
+  );
 }
 
 export function sensitivity(): Option {

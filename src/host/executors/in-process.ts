@@ -1,29 +1,59 @@
 /** Executes runs one after the other in this thread. */
 import { setImmediate } from 'node:timers/promises';
+import { runInNewContext } from 'node:vm';
 import { type RunOptions, runJob } from '../../experiment/run-one.js';
-import type { Executor, Job } from '../../experiment/runs.js';
+import { dropped, type Executor, type Job } from '../../experiment/runs.js';
+import { withClockListener } from '../../experiment/simulate/clock-listener.js';
+import { throttled } from './throttled.js';
 
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
 }
 
+/** If a run takes less time than this, the next one is not made interruptible, which would cost a millisecond. */
+const SHORT_RUN_MS = 200;
+const ABANDONED = Symbol('the run was abandoned');
+
 export function createInProcess(options: RunOptions): InProcess {
   let running: Job | undefined;
+  let areRunsShort = false;
   return {
     atOnce: 1,
     get running() {
       return running;
     },
-    async run(job) {
+    async run(job, isOver, advanced) {
+      const began = performance.now();
+      const listener = throttled((clock) => {
+        advanced?.(clock);
+        if (isOver?.()) throw ABANDONED;
+      });
+      const run = () => runJob(job.point, job.seed, options);
       running = job;
       try {
-        return runJob(job.point, job.seed, options);
+        return withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+      } catch (error) {
+        if (error === ABANDONED) return dropped(job);
+        throw error;
       } finally {
         running = undefined;
+        areRunsShort = performance.now() - began < SHORT_RUN_MS;
         await setImmediate(); // lets Ctrl-C be handled between two runs
       }
     },
     async end() {},
   };
+}
+
+/** Abandons the work on Ctrl-C. An ordinary signal handler would not be called until the work returns. */
+function interruptible<T>(work: () => T): T {
+  try {
+    return runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED')
+      throw error;
+    process.emit('SIGINT', 'SIGINT'); // Node.js has withheld the signal from the handlers
+    throw ABANDONED;
+  }
 }

@@ -8,14 +8,16 @@
 import type { Worker } from 'node:worker_threads';
 import Pool from 'worker-threads-pool';
 import type { Point, RunOptions } from '../../experiment/run-one.js';
-import type { Executor, Job } from '../../experiment/runs.js';
+import { dropped, type Executor, type Job } from '../../experiment/runs.js';
+import type { RunClock } from '../../experiment/simulate/clock-listener.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withoutKeywords } from '../../language/outside.js';
-import type { RunRequest, WorkerReply } from './worker.js';
+import type { Advanced, RunRequest, WorkerReply } from './worker.js';
 
 /** A worker thread. Every request gets a reply, which is `Died` if the thread has exited. */
 export interface Thread {
-  run(job: Job): Promise<WorkerReply | Died>;
+  /** @param continues receives the simulated time of a long run; if it returns false, the thread is terminated */
+  run(job: Job, continues: (clock: RunClock) => boolean): Promise<WorkerReply | Died>;
   end(): Promise<unknown>;
 }
 
@@ -45,12 +47,19 @@ export function createPool(start: () => Promise<Thread>, concurrency: number): E
   const idle: Thread[] = [];
   return {
     atOnce: concurrency,
-    async run(job) {
+    async run(job, isOver, advanced) {
+      let isDropped = false;
+      const continues = (clock: RunClock) => {
+        advanced?.(clock);
+        isDropped ||= isOver?.() === true;
+        return !isDropped;
+      };
       const crashes: string[] = [];
       while (crashes.length < TRIES) {
         // Retries in a fresh thread, because an earlier run may have damaged this one.
         const thread = (crashes.length === 0 ? idle.pop() : undefined) ?? (await start());
-        const reply = await thread.run(job);
+        const reply = await thread.run(job, continues);
+        if (isDropped) return dropped(job);
         if (reply.kind !== 'died') idle.push(thread);
         if (reply.kind === 'threw') throw reply.error;
         if (reply.kind !== 'died') return reply;
@@ -73,7 +82,11 @@ function createThread(worker: Worker): Thread {
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
   let settle = (_: WorkerReply | Died) => {};
-  worker.on('message', (reply: WorkerReply) => settle(reply));
+  let continues = (_: RunClock) => true;
+  worker.on('message', (message: WorkerReply | Advanced) => {
+    if (message.kind !== 'advanced') settle(message);
+    else if (!continues(message.clock)) void worker.terminate();
+  });
   // Both of these errors are followed by an `exit` event.
   worker.on('error', (error: unknown) => {
     why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
@@ -87,7 +100,8 @@ function createThread(worker: Worker): Thread {
     settle(died);
   });
   return {
-    run({ point, seed }) {
+    run({ point, seed }, listener) {
+      continues = listener;
       if (died !== undefined) return Promise.resolve(died); // the thread exited while it was idle
       return new Promise((resolve) => {
         settle = resolve;

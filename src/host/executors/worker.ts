@@ -5,10 +5,12 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { type Point, type RunOptions, runJob } from '../../experiment/run-one.js';
+import { type RunClock, withClockListener } from '../../experiment/simulate/clock-listener.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withKeywords } from '../../language/outside.js';
 import { keywordsOf } from '../../scenario/family.js';
 import { loadModels } from '../files/model-files.js';
+import { throttled } from './throttled.js';
 
 export interface RunRequest {
   readonly seed: string;
@@ -18,6 +20,12 @@ export interface RunRequest {
 
 /** A reply of kind `threw` indicates a bug in Foretell, because errors of models are part of a run's outcome. */
 export type WorkerReply = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
+
+/** A long run sends these messages before its reply. */
+export interface Advanced {
+  readonly kind: 'advanced';
+  readonly clock: RunClock;
+}
 
 invariant(parentPort !== null, 'this module runs in a worker thread');
 const port = parentPort;
@@ -34,7 +42,8 @@ port.on('message', async (request: RunRequest | 'end') => {
       ready = { ...withKeywords(point, keywordsOf(families)), models };
     }
     invariant(ready !== undefined, 'the first request includes a scenario');
-    port.postMessage(runJob(ready, seed, options) satisfies WorkerReply);
+    const listener = throttled((clock) => port.postMessage({ kind: 'advanced', clock } satisfies Advanced));
+    port.postMessage(withClockListener(listener, () => runJob(ready!, seed, options)) satisfies WorkerReply);
   } catch (error) {
     port.postMessage({ kind: 'threw', error } satisfies WorkerReply);
   }

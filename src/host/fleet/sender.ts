@@ -6,7 +6,7 @@
  * the run is reported as lost.
  */
 import type { Point, RunOptions } from '../../experiment/run-one.js';
-import type { Executor, Job, Outcome } from '../../experiment/runs.js';
+import { dropped, type Executor, type Job, type Outcome } from '../../experiment/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutKeywords } from '../../language/outside.js';
 import { type Modules, packModules } from './modules.js';
@@ -99,8 +99,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   };
 
   const drop = () => {
-    for (const { job, resolve } of all())
-      resolve({ kind: 'lost', seed: job.seed, why: 'not needed', isDropped: true });
+    for (const { job, resolve } of all()) resolve(dropped(job));
     queue.clear();
     sent.clear();
     [pending.length, suspects.length] = [0, 0];

@@ -160,14 +160,14 @@ export class World implements WorldCore {
 
   /**
    * Runs until the time `until`. Returns false if the run stopped early. An exception in a model's code ends the run
-   * with a violation.
+   * with a violation. `eventsMax` limits the events of the whole run.
    */
-  run(until: Instant, maxEvents: number): boolean {
+  run(until: Instant, eventsMax: number): boolean {
     try {
       this.boot();
       if (this.stopped !== undefined) return false;
-      const ended = this.kernel.run(until, maxEvents);
-      if (ended === 'event limit') this.stopped = `reached its limit of ${maxEvents} events`;
+      const ended = this.kernel.run(until, eventsMax - this.kernel.events);
+      if (ended === 'event limit') this.stopped = `reached its limit of ${eventsMax} events`;
       return ended === 'done';
     } catch (error) {
       this.thrown(error);

@@ -7,7 +7,9 @@ import { type Columns, ROLES, type Stated } from '../../traces/columns.js';
 import { FORMATS } from '../../traces/requests.js';
 import { UsageError } from '../exit.js';
 import { known, nanoseconds, several, someText, wholeNumber } from '../option-values.js';
+import type { ProgressOptions } from '../progress.js';
 import type { OutputOptions } from '../results.js';
+import { logProgress } from '../shared-options.js';
 import { readSizes, SIZES, type Sizes } from './sizes.js';
 
 const NAMES: readonly PolicyName[] = POLICIES.map(({ name }) => name);
@@ -19,7 +21,7 @@ const DEFAULT_POLICIES = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
 /** Nanoseconds per time unit, for the units that traces use. */
 export const NS = { s: 1e9, ms: 1e6, us: 1e3, ticks: 100, ns: 1 } as const;
 
-export interface CacheOptions extends OutputOptions, Stated {
+export interface CacheOptions extends OutputOptions, ProgressOptions, Stated {
   readonly trace: string;
   readonly policies: readonly PolicyName[];
   readonly sizes: Sizes;
@@ -135,6 +137,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     .option('--json', 'print the result as one JSON object')
     .option('--out <folder>', 'folder for results', 'out')
     .option('--no-report', 'skip the report; write only the result and rows.csv')
+    .addOption(logProgress())
     .option('--png', 'also write the charts as PNG')
     .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
   const {

@@ -37,7 +37,7 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
     interrupted = true;
   };
   const future = options.policies.some((policy) => needsOf(policy) === 'future') ? new Future() : undefined;
-  const line = progressLine(options.trace);
+  const line = progressLine(options);
   process.on('SIGINT', onInterrupt);
   try {
     const work = passes(source, options, future);
@@ -47,7 +47,9 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
       if (step.done) return step.value;
       const [stage, share, requests] = step.value;
       if (stage !== current) [current, began] = [stage, before];
-      line.show(() => progressText(stage, share, requests, (performance.now() - began) / 1000));
+      line.show(options.trace, () =>
+        progressText(stage, share, requests, (performance.now() - began) / 1000),
+      );
       await setImmediate(); // lets signal handlers run
     }
   } catch (error) {

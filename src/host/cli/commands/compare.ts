@@ -15,9 +15,9 @@ import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
-import { EXIT, exitOf, UsageError } from '../exit.js';
+import { exitOf, UsageError } from '../exit.js';
 import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
-import { type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface CompareOptions extends SeedOptions, OutputOptions, RunnerOptions {
@@ -59,7 +59,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
     interrupted = runner.stopped;
     return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };
   });
-  if (result === undefined) return EXIT.interrupted;
+  if (result === undefined) return exitUnlessInterrupted('inconclusive');
   const digest = combineDigests([result.a.digest, result.b.digest]);
   await keepAndPrint(
     result,
@@ -73,7 +73,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
   );
   return result.notes === undefined && !interrupted
     ? exitOf([result.a.verdict, result.b.verdict])
-    : EXIT.interrupted;
+    : exitUnlessInterrupted(result.a.verdict, result.b.verdict, 'inconclusive');
 }
 
 /**

@@ -22,7 +22,10 @@ import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
-export interface HuntOptions extends Omit<HuntRequest, 'settings' | 'seeds'>, FailureOptions, RunnerOptions {
+export interface HuntOptions
+  extends Omit<HuntRequest, 'settings' | 'seeds'>,
+    FailureOptions,
+    Omit<RunnerOptions, 'for'> {
   readonly runs?: number;
   readonly corpus?: string;
   readonly set?: readonly string[];
@@ -32,7 +35,8 @@ export interface HuntCommandOptions extends HuntOptions, CiOptions {}
 
 /** Returns the exit code. */
 export const hunt = (files: readonly string[], options: HuntCommandOptions): Promise<number> =>
-  eachFile(files, options, async (file, runner, first) => {
+  // The time limit of a hunt applies to the search in each file, and not to shrinking.
+  eachFile(files, { ...options, for: undefined }, async (file, runner, first) => {
     const result = await huntFile(file, options, runner, first);
     return { verdict: result.verdict, suite: suiteOfHunt(result, sourceOf(file)) };
   });

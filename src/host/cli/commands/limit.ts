@@ -8,7 +8,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
-import { type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 
 export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
@@ -35,7 +35,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const home = homeOf(options.out, file);
   tryFolder(home);
   const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, request }, runner));
-  if (found === undefined) return EXIT.interrupted;
+  if (found === undefined) return exitUnlessInterrupted('inconclusive');
   const result = { ...found.result, notes: [...notes, ...found.result.notes!] };
   await keepAndPrint(
     result,
@@ -47,7 +47,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     limitSummary,
     options,
   );
-  if (found.interrupted) return EXIT.interrupted;
+  if (found.interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.answer !== null) return EXIT.pass;
   return found.undecided ? EXIT.inconclusive : EXIT.fail;
 }

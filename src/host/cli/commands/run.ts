@@ -30,7 +30,7 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
     return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
   });
 
-/** Runs one scenario file. Returns `undefined` if it was interrupted before the first run ended. */
+/** Runs one scenario file. Returns `undefined` if it was interrupted too early for any result. */
 export async function runFile(
   file: string,
   options: RunOptions,

@@ -8,7 +8,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
-import { type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 
 export interface SizeOptions extends SearchOptions, OutputOptions, RunnerOptions {
@@ -37,7 +37,7 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
     const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
     return { ...found, result, interrupted: runner.stopped };
   });
-  if (sized === undefined) return EXIT.interrupted;
+  if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { result, undecided, interrupted } = sized;
   await keepAndPrint(
     result,
@@ -49,7 +49,7 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
     sizingSummary,
     options,
   );
-  if (interrupted) return EXIT.interrupted;
+  if (interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.answer !== null) return EXIT.pass;
   return undecided ? EXIT.inconclusive : EXIT.fail;
 }

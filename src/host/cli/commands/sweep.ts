@@ -17,9 +17,9 @@ import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
-import { EXIT, exitOf } from '../exit.js';
+import { exitOf } from '../exit.js';
 import { type Contents, hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
-import { type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
 
@@ -41,7 +41,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
-  if (result === undefined) return EXIT.interrupted;
+  if (result === undefined) return exitUnlessInterrupted('inconclusive');
   const { families } = await loadModels(source.modelFiles([]));
   const contents = () => contentsOf(result, store, { ...options, families });
   await keepAndPrint(
@@ -51,7 +51,9 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     (each, how) => sweepSummary(each, { ...how, families }),
     options,
   );
-  return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
+  return store.size < plan.size
+    ? exitUnlessInterrupted(result.verdict, 'inconclusive')
+    : exitOf([result.verdict]);
 }
 
 async function contentsOf(

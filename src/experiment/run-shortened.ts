@@ -1,0 +1,50 @@
+/** Gives a preliminary result for an experiment that was interrupted during its first run. */
+import { formatCount } from '../analysis/format.js';
+import { type Instant, SECOND } from '../kernel/time.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Models } from '../scenario/source.js';
+import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import { runOne } from './run-one.js';
+import { needsPilots } from './warm-up.js';
+
+/** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
+const SHARE = 0.1;
+
+/**
+ * An abandoned run has no result, so this function repeats its beginning as a complete, shorter run. The verdict is
+ * always inconclusive. Returns `undefined` if the run had hardly left its warm-up, or if the scenario has faults,
+ * because a shorter run would miss them.
+ *
+ * @param reached the simulated time at which the run was abandoned
+ */
+export function runShortened(
+  full: Scenario,
+  models: Models,
+  options: ExperimentOptions,
+  reached: Instant,
+): (Experiment & { readonly scenario: Scenario }) | undefined {
+  if (needsPilots(full) || full.faults.length > 0) return undefined;
+  const seconds = Math.ceil((full.warmUp + SHARE * (reached - full.warmUp)) / SECOND);
+  if (reached <= full.warmUp || seconds * SECOND > reached) return undefined;
+  const scenario = { ...full, duration: seconds * SECOND };
+  const seed = options.seeds[0]!;
+  const settings = [
+    ...(options.settings ?? []).filter((each) => !each.startsWith('duration=')),
+    `duration=${seconds}s`,
+  ];
+  const experiment = createExperiment(scenario, models, { ...options, seeds: [seed], settings });
+  experiment.add(
+    runOne(scenario, models, seed, {
+      queue: options.queue ?? 'fast',
+      shuffleTies: options.shuffleTies ?? false,
+    }),
+  );
+  const concluded = experiment.conclude(false, false);
+  const reason = `interrupted during the first run; this preliminary result covers the first ${formatCount(seconds)} of ${formatCount(Math.round(full.duration / SECOND))} s`;
+  const result = {
+    ...concluded.result,
+    verdict: 'inconclusive' as const,
+    reasons: [reason, ...concluded.result.reasons],
+  };
+  return { ...concluded, result, report: { ...concluded.report, result }, scenario };
+}

@@ -1,0 +1,14 @@
+/** Limits how often a run reports its simulated time. */
+import type { ClockListener } from '../../experiment/simulate/clock-listener.js';
+
+const EVERY_MS = 100;
+
+/** Passes on one report in every 100 ms. A run that is shorter than that reports nothing. */
+export function throttled(listener: ClockListener): ClockListener {
+  let last = performance.now();
+  return (clock) => {
+    if (performance.now() - last < EVERY_MS) return;
+    last = performance.now();
+    listener(clock);
+  };
+}
