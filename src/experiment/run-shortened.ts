@@ -8,7 +8,7 @@ import { runOne } from './run-one.js';
 import { needsPilots } from './warm-up.js';
 
 /** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
-const SHARE = 0.1;
+const SHARE = 0.25;
 
 /**
  * An abandoned run has no result, so this function repeats its beginning as a complete, shorter run. The verdict is

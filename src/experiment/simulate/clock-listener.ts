@@ -3,12 +3,12 @@
  *
  * The listener is called between events and cannot change a run. It may throw to abandon the run.
  */
-import type { Duration, Instant } from '../../kernel/time.js';
+import type { Instant } from '../../kernel/time.js';
 
 /** How far a run has advanced. `now` never exceeds `duration`. */
 export interface RunClock {
   readonly now: Instant;
-  readonly duration: Duration;
+  readonly duration: Instant;
 }
 
 export type ClockListener = (clock: RunClock) => void;
