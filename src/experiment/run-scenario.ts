@@ -97,8 +97,7 @@ async function runSeeds(
 ): Promise<Runs> {
   const seeds = seedsRequested(request, loaded.scenario);
   const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
-  const point = warm!;
-  const { scenario, models } = point;
+  const { scenario, models, modelFiles } = warm!;
   const { version } = runner;
   const settings = (request.settings ?? []).map(settingText);
   const options = { ...runner.options, file, seeds, settings, version, follow: request.follow };
@@ -107,6 +106,9 @@ async function runSeeds(
   const precision = untilCi
     ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
     : undefined;
+  // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
+  const isBuiltIn = modelFiles.own.length + modelFiles.plugins.length === 0;
+  const point = { ...warm!, simulateHere: isBuiltIn ? experiment.simulate : undefined };
   const jobs = seeds.map((seed) => ({ point, seed }));
   let reached = 0;
   const advanced: ClockListener = ({ now }) => {
