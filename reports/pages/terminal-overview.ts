@@ -165,7 +165,7 @@ function moreText(overview: Overview, shown: Shown): string {
   return `--verbose shows ${listed([...cut, 'all details'])}`;
 }
 
-/** A character that `printable` removes, so it can stand for a space at which a line must not break. */
+/** A character that `printable` never leaves in a text, so it can stand for a space at which a line must not break. */
 const GLUE = String.fromCharCode(1);
 
 /** Wraps a text, and keeps numbers with their units. Ends with an ellipsis if it needs more than `max` lines. */

@@ -19,9 +19,9 @@ import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
-import { EXIT, exitOf } from '../exit.js';
+import { exitOf } from '../exit.js';
 import { type Contents, hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
-import { type RunnerOptions, withRunner } from '../runner.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
 
@@ -45,16 +45,9 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
-  if (result === undefined) return EXIT.interrupted;
+  if (result === undefined) return exitUnlessInterrupted('inconclusive');
   const { families, models } = await loadModels(source.modelFiles([]));
-  const swept = plan.parameters.map(
-    ({ label, values }) =>
-      `${label} (${firstFew(
-        values.map(({ text }) => text),
-        VALUES_MAX,
-      )})`,
-  );
-  const assumptions = assumptionsOf({ scenario: plan.scenario, models }, `The sweep sets ${listed(swept)}`);
+  const assumptions = assumptionsOf({ scenario: plan.scenario, models }, sweptText(plan));
   const contents = () => contentsOf(result, store, { ...options, families, assumptions });
   await keepAndPrint(
     result,
@@ -63,7 +56,9 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     (each, how) => sweepSummary(each, { ...how, families }),
     options,
   );
-  return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
+  return store.size < plan.size
+    ? exitUnlessInterrupted(result.verdict, 'inconclusive')
+    : exitOf([result.verdict]);
 }
 
 async function contentsOf(
@@ -76,6 +71,14 @@ async function contentsOf(
   if (points.some(({ informational }) => informational.length > 0))
     contents.set('informational.csv', informationalLines(parameters, all));
   return contents.set('rows.csv', sweepLines(parameters, all));
+}
+
+function sweptText({ parameters }: SweepPlan): string {
+  const each = parameters.map(({ label, values }) => {
+    const texts = values.map(({ text }) => text);
+    return `${label} (${firstFew(texts, VALUES_MAX)})`;
+  });
+  return `The sweep sets ${listed(each)}`;
 }
 
 /** Lists all inputs that affect a sweep's results. Their hash names the result folder. */
