@@ -190,6 +190,9 @@ export const system = record(
     findings: texts(
       'Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.',
     ),
+    sampled: flag(
+      'Present if the run was so long that time was broken down for only a sample of the requests. The hops of critical paths, waiting_ms, working_ms, calling_ms, network_ms, abandoned, and the timeline’s statements about working time are then estimates. Rates, failures, retries, latencies and resources always cover every request.',
+    ).exactOptional(),
     timeline: list('The events, in time order.', event),
     edges: list('The edges of the call graph (caller and callee pairs), in order of first use.', edge),
     nodes: list('The node groups, in scenario order.', node),

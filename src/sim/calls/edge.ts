@@ -65,6 +65,8 @@ export class Edge {
   readonly pool: Pool<Attempt> | undefined;
   /** False after the caller has crashed. */
   alive = true;
+  /** Belongs to the observer, if there is one. */
+  traced: unknown = undefined;
   private stream: Stream | undefined = undefined;
   private readonly base: Policy;
   private given: Partial<Policy> | undefined;
@@ -159,6 +161,8 @@ export class Operation {
   insteadOf: Operation | undefined = undefined;
   /** The last attempt in progress; attempts form a linked list. */
   last: Attempt | undefined = undefined;
+  /** Belongs to the observer, if there is one. */
+  traced: unknown = undefined;
 
   constructor(
     readonly edge: Edge,
@@ -184,6 +188,8 @@ export class Attempt {
   /** Whether the callee has started work on this attempt. If so, no other attempt of the operation is in progress. */
   begun = false;
   over = false;
+  /** Belongs to the observer, if there is one. */
+  traced: unknown = undefined;
 
   constructor(
     readonly operation: Operation,

@@ -12,9 +12,12 @@ import type { EdgeRecord, Ledger } from './ledger.js';
 import type { Operations } from './operations.js';
 import { addValue, isMeasured } from './series.js';
 import {
+  childrenOf,
   connects,
+  type Hop,
   hasFailed,
   isHandshake,
+  isOpen,
   isRepeated,
   type Outcome,
   outcomeOf,
@@ -30,21 +33,25 @@ interface Guards {
   readonly breaker: Gauge | undefined;
 }
 
-/** A call or an attempt in progress. */
-interface Open {
-  readonly span: Span;
-  readonly guards: Guards | undefined;
+/** The statistics to which a call and its attempts are added. */
+interface Route {
   /** The statistics of the caller–callee pair. If the callee spans several groups, the group called first is used. */
-  record: EdgeRecord;
-  sent: boolean;
+  readonly record: EdgeRecord;
+  readonly guards: Guards | undefined;
 }
 
+/** The span of a call or an attempt. The call engine keeps it in the field `traced`. */
+type CallSpan = Span<Route>;
+
+/** Finished calls are removed from the list of calls whenever it has grown by this many, plus half its length. */
+const TIDY_AFTER = 32;
+
 export class CallSpans implements CallObserver {
-  private readonly calls = new Map<Operation, Open>();
-  private readonly attempts = new Map<Attempt, Open>();
+  /** The calls in progress, and some that have finished since. */
+  private readonly calls: CallSpan[] = [];
+  private tidyAt = TIDY_AFTER;
   /** The gauges, keyed by caller and callee. `Edge` objects are not used as keys, because a restart replaces them. */
   private readonly guards = new Map<string, Guards>();
-  private readonly guardsByEdge = new WeakMap<Edge, Guards>();
   private replaced: Span | undefined = undefined;
 
   constructor(
@@ -55,65 +62,83 @@ export class CallSpans implements CallObserver {
   ) {}
 
   callBegan(operation: Operation): void {
-    const { caller, group } = operation.edge;
-    const { parent, request } = operation.outgoing;
-    const node = this.world.nodes[caller]!;
-    const above = this.replaced ?? this.visits.causeAt(node, parent);
-    const record = this.ledger.edge(node, group);
-    const span = new Span('call', request.f, node, record.hops.backoff, this.now, above);
+    const { edge, outgoing } = operation;
+    const node = this.world.nodes[edge.caller]!;
+    const above = this.replaced ?? this.visits.causeAt(node, outgoing.parent);
+    const route = this.routeOf(edge, node);
+    const call = new Span(
+      'call',
+      outgoing.request.f,
+      node,
+      route.record.hops.backoff,
+      this.now,
+      above,
+      route,
+    );
     this.replaced = undefined;
-    this.calls.set(operation, { span, guards: this.guardsOf(operation, node, record), record, sent: false });
+    operation.traced = call;
+    if (this.calls.push(call) >= this.tidyAt) this.tidy();
   }
 
   fallsBack(operation: Operation): void {
-    this.replaced = this.calls.get(operation)?.span;
+    const call = spanOf(operation);
+    this.replaced = isOpen(call) ? call : undefined;
   }
 
   callEnded(operation: Operation, response?: Response): void {
-    this.endCall(operation, outcomeAtCaller(response), response?.error);
+    const outcome = outcomeAtCaller(response);
+    this.endCall(spanOf(operation), outcome, outcome === 'ok' ? undefined : response?.error);
   }
 
   shed({ caller, group }: Edge, f: string): void {
     const node = this.world.nodes[caller]!;
     const record = this.ledger.edge(node, group);
-    const span = new Span('call', f, node, record.hops.backoff, this.now, undefined);
-    span.end(this.now, 'failed', 'shed by the client');
-    this.countCall(span, record);
+    const call = new Span('call', f, node, record.hops.backoff, this.now, undefined, {
+      record,
+      guards: undefined,
+    });
+    this.endCall(call, 'failed', 'shed by the client');
   }
 
   attemptRefused(operation: Operation, why: string): void {
-    const open = this.beginAttempt(operation);
-    open.span.end(this.now, 'failed', why);
-    this.readGuards(operation, open);
-    this.countAttempt(open);
+    const span = this.beginAttempt(operation);
+    span.end(this.now, 'failed', why);
+    this.readGuards(operation, span);
+    this.countAttempt(span);
   }
 
   attemptBegan(attempt: Attempt): void {
-    const { span, guards, record } = put(this.attempts, attempt, this.beginAttempt(attempt.operation));
+    const span = this.beginAttempt(attempt.operation);
+    const { guards, record } = span.place;
+    attempt.traced = span;
     if (guards?.pool === undefined) return;
     guards.pool.shift(this.now, 1, 0);
     stepOf(span, record.hops.pool, this.now);
   }
 
   attemptSent(attempt: Attempt): void {
-    const open = this.attempts.get(attempt)!;
-    const { span, guards } = open;
+    const span = spanOf(attempt);
+    const { guards, record } = span.place;
     this.visits.expect(attempt.id, span);
-    if (open.sent) {
-      span.hop = open.record.hops.redirects;
+    if (span.sent) {
+      span.hop = record.hops.redirects;
       return;
     }
-    const record = this.ledger.edge(span.node, this.world.nodes[attempt.to]!.group.name);
-    const call = this.calls.get(attempt.operation);
-    if (call?.sent === false) sentOver(record, call);
-    sentOver(record, open);
+    const { name } = this.world.nodes[attempt.to]!.group;
+    const route = name === record.to ? span.place : { record: this.ledger.edge(span.node, name), guards };
+    const call = spanOf(attempt.operation);
+    if (!call.sent && isOpen(call)) sentOver(route, call, route.record.hops.backoff);
+    sentOver(route, span, route.record.hops.network);
     guards?.pool?.shift(this.now, -1, 1);
-    span.children[0]?.end(this.now);
+    span.first?.end(this.now);
   }
 
   attemptEnded(attempt: Attempt, response?: Response): void {
-    this.readGuards(attempt.operation, this.attempts.get(attempt));
-    this.endAttempt(attempt, outcomeAtCaller(response), response?.error);
+    const span = spanOf(attempt);
+    if (!isOpen(span)) return;
+    const outcome = outcomeAtCaller(response);
+    this.readGuards(attempt.operation, span);
+    this.endAttempt(span, outcome, outcome === 'ok' ? undefined : response?.error);
   }
 
   crashed(crashed: Node): void {
@@ -131,21 +156,23 @@ export class CallSpans implements CallObserver {
     return this.world.kernel.now;
   }
 
-  private readGuards({ edge }: Operation, open: Open | undefined): void {
-    if (edge.pool?.adapt) open?.guards?.pool?.resize(this.now, edge.pool.size);
-    const gauge = open?.guards?.breaker;
-    gauge?.shift(this.now, 0, Number(!edge.breaker!.isClosed()) - gauge.busy);
+  private readGuards({ edge }: Operation, { place: { guards } }: CallSpan): void {
+    if (guards === undefined) return;
+    const { pool, breaker } = guards;
+    if (edge.pool?.adapt) pool?.resize(this.now, edge.pool.size);
+    breaker?.shift(this.now, 0, Number(!edge.breaker!.isClosed()) - breaker.busy);
   }
 
-  private beginAttempt(operation: Operation): Open {
-    const { span: call, guards, record } = this.calls.get(operation)!;
-    const repeated = call.children.length === 0 && isRepeated(call);
+  private beginAttempt(operation: Operation): CallSpan {
+    const call = spanOf(operation);
+    const { record } = call.place;
+    const repeated = call.last === undefined && isRepeated(call);
     const name =
       operation.last !== undefined ? 'hedge' : operation.tries > 1 || repeated ? 'retry' : 'attempt';
-    const span = new Span('attempt', name, call.node, record.hops.network, this.now, call);
+    const span = new Span('attempt', name, call.node, record.hops.network, this.now, call, call.place);
     // A handshake counts as an attempt only once it has failed.
     if (!connects(call)) this.countStart(span, record);
-    return { span, guards, record, sent: false };
+    return span;
   }
 
   private countStart(attempt: Span, { retrying, counts }: EdgeRecord): void {
@@ -154,65 +181,80 @@ export class CallSpans implements CallObserver {
     addValue(retrying, from, Number(name === 'retry'));
     if (name === 'attempt' || !isMeasured(this.ledger.period, call.from)) return;
     counts[name === 'retry' ? 'retries' : 'hedges']++;
-    if (call.children[0] === attempt) counts.repeated++;
+    if (call.first === attempt) counts.repeated++;
   }
 
-  private endAttempt(attempt: Attempt, outcome: Outcome, error?: string): void {
-    const open = this.attempts.get(attempt);
-    if (open === undefined) return;
-    const { span, guards, record, sent } = open;
+  private endAttempt(span: CallSpan, outcome: Outcome, error?: string): void {
+    const { sent, first: waitForPool } = span;
+    const { guards, record } = span.place;
     const { now } = this;
-    this.attempts.delete(attempt);
     span.end(now, outcome, error);
     if (outcome === 'timeout' || outcome === 'unfinished') span.silence = record.hops.silence;
     guards?.pool?.shift(now, sent ? 0 : -1, sent ? -1 : 0);
-    if (!sent) span.children[0]?.end(now);
-    else if (guards?.pool !== undefined) addValue(record.holding, now, now - attempt.sentAt);
-    if (!isHandshake(span)) this.countAttempt(open);
+    if (!sent) waitForPool?.end(now);
+    else if (guards?.pool !== undefined) addValue(record.holding, now, now - waitForPool!.to);
+    if (!isHandshake(span)) this.countAttempt(span);
   }
 
-  private countAttempt({ span, sent, record }: Open): void {
+  private countAttempt(span: CallSpan): void {
+    const { record } = span.place;
     const { failing, counts } = record;
     if (connects(span.parent!)) this.countStart(span, record);
     const failed = Number(hasFailed(span));
     if (span.outcome !== 'unfinished') addValue(failing, span.to, failed, span.error);
     if (!isMeasured(this.ledger.period, span.from)) return;
     counts.attempts++;
-    if (sent) counts.sent++;
+    if (span.sent) counts.sent++;
     if (!record.calls.isInProgress(span, this.now, this.ledger.period)) counts.failed += failed;
   }
 
-  private endCall(operation: Operation, outcome: Outcome, error?: string): void {
-    const open = this.calls.get(operation);
-    if (open === undefined) return;
-    this.calls.delete(operation);
-    open.span.end(this.now, outcome, error);
-    const { parent, node } = open.span;
+  private endCall(call: CallSpan, outcome: Outcome, error?: string): void {
+    if (!isOpen(call)) return;
+    call.end(this.now, outcome, error);
+    const { parent, node } = call;
     if (parent?.kind === 'visit') {
       this.visits.resumed(parent);
       // At a load balancer, count the time after a failed call as backoff, because a balancer does no work itself.
-      if (hasFailed(open.span) && node.group.model?.queue?.kind === 'front') parent.hop = open.span.hop;
+      if (hasFailed(call) && node.group.model?.queue?.kind === 'front') parent.hop = call.hop;
     }
-    this.countCall(open.span, open.record);
+    if (isMeasured(this.ledger.period, call.from) && !isHandshake(call)) this.countCall(call);
+    if (parent === undefined && node.group.model === undefined) this.operations.add(call);
   }
 
-  private countCall(span: Span, { calls }: EdgeRecord): void {
-    if (isMeasured(this.ledger.period, span.from) && !isHandshake(span)) {
-      calls.began++;
-      if (!calls.isInProgress(span, this.now, this.ledger.period)) calls.add(span, timesOf(span));
-    }
-    if (span.parent === undefined && span.node.group.model === undefined) this.operations.add(span);
+  private countCall(call: CallSpan): void {
+    const { calls, sampler } = call.place.record;
+    calls.began++;
+    if (calls.isInProgress(call, this.now, this.ledger.period)) return;
+    calls.add(call);
+    const weight = sampler.weigh(call);
+    if (weight > 0) calls.addTimes(timesOf(call), weight);
   }
 
   private endAll(outcome: Outcome, applies: (span: Span) => boolean): void {
-    for (const [attempt, { span }] of this.attempts) if (applies(span)) this.endAttempt(attempt, outcome);
-    for (const [operation, { span }] of this.calls) if (applies(span)) this.endCall(operation, outcome);
+    const calls = this.calls.filter((call) => isOpen(call) && applies(call));
+    for (const span of calls.flatMap(childrenOf))
+      if (span.kind === 'attempt' && isOpen(span)) this.endAttempt(span as CallSpan, outcome);
+    for (const call of calls) this.endCall(call, outcome);
   }
 
-  private guardsOf({ edge }: Operation, node: Node, record: EdgeRecord): Guards | undefined {
+  private tidy(): void {
+    const { calls } = this;
+    let kept = 0;
+    for (const call of calls) if (isOpen(call)) calls[kept++] = call;
+    while (calls.length > kept) calls.pop();
+    this.tidyAt = kept + (kept >> 1) + TIDY_AFTER;
+  }
+
+  private routeOf(edge: Edge, node: Node): Route {
+    if (edge.traced === undefined) {
+      const record = this.ledger.edge(node, edge.group);
+      edge.traced = { record, guards: this.guardsOf(edge, node, record) } satisfies Route;
+    }
+    return edge.traced as Route;
+  }
+
+  private guardsOf(edge: Edge, node: Node, record: EdgeRecord): Guards | undefined {
     if (edge.pool === undefined && edge.breaker === undefined) return undefined;
-    const known = this.guardsByEdge.get(edge);
-    if (known !== undefined) return known;
     const gauge = (all: Gauge[], name: string, size: number) => {
       all.push(new Gauge(node.name, name, size, this.ledger.period));
       return all.at(-1);
@@ -229,15 +271,16 @@ export class CallSpans implements CallObserver {
       });
     // A restart resets an adaptive limit.
     if (edge.pool?.adapt) guards.pool?.resize(this.now, edge.pool.size);
-    this.guardsByEdge.set(edge, guards);
     return guards;
   }
 }
 
-function sentOver(record: EdgeRecord, open: Open): void {
-  open.sent = true;
-  open.record = record;
-  open.span.hop = open.span.kind === 'call' ? record.hops.backoff : record.hops.network;
+const spanOf = ({ traced }: Operation | Attempt) => traced as CallSpan;
+
+function sentOver(route: Route, span: CallSpan, hop: Hop): void {
+  span.sent = true;
+  span.place = route;
+  span.hop = hop;
 }
 
 /** Classifies a response. A timeout further downstream counts as a failure, and not as a timeout of this caller. */

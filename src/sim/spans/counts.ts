@@ -19,18 +19,18 @@ export interface Times {
 
 /**
  * Splits a finished span's duration into waiting, working, calling and network time. The time of each piece of work and
- * of each call is also added to `uses`.
+ * of each call is also added to `uses`, multiplied by `weight`.
  */
-export function timesOf(whole: Span, uses?: Window): Times {
+export function timesOf(whole: Span, uses?: Window, weight = 1): Times {
   const times = { waiting: 0, working: 0, calling: 0, network: 0 };
   walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
     const time = to - from;
     if (span !== whole && span.kind === 'call') {
       times.calling += time;
-      addCause(uses, at, time);
+      addCause(uses, at, time * weight);
     } else if (part === 'work') {
       times.working += time;
-      addCause(uses, hop, time);
+      addCause(uses, hop, time * weight);
     } else if (part === 'network' || part === 'silence') times.network += time;
     else times.waiting += time;
   });
@@ -39,11 +39,12 @@ export function timesOf(whole: Span, uses?: Window): Times {
 
 export class SpanCounts {
   began = 0;
-  /** The total duration of the spans, and the time spent working for callers that had given up, both in ns. */
+  ended = 0;
+  /** The total duration of the spans, in ns. */
   time = 0;
+  /** The time spent working for callers that had given up, and the parts of `time`. Long runs estimate both from a sample. */
   abandoned = 0;
   readonly times: Times = { waiting: 0, working: 0, calling: 0, network: 0 };
-  private ended = 0;
   private failed = 0;
   private degraded = 0;
   /** The duration of the slowest successful span. */
@@ -51,15 +52,19 @@ export class SpanCounts {
   private readonly errors = new Map<string, number>();
   private readonly latency = createHistogram();
 
-  add(span: Span, { waiting, working, calling, network }: Times, abandoned = false): void {
+  /** Adds the parts of a span's duration. `weight` is the number of spans that it represents. */
+  addTimes({ waiting, working, calling, network }: Times, weight: number, abandoned = false): void {
     const { times } = this;
+    times.waiting += waiting * weight;
+    times.working += working * weight;
+    times.calling += calling * weight;
+    times.network += network * weight;
+    if (abandoned) this.abandoned += working * weight;
+  }
+
+  add(span: Span): void {
     this.ended++;
     this.time += span.to - span.from;
-    times.waiting += waiting;
-    times.working += working;
-    times.calling += calling;
-    times.network += network;
-    if (abandoned) this.abandoned += working;
     if (span.outcome === 'degraded') this.degraded++;
     if (hasFailed(span)) {
       this.failed++;
@@ -85,6 +90,8 @@ export class SpanCounts {
   metrics(time: number): SystemMetrics {
     const { ended, times } = this;
     const mean = (sum: number) => ratio(sum, ended) / MILLISECOND;
+    // Scale the sampled parts so that they add up to the exact total.
+    const scale = ratio(this.time, times.waiting + times.working + times.calling + times.network);
     const errors = [...this.errors].map(([error, count]) => ({ error, count }));
     return {
       rate_per_s: ratio(this.began, time / SECOND),
@@ -94,10 +101,10 @@ export class SpanCounts {
       p50: this.percentile(0.5),
       p99: this.percentile(0.99),
       mean_ms: mean(this.time),
-      waiting_ms: mean(times.waiting),
-      working_ms: mean(times.working),
-      calling_ms: mean(times.calling),
-      network_ms: mean(times.network),
+      waiting_ms: mean(times.waiting * scale),
+      working_ms: mean(times.working * scale),
+      calling_ms: mean(times.calling * scale),
+      network_ms: mean(times.network * scale),
     };
   }
 

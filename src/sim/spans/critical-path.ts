@@ -13,13 +13,12 @@ export type OnPath = (span: Span, hop: Hop, from: Instant, to: Instant) => void;
 
 /** @param depth With `own`, a nested call counts as one period. With `whole`, the path continues into nested calls. */
 export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: Instant = span.to): void {
-  const { children } = span;
   let hop = span.silence ?? span.hop;
   let at = until;
-  let last = children.length - 1;
+  let { last } = span;
   while (at > span.from) {
-    while (last >= 0 && children[last]!.from >= at) last--;
-    const child = awaited(children, last, at);
+    while (last !== undefined && last.from >= at) last = last.before;
+    const child = awaited(last, at);
     const end = child === undefined ? span.from : Math.min(child.to, at);
     if (end < at) on(span, hop, end, at);
     if (child === undefined) return;
@@ -34,10 +33,9 @@ export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: 
  * Returns the child span that its parent was waiting for at time `at`. It prefers a child that ended exactly then, and
  * otherwise takes the child that ended last.
  */
-function awaited(children: readonly Span[], last: number, at: Instant): Span | undefined {
+function awaited(last: Span | undefined, at: Instant): Span | undefined {
   let best: Span | undefined;
-  for (let i = last; i >= 0; i--) {
-    const child = children[i]!;
+  for (let child = last; child !== undefined; child = child.before) {
     // Skip cancelled children. A hedged request that loses ends at the same instant as the one that wins.
     if (child.to === at && child.outcome !== 'cancelled') return child;
     if (best === undefined || child.to > best.to) best = child;

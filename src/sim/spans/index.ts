@@ -2,7 +2,8 @@
  * Traces the calls between the services of one run. Tracing schedules no events and draws no random numbers, so it does
  * not change the run.
  *
- * The spans of an operation are added up when it ends, and then dropped, except for a bounded number of examples.
+ * The spans of an operation are added up when it ends, and then dropped, except for a bounded number of examples. Every span
+ * is counted, but a long run breaks down the time of only a sample; see `sampler.ts`.
  */
 
 import { windowStep } from '../../analysis/metrics/windows.js';
@@ -107,7 +108,12 @@ export class Spans implements Observer {
     const exported = sample && [...new Set([...chosen.keys(), ...sample.kept])];
     const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
+    const samplers = [
+      ...[...edges, ...groups].map(({ sampler }) => sampler),
+      ...clients.flatMap(({ operations }) => [...operations.values()].flatMap((each) => each.samplers)),
+    ];
     const seen = {
+      ...(samplers.some(({ isComplete }) => !isComplete) && { sampled: true as const }),
       edges: edges.map((edge) => edgeMetrics(edge, time)),
       nodes: groups.map((group) => nodeMetrics(group, membersOf(group.name), time)),
       paths: clients.flatMap(pathsOf),

@@ -32,14 +32,21 @@ export class Jobs implements JobObserver {
 
   began(job: Job): void {
     if (this.gauge?.size === 0) this.waits(job);
+    else if (job.work !== Infinity) this.change(job, 0, 1, this.hops.work);
     // Holding a thread gets no span. Only what the request does while it holds the thread is traced.
-    else this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
+    else if (this.gauge !== undefined || this.isPresent(job)) this.change(job, 0, 1, undefined);
   }
 
   left(job: Job, why: string | undefined): void {
+    if (!this.isPresent(job)) return;
     const { step } = this.jobs[job.slot]!;
     this.change(job, 0, 0, undefined);
     if (why === 'cancelled') step?.end(step.to, why);
+  }
+
+  private isPresent({ slot }: Job): boolean {
+    const job = slot < this.jobs.length ? this.jobs[slot] : undefined;
+    return job !== undefined && job.waiting + job.busy > 0;
   }
 
   private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
@@ -51,6 +58,7 @@ export class Jobs implements JobObserver {
     job.waiting = waiting;
     job.busy = busy;
     job.step?.end(now);
+    if (waiting + busy === 0) job.visit = undefined;
     job.step = hop && job.visit && stepOf(job.visit, hop, now);
   }
 }

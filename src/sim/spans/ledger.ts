@@ -3,19 +3,32 @@
 import { edgeName } from '../../analysis/format.js';
 import type { Part } from '../../analysis/results/system.js';
 import { put } from '../../kernel/collect.js';
+import { enqueues } from '../../model/extensions.js';
 import type { Node } from '../world/node.js';
 import { SpanCounts } from './counts.js';
 import type { Gauge } from './gauge.js';
+import { Sampler } from './sampler.js';
 import { createSeries, type Period } from './series.js';
 import type { Hop } from './span.js';
 
 export type EdgeRecord = ReturnType<typeof edgeRecord>;
 export type GroupRecord = ReturnType<typeof groupRecord>;
 
+/** The statistics to which the requests at one node are added. */
+export interface NodeRecord {
+  readonly group: GroupRecord;
+  /** The node's own counts, or `undefined` if it is the only member of its group. */
+  readonly member: SpanCounts | undefined;
+  /** The hop for the time that a request spends at the node outside its queues and calls. */
+  readonly hop: Hop;
+}
+
 export class Ledger {
   /** The records of all edges, in the order in which the edges were first used. */
   readonly edges: EdgeRecord[] = [];
   readonly groups = new Map<string, GroupRecord>();
+  /** Indexed by node id. */
+  private readonly nodes: (NodeRecord | undefined)[] = [];
 
   constructor(readonly period: Period) {}
 
@@ -29,11 +42,21 @@ export class Ledger {
     return edges.get(to)!;
   }
 
-  /** Returns the span counts of a node, or `undefined` if the node is the only member of its group. */
-  member(node: Node): SpanCounts | undefined {
-    if (node.group.members.length === 1) return undefined;
-    const { members } = this.group(node);
-    return members.get(node) ?? put(members, node, new SpanCounts());
+  node(node: Node): NodeRecord {
+    return this.nodes[node.id] ?? this.addNode(node);
+  }
+
+  private addNode(node: Node): NodeRecord {
+    const group = this.group(node);
+    const member = node.group.members.length === 1 ? undefined : put(group.members, node, new SpanCounts());
+    const record = {
+      group,
+      member,
+      hop: enqueues.of(node.group.model) === true ? group.confirm : group.work,
+    };
+    while (this.nodes.length < node.id) this.nodes.push(undefined);
+    this.nodes[node.id] = record;
+    return record;
   }
 
   /** Returns the critical-path entry (hop) for the time that requests wait for a resource of the node's group. */
@@ -59,6 +82,7 @@ function edgeRecord(from: string, to: string, period: Period) {
       silence: hop('no response', 'silence'),
     },
     calls: new SpanCounts(),
+    sampler: new Sampler(period),
     counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
     /** One gauge for each pair of caller and callee. */
     pools: [] as Gauge[],
@@ -84,9 +108,13 @@ function groupRecord(name: string, period: Period) {
     queues: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),
     visits: new SpanCounts(),
+    sampler: new Sampler(period),
     members: new Map<Node, SpanCounts>(),
     resources: [] as Gauge[],
-    /** Time series with one value per request: its arrival, its working time, and whether its caller had given up. */
+    /**
+     * Time series with one value per request: its arrival, its working time, and whether its caller had given up. In
+     * long runs, the last two come from a sample.
+     */
     arriving: createSeries(period),
     working: createSeries(period),
     abandoned: createSeries(period),

@@ -3,8 +3,9 @@
 import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
 import { put } from '../../kernel/collect.js';
 import { walkPath } from './critical-path.js';
-import { countIn, enter, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
+import { type Bucket, countIn, enter, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
 import type { Sample } from './sample.js';
+import { Sampler } from './sampler.js';
 import {
   addCause,
   addTo,
@@ -14,6 +15,7 @@ import {
   type Period,
   type Series,
   STUCK,
+  type Window,
   windowAt,
 } from './series.js';
 import { causeOf, hasFailed, type Span } from './span.js';
@@ -24,6 +26,8 @@ export interface OperationRecord {
   readonly operation: string;
   readonly succeeded: Ranking;
   readonly unsuccessful: Ranking;
+  /** Failed operations have their own sampler, because they may be rare. */
+  readonly samplers: readonly [succeeded: Sampler, unsuccessful: Sampler];
   readonly failing: Series;
   readonly degraded: Series;
   /** The latency of all operations, including failed ones. Each window's `causes` splits it along the critical path. */
@@ -65,12 +69,9 @@ export class Operations {
       addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
     addValue(record.latency, at, took);
-    const window = windowAt(record.latency, at);
     const bucket = measured ? enter(failed ? record.unsuccessful : record.succeeded, span) : undefined;
-    walkPath(span, 'whole', (_, hop, from, to) => {
-      addCause(window, hop.hop, to - from);
-      if (bucket !== undefined) addTo(bucket.hops, hop, to - from);
-    });
+    const weight = record.samplers[failed ? 1 : 0].weigh(span, bucket?.count === 1);
+    if (weight > 0) addPath(span, weight, windowAt(record.latency, at), bucket);
     if (bucket === undefined) return;
     if (failed) client.firstFailed ??= span;
     if (client.slowest === undefined || took > client.slowest.to - client.slowest.from) client.slowest = span;
@@ -83,11 +84,19 @@ export class Operations {
       operation,
       succeeded: new Map(),
       unsuccessful: new Map(),
+      samplers: [new Sampler(this.period), new Sampler(this.period)],
       failing: createSeries(this.period),
       degraded: createSeries(this.period),
       latency: createSeries(this.period),
     };
   }
+}
+
+function addPath(span: Span, weight: number, window: Window | undefined, bucket: Bucket | undefined): void {
+  walkPath(span, 'whole', (_, hop, from, to) => {
+    addCause(window, hop.hop, (to - from) * weight);
+    if (bucket !== undefined) addTo(bucket.hops, hop, (to - from) * weight);
+  });
 }
 
 const bucketsOf = (records: readonly OperationRecord[]) => ({

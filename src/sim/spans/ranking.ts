@@ -8,19 +8,25 @@
 import type { CriticalPath } from '../../analysis/results/system.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
-import { addTo } from './series.js';
+import { addTo, ratio } from './series.js';
 import type { Hop, Span } from './span.js';
 
 export interface Bucket {
   /** The lower bound of the durations in this bucket, in ns. */
   readonly low: number;
   example: Span;
+  /** The time on the critical paths. Long runs estimate it from a sample. */
   readonly hops: Map<Hop, number>;
+  /** The exact number and total duration of the operations. */
   count: number;
+  time: number;
 }
 
-/** Buckets by their lower ends. */
+/** Buckets by their numbers. */
 export type Ranking = Map<number, Bucket>;
+
+/** The width of the buckets in each octave. Durations below 256 ns form octave 0. */
+const WIDTHS = Array.from({ length: 64 }, (_, octave) => Number(1n << BigInt(octave)));
 
 /**
  * Counts an operation. The 1st, 2nd, 4th, … operation in a bucket replaces the bucket's example, because the first
@@ -28,11 +34,14 @@ export type Ranking = Map<number, Bucket>;
  */
 export function enter(ranking: Ranking, example: Span): Bucket {
   const duration = example.to - example.from;
-  let width = 1;
-  while (duration >= 256 * width) width *= 2;
-  const low = Math.floor(duration / width) * width;
-  const bucket = ranking.get(low) ?? put(ranking, low, { low, example, hops: new Map(), count: 0 });
+  const octave = duration < 2 ** 39 ? 32 - Math.clz32(duration / 256) : 63 - Math.clz32(duration / 2 ** 39);
+  const slot = Math.floor(duration / WIDTHS[octave]!);
+  const number = (128 * octave + slot) | 0;
+  const bucket =
+    ranking.get(number) ??
+    put(ranking, number, { low: slot * WIDTHS[octave]!, example, hops: new Map(), count: 0, time: 0 });
   bucket.count++;
+  bucket.time += duration;
   if ((bucket.count & (bucket.count - 1)) === 0) bucket.example = example;
   return bucket;
 }
@@ -62,12 +71,23 @@ export function meanPath(
 ): Pick<CriticalPath, 'operations' | 'mean_ms' | 'hops'> {
   const sums = new Map<Hop, number>();
   let left = operations;
-  for (const { count, hops } of buckets.toReversed()) {
+  let total = 0;
+  for (const { count, time: all, hops } of buckets.toReversed()) {
     if (left <= 0) break;
-    for (const [hop, time] of hops) addTo(sums, hop, time * Math.min(1, left / count));
+    const share = Math.min(1, left / count);
+    for (const [hop, time] of hops) addTo(sums, hop, time * share);
+    total += all * share;
     left -= count;
   }
-  const hops = [...sums].map(([hop, time]) => ({ ...hop, mean_ms: time / operations / MILLISECOND }));
+  // Scale the sampled hops so that they add up to the exact total.
+  const scale = ratio(
+    total,
+    sumOf([...sums.values()], (time) => time),
+  );
+  const hops = [...sums].map(([hop, time]) => ({
+    ...hop,
+    mean_ms: (time * scale) / operations / MILLISECOND,
+  }));
   hops.sort((a, b) => b.mean_ms - a.mean_ms);
   return { operations, mean_ms: sumOf(hops, ({ mean_ms }) => mean_ms), hops };
 }

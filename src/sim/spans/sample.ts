@@ -1,6 +1,6 @@
 /** Samples operations for export. A short run keeps all; a longer run keeps every second, fourth, … operation. */
 import { sumOf } from '../../kernel/collect.js';
-import type { Span } from './span.js';
+import { childrenOf, type Span } from './span.js';
 
 /** Maximum number of spans, counted when their operations end. */
 export const SPANS_MAX = 30_000;
@@ -22,4 +22,4 @@ export class Sample {
   }
 }
 
-const sizeOf = ({ children }: Span): number => 1 + sumOf(children, sizeOf);
+const sizeOf = (span: Span): number => 1 + sumOf(childrenOf(span), sizeOf);

@@ -36,8 +36,10 @@ export interface Series {
   sum: number;
 }
 
-export const createSeries = ({ duration }: Period): Series => ({
-  width: Math.ceil(duration / WINDOWS),
+export const widthOf = ({ duration }: Period): number => Math.ceil(duration / WINDOWS);
+
+export const createSeries = (period: Period): Series => ({
+  width: widthOf(period),
   windows: [],
   weight: 0,
   sum: 0,
@@ -51,15 +53,16 @@ export function windowAt({ width, windows }: Series, at: Instant): Window | unde
   return windows[index];
 }
 
-export function addValue(series: Series, at: Instant, value: number, cause?: string): void {
+/** @param weight the number of values that this one represents, if it comes from a sample */
+export function addValue(series: Series, at: Instant, value: number, cause?: string, weight = 1): void {
   const window = windowAt(series, at);
   if (window === undefined) return;
   if (value > 0 && value * series.weight >= 2 * series.sum) window.onset ??= at;
-  window.weight++;
-  window.sum += value;
-  series.weight++;
-  series.sum += value;
-  if (cause !== undefined) addCause(window, cause, value);
+  window.weight += weight;
+  window.sum += value * weight;
+  series.weight += weight;
+  series.sum += value * weight;
+  if (cause !== undefined) addCause(window, cause, value * weight);
 }
 
 export function addCause(window: Window | undefined, cause: string, amount: number): void {

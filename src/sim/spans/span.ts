@@ -23,19 +23,27 @@ export interface Hop {
   readonly part: Part;
 }
 
-export class Span {
+export class Span<Place = unknown> {
   /** The end time of the span, or `Infinity` while the span is open. */
   to: Instant = Infinity;
   outcome: Outcome = 'unfinished';
   error: string | undefined = undefined;
-  /** The child spans, ordered by start time. */
-  children: Span[] = [];
+  /** The child spans form a list in order of start time, which is linked backwards from `last`. */
+  first: Span | undefined = undefined;
+  last: Span | undefined = undefined;
+  /** The previous child of the same parent. */
+  before: Span | undefined = undefined;
+  /** For a call or an attempt, whether a request has been sent. */
+  sent = false;
   /** Number of children that were dropped to save memory. */
   omitted = 0;
   /** If this attempt timed out, the time after its last child span is attributed to this hop ("no response"). */
   silence: Hop | undefined = undefined;
 
-  /** @param hop the place to which the time outside all child spans is attributed */
+  /**
+   * @param hop the place to which the time outside all child spans is attributed
+   * @param place the statistics to which the span is added when it ends
+   */
   constructor(
     readonly kind: SpanRow['kind'],
     public name: string,
@@ -43,11 +51,15 @@ export class Span {
     public hop: Hop,
     readonly from: Instant,
     readonly parent: Span | undefined,
+    public place: Place,
   ) {
-    if (parent === undefined) return;
-    // Create the array with a literal. Most spans have one child, and `push` would allocate room for seventeen.
-    if (parent.children.length === 0) parent.children = [this];
-    else parent.children.push(this);
+    parent?.append(this);
+  }
+
+  append(child: Span): void {
+    child.before = this.last;
+    this.first ??= child;
+    this.last = child;
   }
 
   end(at: Instant, outcome: Outcome = 'ok', error?: string): void {
@@ -58,7 +70,14 @@ export class Span {
 }
 
 export const stepOf = (parent: Span, hop: Hop, from: Instant): Span =>
-  new Span('step', hop.hop, parent.node, hop, from, parent);
+  new Span('step', hop.hop, parent.node, hop, from, parent, undefined);
+
+/** Returns the child spans in order of start time. */
+export function childrenOf({ last }: Span): Span[] {
+  const children: Span[] = [];
+  for (let child = last; child !== undefined; child = child.before) children.push(child);
+  return children.reverse();
+}
 
 export const isOpen = ({ to }: Span): boolean => to === Infinity;
 
@@ -70,8 +89,12 @@ export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded
   status === 'fail' || status === 'unknown' ? 'failed' : degraded ? 'degraded' : 'ok';
 
 /** Whether a call or an attempt succeeded without reaching a handler: it only opened a connection. */
-export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
-  outcome === 'ok' && (kind === 'call' ? children.every(isHandshake) : children.length === 0);
+export function isHandshake({ kind, outcome, last }: Span): boolean {
+  if (outcome !== 'ok') return false;
+  if (kind !== 'call') return last === undefined;
+  for (let child = last; child !== undefined; child = child.before) if (!isHandshake(child)) return false;
+  return true;
+}
 
 /** Whether a call only opens a connection. */
 export const connects = ({ name }: Span): boolean => name === CONNECT.f;
@@ -79,9 +102,9 @@ export const connects = ({ name }: Span): boolean => name === CONNECT.f;
 /** Whether the model itself is retrying a failed call or handshake with this call, as a load balancer does. */
 export function isRepeated(call: Span): boolean {
   if (call.parent?.kind !== 'visit') return false;
-  const before = call.parent.children.findLast(
-    (each) => each !== call && each.kind === 'call' && !isHandshake(each),
-  );
+  let before = call.parent.last;
+  while (before !== undefined && (before === call || before.kind !== 'call' || isHandshake(before)))
+    before = before.before;
   if (before?.hop !== call.hop || isOpen(before) || !hasFailed(before)) return false;
   return before.name === call.name || connects(before) || connects(call);
 }
@@ -96,6 +119,6 @@ export function isAbandoned({ parent }: Span): boolean {
 /** Returns the original error behind a failure or fallback, and where it occurred: `timeout (shop → payments)`. */
 export function causeOf(span: Span): string {
   const isCause = (child: Span) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded');
-  const below = span.children.findLast(isCause);
+  const below = childrenOf(span).findLast(isCause);
   return below === undefined ? `${span.error ?? 'fallback'} (${span.hop.at})` : causeOf(below);
 }

@@ -4,7 +4,7 @@ import type { OperationTrace, SpanRow } from '../../analysis/results/system.js';
 import { pushTo } from '../../kernel/collect.js';
 import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
-import type { Span } from './span.js';
+import { childrenOf, type Span } from './span.js';
 
 /** A span with more than `WIDE` children is a wide fan-out. Only its `FIRST` calls and the critical path are kept. */
 const WIDE = 8;
@@ -36,7 +36,7 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
       critical: critical.get(span)?.reverse() ?? [],
       ...(omitted > 0 && { omitted }),
     });
-    for (const child of span.children) add(child, index);
+    for (const child of childrenOf(span)) add(child, index);
   };
   add(root);
   return { client: root.node.group.name, operation: root.name, roles, start_s: root.from / SECOND, spans };
@@ -50,14 +50,14 @@ export function prune(root: Span): Span {
       critical.add(each);
   });
   const thin = (span: Span): void => {
-    const { children } = span;
+    const children = childrenOf(span);
     if (children.length > WIDE && span.to <= root.to) {
-      span.children = children.filter(
-        (child, i) => i < FIRST || child.kind !== 'call' || critical.has(child),
-      );
-      span.omitted += children.length - span.children.length;
+      const kept = children.filter((child, i) => i < FIRST || child.kind !== 'call' || critical.has(child));
+      span.omitted += children.length - kept.length;
+      span.last = undefined;
+      for (const child of kept) span.append(child);
     }
-    for (const child of span.children) thin(child);
+    for (const child of childrenOf(span)) thin(child);
   };
   thin(root);
   return root;

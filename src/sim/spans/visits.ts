@@ -1,38 +1,45 @@
 /** Traces visits. A visit is the server span of a request, from its arrival at a node to the response. */
 
-import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { enqueues } from '../../model/extensions.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { timesOf } from './counts.js';
-import type { Ledger } from './ledger.js';
+import type { Ledger, NodeRecord } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
-import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
+import { childrenOf, isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
 /** When this many requests are pending, those that were lost or discarded are removed to save memory. */
 const SWEEP_FROM = 10_000;
 
+/** A node's first requests are always analysed, so that a node that gets few of them has a sample. */
+const MEMBER_SAMPLE_MIN = 30;
+
+type Visit = Span<NodeRecord>;
+const NO_VISITS: readonly Visit[] = [];
+
 /** A request that was sent and has no response yet. */
 interface Pending {
+  readonly id: number;
   /** `undefined` if the sender does not wait for a response. */
   readonly attempt: Span | undefined;
   /** The open server spans of the request. There are several if the network has duplicated it. */
-  visits: readonly Span[];
+  visits: readonly Visit[];
 }
 
 export class Visits implements RequestObserver {
-  /** The server span of the request that is being handled. New jobs are attributed to it. */
-  serving: Span | undefined = undefined;
   /** The pending requests, keyed by request id. */
-  readonly pending = new Map<number, Pending>();
+  readonly pending = new Waiting<Pending>();
   /**
    * The waits that models have reported, keyed by request id. `steps` holds one waiting span for the original request,
    * followed by one for each retry.
    */
   private readonly waits = new Map<number, { readonly node: Node; readonly steps: Span[] }>();
+  /** The node and the request for which the next job is started. */
+  private servingNode: Node | undefined = undefined;
+  private servingId: number | undefined = undefined;
   private latest: Span | undefined = undefined;
   private latestAt: Instant = 0;
   private sweepAt = SWEEP_FROM;
@@ -45,42 +52,56 @@ export class Visits implements RequestObserver {
   /** Registers a request before it is sent. */
   expect(id: number, attempt: Span | undefined): Pending {
     if (this.pending.size >= this.sweepAt) this.sweep();
-    return put(this.pending, id, { attempt, visits: [] });
+    const pending = { id, attempt, visits: NO_VISITS };
+    this.pending.add(pending);
+    return pending;
   }
 
   /**
    * Returns the open server span of a request. If the request was forwarded inside a model's own message, the span
    * belongs to the forwarding node.
    */
-  private find(node: Node, id: number): Span | undefined {
-    const visits = this.pending.get(id)?.visits;
-    if (visits === undefined || visits.length < 2) return visits?.[0];
-    return visits.find((visit) => visit.node === node) ?? visits[0];
+  private find(node: Node, id: number): Visit | undefined {
+    const pending = this.pending.find(id);
+    return pending && visitAt(node, pending);
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {
     const { nodes } = this.world;
-    if (message.kind === 'request') this.passed(nodes[from]!, nodes[to]!, message as Request);
-    if (message.kind !== 'reply') return;
+    const { kind } = message;
+    if (kind === 'request') this.passed(nodes[from]!, nodes[to]!, message as Request);
+    if (kind !== 'reply') return;
     const reply = message as Reply;
-    this.leave(reply.id, this.find(nodes[from]!, reply.id), outcomeOf(reply), reply.error);
+    const pending = this.pending.find(reply.id);
+    const visit = pending && visitAt(nodes[from]!, pending);
+    if (visit === undefined) return;
+    const outcome = outcomeOf(reply);
+    this.leave(pending!, visit, outcome, outcome === 'failed' ? reply.error : undefined);
   }
 
   held(node: Node, message: Message): void {
     if (message.kind !== 'request') return;
-    const visit = this.arrive(node, message as Request);
-    stepOf(visit, this.ledger.group(node).inbox, visit.from);
+    const { id, f } = message as Request;
+    const visit = this.arrive(node, f, this.pending.find(id) ?? this.expect(id, undefined));
+    stepOf(visit, visit.place.group.inbox, visit.from);
   }
 
-  received(node: Node, request: Request): void {
-    const held = this.pending.get(request.id)?.visits.find((each) => each.node === node && this.take(each));
-    const visit = held ?? this.arrive(node, request);
+  received(node: Node, { id, f }: Request): void {
+    const pending = this.pending.find(id) ?? this.expect(id, undefined);
+    const held = pending.visits.length === 0 ? undefined : this.takeHeld(node, pending);
+    const visit = held ?? this.arrive(node, f, pending);
     this.resumed(visit);
     if (this.waits.size > 0) this.joinWait(visit);
   }
 
   serves(node: Node, request: Request | undefined): void {
-    this.serving = this.causeAt(node, request?.id);
+    this.servingNode = node;
+    this.servingId = request?.id;
+  }
+
+  /** The server span of the request that is being handled. New jobs are attributed to it. */
+  get serving(): Span | undefined {
+    return this.servingNode && this.causeAt(this.servingNode, this.servingId);
   }
 
   waiting(node: Node, id: number, what: string | undefined): void {
@@ -94,7 +115,7 @@ export class Visits implements RequestObserver {
   /** If an earlier attempt of the same call is waiting at this node, records the retry as waiting too. */
   private joinWait(visit: Span): void {
     const call = visit.parent?.parent;
-    if (call === undefined || call.children.length < 2) return;
+    if (call === undefined || call.first === call.last) return;
     for (const { steps } of this.waits.values()) {
       const { parent: earlier, node, hop } = steps[0]!;
       if (node === visit.node && earlier!.parent?.parent === call)
@@ -126,96 +147,108 @@ export class Visits implements RequestObserver {
 
   cancelled(node: Node, id: number): void {
     const visit = this.find(node, id);
-    if (visit?.node === node) this.leave(id, visit, 'cancelled');
+    if (visit?.node === node) this.leave(this.pending.find(id)!, visit, 'cancelled');
   }
 
   crashed(node: Node): void {
     for (const [id, wait] of this.waits) if (wait.node === node) this.endWait(id);
-    for (const [id, { visits }] of this.pending)
-      for (const visit of visits) if (visit.node === node) this.leave(id, visit, 'failed', 'crashed');
+    for (const pending of this.pending.all())
+      for (const visit of pending.visits)
+        if (visit.node === node) this.leave(pending, visit, 'failed', 'crashed');
   }
 
   /** Ends all open server spans when the run is over. */
   close(): void {
-    for (const [id, pending] of this.pending) this.drop(id, pending);
+    for (const pending of this.pending.all()) this.drop(pending);
   }
 
-  private arrive(node: Node, { id, f }: Request): Span {
+  private arrive(node: Node, f: string, pending: Pending): Visit {
     const { ledger } = this;
     const { now } = this.world.kernel;
-    const group = ledger.group(node);
-    const pending = this.pending.get(id) ?? this.expect(id, undefined);
-    const way = pending.attempt?.children.at(-1);
+    const place = ledger.node(node);
+    const { group, member, hop } = place;
+    const way = pending.attempt?.last;
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const isQueue = enqueues.of(node.group.model) === true;
-    const visit = new Span('visit', f, node, isQueue ? group.confirm : group.work, now, pending.attempt);
+    const visit = new Span('visit', f, node, hop, now, pending.attempt, place);
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     addValue(group.arriving, now, 1);
     if (isMeasured(ledger.period, now)) {
       group.visits.began++;
-      const member = ledger.member(node);
       if (member !== undefined) member.began++;
     }
     return visit;
   }
 
+  private takeHeld(node: Node, { visits }: Pending): Visit | undefined {
+    return visits.find((visit) => visit.node === node && this.take(visit));
+  }
+
   /** Ends the request's wait in the inbox of a paused or delayed node. Returns false if it was not waiting there. */
-  private take({ node, children }: Span): boolean {
-    const first = children[0];
-    if (first === undefined || !isOpen(first) || first.hop !== this.ledger.group(node).inbox) return false;
+  private take({ place, first }: Visit): boolean {
+    if (first === undefined || first.hop !== place.group.inbox || !isOpen(first)) return false;
     first.end(this.world.kernel.now);
     return true;
   }
 
   /** Counts a one-way or forwarded request. Forwarding a request ends its server span at the forwarding node. */
   private passed(node: Node, to: Node, { id, from }: Request): void {
-    const attempt = this.pending.get(id)?.attempt;
-    const visit = this.find(node, id);
+    const pending = this.pending.find(id);
+    const attempt = pending?.attempt;
+    const visit = pending && visitAt(node, pending);
     if (attempt !== undefined && visit === undefined && from === node.id) return;
     const { now } = this.world.kernel;
     const edge = this.ledger.edge(node, to.group.name);
     if (isMeasured(this.ledger.period, now)) edge.counts.oneWay++;
     if (visit?.node !== node) return;
-    this.leave(id, visit, 'ok');
+    this.leave(pending!, visit, 'ok');
     if (attempt === undefined) return;
-    if (!this.pending.has(id)) this.expect(id, attempt);
+    if (this.pending.find(id) === undefined) this.expect(id, attempt);
     stepOf(attempt, edge.hops.network, now);
   }
 
-  private leave(id: number, visit: Span | undefined, outcome: Outcome, error?: string): void {
-    if (visit === undefined) return;
-    const pending = this.pending.get(id)!;
-    if (pending.visits.length === 1) this.pending.delete(id);
-    else pending.visits = pending.visits.filter((other) => other !== visit);
+  private leave(pending: Pending, visit: Visit, outcome: Outcome, error?: string): void {
+    const { visits } = pending;
+    if (visits.length === 1) this.pending.remove(pending);
+    else pending.visits = visits.toSpliced(visits.indexOf(visit), 1);
     this.take(visit);
-    this.endWait(id);
+    this.endWait(pending.id);
     this.record(visit, this.world.kernel.now, outcome, error);
   }
 
-  private record(visit: Span, at: Instant, outcome: Outcome, error?: string): void {
-    const { ledger } = this;
-    const group = ledger.group(visit.node);
+  private record(visit: Visit, at: Instant, outcome: Outcome, error?: string): void {
+    const { period } = this.ledger;
+    const { group, member } = visit.place;
     visit.end(at, outcome, error);
-    const times = timesOf(visit, windowAt(group.working, at));
+    const counts =
+      isMeasured(period, visit.from) && !group.visits.isInProgress(visit, this.world.kernel.now, period);
+    if (counts) {
+      group.visits.add(visit);
+      member?.add(visit);
+    }
+    const weight = group.sampler.weigh(
+      visit,
+      counts && member !== undefined && member.ended <= MEMBER_SAMPLE_MIN,
+    );
+    if (weight === 0) return;
+    const times = timesOf(visit, windowAt(group.working, at), weight);
     const abandoned = isAbandoned(visit);
     if (times.working > 0) {
-      addValue(group.working, at, times.working);
-      addValue(group.abandoned, at, Number(abandoned));
+      addValue(group.working, at, times.working, undefined, weight);
+      addValue(group.abandoned, at, Number(abandoned), undefined, weight);
     }
-    if (!isMeasured(ledger.period, visit.from)) return;
-    if (group.visits.isInProgress(visit, this.world.kernel.now, ledger.period)) return;
-    group.visits.add(visit, times, abandoned);
-    ledger.member(visit.node)?.add(visit, times, abandoned);
+    if (!counts) return;
+    group.visits.addTimes(times, weight, abandoned);
+    member?.addTimes(times, weight, abandoned);
   }
 
   /**
    * Drops old requests that no caller waits for and no node works on. Only the older half of the requests is examined.
    */
   private sweep(): void {
-    for (const [id, pending] of [...this.pending].slice(0, this.pending.size / 2)) {
+    for (const pending of this.pending.all().slice(0, this.pending.size / 2)) {
       const { attempt, visits } = pending;
       const isAwaited = attempt !== undefined && isOpen(attempt);
-      if (!isAwaited && !visits.some(({ children }) => children.some(isOpen))) this.drop(id, pending);
+      if (!isAwaited && !visits.some((visit) => childrenOf(visit).some(isOpen))) this.drop(pending);
     }
     this.sweepAt = Math.max(SWEEP_FROM, 1.5 * this.pending.size);
   }
@@ -223,13 +256,21 @@ export class Visits implements RequestObserver {
   /**
    * Ends the server spans of a request that got no response. Each ends after its last step and its caller's attempt.
    */
-  private drop(id: number, { attempt, visits }: Pending): void {
-    this.pending.delete(id);
+  private drop(pending: Pending): void {
+    const { attempt, visits } = pending;
+    this.pending.remove(pending);
     for (const visit of visits) {
-      const end = Math.max(visit.from, visit.children.at(-1)?.to ?? 0, attempt?.to ?? 0);
+      const end = Math.max(visit.from, visit.last?.to ?? 0, attempt?.to ?? 0);
       const isDone = attempt === undefined && end < Infinity;
       const outcome = isDone ? 'ok' : attempt?.outcome === 'cancelled' ? 'cancelled' : 'unfinished';
       this.record(visit, Math.min(end, this.world.kernel.now), outcome);
     }
   }
+}
+
+/** Returns the request's open server span at this node, or else at any node. */
+function visitAt(node: Node, { visits }: Pending): Visit | undefined {
+  if (visits.length === 0) return undefined;
+  for (let i = 0; i < visits.length; i++) if (visits[i]!.node === node) return visits[i];
+  return visits[0];
 }
