@@ -67,8 +67,8 @@ export const checkService = (p: Params) => [
 
 export const serviceResources = ({ threads, queueLimit, cores, discipline, ...rest }: Params) => ({
   threads: { servers: threads, queueLimit, discipline, overload: overloadOf(rest) },
-  cores: { servers: cores, queueLimit: Infinity },
-  waits: { servers: Infinity, queueLimit: 0 },
+  cores: { servers: cores, queueLimit: Infinity, hasMetrics: cores < Infinity },
+  waits: { servers: Infinity, queueLimit: 0, hasMetrics: false },
 });
 
 /** Serves a request, which holds a thread from its first step until its response, including while it waits. */

@@ -73,6 +73,11 @@ export interface Resource {
   readonly pace?: (inService: number) => number;
   /** Whether jobs in this resource are reported as waiting instead of in service. See {@link OWN_QUEUE}. */
   readonly isQueue?: boolean;
+  /**
+   * Set this to false for an unlimited resource that only lets time pass. Its jobs are still paused, slowed and
+   * traced, but it has no metrics, which makes runs faster.
+   */
+  readonly hasMetrics?: boolean;
 }
 
 /** A resource for a model that implements its own request queue. Hold one job in it for each waiting request. */

@@ -83,12 +83,15 @@ class Deliveries implements Observation<readonly Flow[]> {
     // A request that is forwarded unchanged remains one transfer.
     if (this.open.has(id)) return;
     const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
-    // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
-    // although the producer intends to send one message.
-    const messageId = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const isInternal = sender.group === receiver.group;
     const isDelivery =
       delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
+    const isPublish = !isInternal && this.isPublish(receiver.group, f);
+    // Other requests matter only for tracing a message back to the write that caused it.
+    if (!isDelivery && !isPublish && parent?.cause === undefined && this.sources.length === 0) return;
+    // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
+    // although the producer intends to send one message.
+    const messageId = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const delivered = isDelivery ? this.entry(sender.group, request, messageId, messageId) : undefined;
     const isEffect = parent?.isDelivery === true && !READS.includes(f);
     if (isEffect) parent.transfer.effects ??= [];
@@ -122,8 +125,7 @@ class Deliveries implements Observation<readonly Flow[]> {
         : undefined,
     });
     delivered?.deliveries.push(seen.transfer);
-    if (!isInternal && this.isPublish(receiver.group, f))
-      this.entry(receiver.group, request, messageId, seen.origin).publishes.push(seen.transfer);
+    if (isPublish) this.entry(receiver.group, request, messageId, seen.origin).publishes.push(seen.transfer);
   }
 
   private replied({ id, status, error, duplicated }: Reply): void {

@@ -20,7 +20,12 @@ export function zipfLaw(count: number, exponent: number): Law {
     while (rank < count - 1 && cumulative[rank]! <= cell / cells) rank++;
     guide[cell] = rank;
   }
-  const { mean, variance } = rankMoments(cumulative);
+  let moments: Pick<Law, 'mean' | 'variance'> | undefined;
+  // Simulations do not need the moments, so they are computed on demand.
+  const momentsOf = () => {
+    moments ??= rankMoments(cumulative);
+    return moments;
+  };
   const below = (x: number): number => (x < 0 ? 0 : x >= count - 1 ? 1 : cumulative[Math.floor(x)]!);
   return {
     quantile(u) {
@@ -36,8 +41,12 @@ export function zipfLaw(count: number, exponent: number): Law {
     },
     below,
     above: (x) => 1 - below(x),
-    mean,
-    variance,
+    get mean() {
+      return momentsOf().mean;
+    },
+    get variance() {
+      return momentsOf().variance;
+    },
   };
 }
 
@@ -46,7 +55,8 @@ function cumulativeZipf(count: number, exponent: number): Float64Array {
   const cumulative = new Float64Array(count);
   let sum = 0;
   for (let rank = 0; rank < count; rank++) {
-    sum += pow(rank + 1, -exponent);
+    // The usual exponent avoids the call, because there may be millions of ranks.
+    sum += exponent === 1 ? 1 / (rank + 1) : pow(rank + 1, -exponent);
     cumulative[rank] = sum;
   }
   for (let rank = 0; rank < count; rank++) cumulative[rank] = cumulative[rank]! / sum;

@@ -116,7 +116,9 @@ const withVersion = (word: string, options: readonly string[]): string =>
 
 /** Returns the names of a node's resources. Bounds and theoretical predictions use the first one by default. */
 export const resourcesOf = (model: AnyModel, settings: Settings): readonly string[] =>
-  Object.keys(model.resources?.(visible(settings)) ?? {});
+  Object.entries(model.resources?.(visible(settings)) ?? {}).flatMap(([name, { hasMetrics = true }]) =>
+    hasMetrics ? [name] : [],
+  );
 
 /** The default value of every parameter. */
 export function defaultSettings({ params }: AnyModel): Settings {

@@ -58,8 +58,8 @@ export function stepOf(
 }
 
 /** A uniform number in [0, 1) that is the same in every attempt. */
-export const drawFrom = (operationSeed: number, purpose: string): number =>
-  mix(operationSeed, hashOf(purpose)) / STEPS_FROM;
+export const drawFrom = (operationSeed: number, purposeHash: number): number =>
+  mix(operationSeed, purposeHash) / STEPS_FROM;
 
 /** Tokens of a session, by node group; see `ctx.token`. */
 export type Tokens = Readonly<Record<string, Json>>;
@@ -67,14 +67,18 @@ export type Tokens = Readonly<Record<string, Json>>;
 /** Merges two sets of session tokens, keeping the later token for each store. */
 export function joinTokens(a: Tokens | undefined, b: Tokens | undefined): Tokens | undefined {
   if (a === undefined || b === undefined || a === b) return a ?? b;
-  const joined: Record<string, Json> = { ...a };
-  for (const [store, token] of Object.entries(b))
-    joined[store] = store in joined ? later(joined[store]!, token) : token;
+  let joined = a;
+  for (const store in b) {
+    const token = Object.hasOwn(a, store) ? later(a[store]!, b[store]!) : b[store]!;
+    if (token !== a[store]) joined = { ...joined, [store]: token };
+  }
   return joined;
 }
 
 /** The later of two tokens: numbers, or lists that are compared lexicographically. */
 function later(a: Json, b: Json): Json {
+  if (typeof a === 'number' && typeof b === 'number') return Math.max(a, b);
+  if (a === b) return a;
   const [left, right] = [a, b].map((token) => (Array.isArray(token) ? token : [token]));
   const at = left!.findIndex((part, i) => part !== right![i]);
   return at >= 0 && (left![at] as number) > ((right![at] ?? 0) as number) ? a : b;

@@ -6,6 +6,7 @@ import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import { join } from '../../language/section.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
+import { drawFrom, hashOf } from '../calls/identity.js';
 import type { Phrase, Step, StepKeyword } from './step.js';
 
 interface ByChance {
@@ -47,11 +48,12 @@ export const byChance: StepKeyword<ByChance> = {
   compile({ ways }, node) {
     const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
     const counter = node.counter();
-    const first = `${node.name}/1`;
+    const purposeOf = (round: number) => hashOf(`${node.name}/${round}`);
+    const first = purposeOf(1);
     return (execution) => {
       // A step that runs again for the same request, as inside `repeat`, makes a new choice.
       const round = execution.count(counter);
-      let draw = execution.ctx.draw(execution.request, round === 1 ? first : `${node.name}/${round}`);
+      let draw = drawFrom(execution.request.operationSeed, round === 1 ? first : purposeOf(round));
       for (const { share, go } of all) {
         if (draw < share) return go(execution);
         draw -= share;

@@ -112,7 +112,7 @@ export class Execution implements Process<CallResult> {
   /** Adds one to the request's count for a step and returns the new count. `index` comes from `OnNode.counter`. */
   count(index: number): number {
     if (this.trunk !== undefined) return this.trunk.count(index);
-    this.counts ??= [];
+    this.counts ??= [0];
     while (this.counts.length <= index) this.counts.push(0);
     return ++this.counts[index]!;
   }

@@ -25,7 +25,7 @@ import type {
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process } from '../../model/process.js';
-import { drawFrom } from '../calls/identity.js';
+import { drawFrom, hashOf } from '../calls/identity.js';
 import type { Callers } from './callers.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
@@ -192,7 +192,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   draw({ operationSeed }: Request, purpose: string): number {
-    return drawFrom(operationSeed, purpose);
+    return drawFrom(operationSeed, hashOf(purpose));
   }
 
   timeLeft({ until }: Request): Duration {

@@ -47,7 +47,7 @@ export class Stations {
   open(node: Node, specs: Readonly<Record<string, Resource>>): void {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
-      const shared = this.watchOf(node, name);
+      const shared = spec.hasMetrics === false ? NO_WATCH : this.watchOf(node, name);
       const watch = spec.isQueue === true ? asWaiting(shared) : shared;
       const station = new Station(this.port, node, name, index, spec, watch);
       if (this.measuring) station.beginMeasuring();
