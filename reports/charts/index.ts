@@ -1,6 +1,7 @@
 /** Lists all charts for each kind of result, in the order in which reports show them. */
 
 import type { Chart } from '../../src/analysis/results/chart.js';
+import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -70,6 +71,8 @@ export function sweepChartsFor(result: SweepResult, families: FamilyCharts): rea
   const all = sweepCharts(families);
   const { row } = sweptBound(result)?.metric ?? {};
   if (row === undefined) return all;
+  // A bound on availability that holds everywhere only guards the sweep; it is not what the sweep asks.
+  if (row.metric === 'availability' && result.verdict === 'pass') return [...all, expectationByValue];
   const [times] = subjectsOf(result);
   const isOfTimes =
     row.metric === times?.metric && row.of === times.of && row.operation === 'all' && row.quantile === 0.99;
@@ -136,24 +139,32 @@ export function chooseCharts(
   const isExplained = failure !== undefined && (failure.operations.length > 0 || failure.context !== '');
   const rank = ({ name }: Chart) => Number(!isExplained && OF_A_FAILURE.includes(name));
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
-  const lead = proofsOf(data, ordered)
+  const lead = proofsOf(data, ordered, selected)
     .filter((chart) => chart.applies(data))
     .slice(0, 1);
+  const isSaturated = firstOf(data.result.system?.timeline ?? [], ['full']) !== undefined;
+  const cause = isSaturated && !isExplained && lead.length > 0 ? [stationsOverTime] : [];
   const isBounded = leadBound(data) !== undefined;
   const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
-  return choose([...new Set([...lead, ...ordered])], data, selected, families, always);
+  return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
 }
 
 /** The charts that can prove the answer of a run, best first. */
-function proofsOf(data: ReportData, all: readonly Chart[]): readonly Chart[] {
+function proofsOf(
+  data: ReportData,
+  all: readonly Chart[],
+  selected: readonly string[] = [],
+): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
   const { metric } = leadBound(data) ?? {};
   const { kind } = result.steadiness;
   if (metric === undefined) {
-    if (result.verdict === 'fail' && detail.failure?.context) return [spaceTime];
-    if (result.faults.length > 0) return [throughput];
-    return kind === 'growing' ? [stationsOverTime] : [];
+    // Without a bound, the scenario's own choice of charts says best what it is about.
+    const chosen = selected.flatMap((name) => all.filter((chart) => chart.name === name));
+    if (result.verdict === 'fail' && detail.failure?.context) return [...chosen, spaceTime];
+    if (result.faults.length > 0) return [...chosen, throughput];
+    return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
   const { row, unit, chart } = metric;
   const own = all.filter(({ name }) => name === chart);

@@ -52,17 +52,21 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
   const { a, b, rows, rerun, files } = result;
   const differs = ({ verdict }: ComparedRow) => verdict === 'lower' || verdict === 'higher';
   const main = mainRow(result);
-  const others = rows.filter((row) => row !== main && differs(row) && row.operation === 'all');
+  const others = rows.filter((row) => row !== main && differs(row) && isKey(row, rows));
+  const differenceOf = (row: ComparedRow): string => {
+    if (row.difference === null) return '–';
+    return differs(row)
+      ? signed(row.difference, row.unit)
+      : row.verdict === 'too few'
+        ? 'too few runs'
+        : 'not significant';
+  };
   const body = [...(main ? [main] : []), ...others]
     .slice(0, METRICS_MAX)
     .map((row) => [
       comparedName(row),
       ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
-      differs(row) && row.difference !== null
-        ? signed(row.difference, row.unit)
-        : differs(row)
-          ? row.verdict
-          : 'not significant',
+      differenceOf(row),
     ]);
   const columns = ['Metric', right('A', 10), right('B', 10), right('B − A', 9)];
   const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
@@ -85,6 +89,16 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
     steps: [],
     ...{ basis: basisOf(result), rerun, files, charts },
   };
+}
+
+/** Whether a metric belongs in a short table: what clients see, and how busy the resources are. */
+function isKey({ metric, of, operation, quantile }: ComparedRow, rows: readonly ComparedRow[]): boolean {
+  const isOfClients = rows.some((row) => row.of === of && row.metric === 'availability');
+  const isSeen =
+    metric === 'latency'
+      ? quantile === 0.5 || quantile === 0.99
+      : metric === 'availability' || metric === 'throughput';
+  return operation === 'all' && (isOfClients ? isSeen : metric === 'utilisation');
 }
 
 /** The expectations of both designs, each with its result in A and in B. */

@@ -11,11 +11,22 @@ import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { short } from '../charts/text.js';
 import { escapeHtml, POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
-import { type Check, checkText, distinctLabels, type Overview, type Remark, SIGNS } from './overview.js';
-import { type Block, capped, type ResultPage, shownOn, table, titled } from './page.js';
+import {
+  type Check,
+  checkText,
+  distinctLabels,
+  type Overview,
+  type Remark,
+  SIGNS,
+  withUnitsJoined,
+} from './overview.js';
+import { type Block, type ChartBlock, capped, type ResultPage, shownOn, table, titled } from './page.js';
 
 /** Limits that keep the overview on one screen. */
-const SHOWN_MAX = { checks: 6, findings: 3, rows: 12, charts: 5, characters: 330 };
+const SHOWN_MAX = { checks: 6, findings: 3, rows: 12, charts: 3, characters: 330 };
+
+/** The ratio of height to width above which a chart leaves no room for a table below it. */
+const TALL = 0.8;
 
 export function writeHtml(
   { title, overview, blocks }: ResultPage,
@@ -27,7 +38,9 @@ export function writeHtml(
   const numbersTable = numbers
     ? `<div class="numbers">${writeBlocks(capped(numbers.table, SHOWN_MAX.rows))}</div>`
     : '';
-  const proof = lead === undefined ? numbersTable : writeBlocks([lead]) + numbersTable;
+  // The table goes into the column that has more room.
+  const isLeft = lead !== undefined && aspectOf(lead) > TALL;
+  const proof = writeBlocks(lead ? [lead] : []) + (isLeft ? '' : numbersTable);
   const rows = assumptions.map(({ topic, text }) => [topic, text]);
   const assumed = titled(
     'Assumptions',
@@ -48,7 +61,7 @@ export function writeHtml(
     '<body>',
     '<main>',
     '<section class="overview">',
-    `<div class="summary">${summary(title, overview)}</div>`,
+    `<div class="summary">${summary(title, overview, isLeft ? numbersTable : '')}</div>`,
     proof === '' ? '' : `<div class="proof">${proof}</div>`,
     '</section>',
     diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
@@ -65,7 +78,7 @@ export function writeHtml(
   ].join('\n');
 }
 
-function summary(title: string, overview: Overview): string {
+function summary(title: string, overview: Overview, numbers: string): string {
   const { question, verdict, answer, warnings, checks, findings, steps, basis } = overview;
   const label = verdict ?? 'answer';
   const more = checks.length - SHOWN_MAX.checks;
@@ -80,11 +93,22 @@ function summary(title: string, overview: Overview): string {
       : `<ul class="checks" aria-label="Expectations">${checks.slice(0, SHOWN_MAX.checks).map(check).join('')}</ul>`,
     more > 0 ? `<p class="note">The details below list ${formatCount(more, 'more expectation')}.</p>` : '',
     remarks.length === 0 ? '' : `<dl class="remarks">${remarks.map(remark).join('')}</dl>`,
+    numbers,
     `<p class="note">Based on ${escapeHtml(basis)}.</p>`,
   ].join('\n');
 }
 
-const brief = (text: string): string => escapeHtml(short(text, SHOWN_MAX.characters));
+function aspectOf({ svg }: ChartBlock): number {
+  const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
+  return Number(height) / Number(width);
+}
+
+/** Shortens a long text at the end of a sentence, if it has one. */
+function brief(text: string): string {
+  const cut = short(text, SHOWN_MAX.characters);
+  const end = cut === text ? -1 : cut.lastIndexOf('. ');
+  return escapeHtml(withUnitsJoined(end < 0 ? cut : cut.slice(0, end + 1), '\u00a0'));
+}
 
 const warning = (text: string): string => `<p><b>Warning:</b> ${escapeHtml(text)}</p>`;
 

@@ -41,7 +41,7 @@ pre { background: var(--shade); border-radius: .3rem; padding: .7rem .9rem; whit
 .timeline .failing { box-shadow: inset 4px 0 var(--fail); }
 figure { margin: 1.5rem 0; }
 .picture { border: 1px solid var(--line); border-radius: .4rem; }
-.picture svg { display: block; width: 100%; min-width: 34rem; height: auto; }
+.picture svg { display: block; margin: 0 auto; max-width: max(100%, 34rem); height: auto; }
 details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
@@ -67,11 +67,10 @@ body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .remarks dt { grid-column: 1; font-weight: 600; } .remarks dd { grid-column: 2; margin: 0; }
 .remarks code { display: block; padding: .2rem .5rem; border-radius: .3rem; background: var(--shade); user-select: all; }
 .numbers table { width: 100%; } .numbers :is(th, td):last-child { padding-right: 0; }
-.numbers td.right small { display: inline; }
+.numbers :is(th, td) { white-space: normal; } .numbers td.right small { display: inline; }
 figure { max-width: 46rem; }
-.picture { background: #fff; }
+.picture { background: #fff; padding: 2px; }
 .diagram figure { max-width: none; }
-.diagram .picture svg { width: auto; max-width: 100%; margin: 0 auto; }
 .overview .picture svg, .charts .picture svg, .diagram .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
@@ -89,7 +88,7 @@ figure { max-width: 46rem; }
 }
 @media print {
   body { max-width: none; padding: 0; font-size: 14px; print-color-adjust: exact; }
-  .picture svg { min-width: 0; }
+  .picture svg { max-width: 100%; }
   figure, .verdict, tr { break-inside: avoid; } h2 { break-after: avoid; }
   details:not([open]), .details:not(:has([open])) { display: none; }
 }

@@ -29,7 +29,7 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
   return {
     question: questionText(result),
     verdict,
-    answer: first === undefined ? `${capital(totalsText(result))}.` : failureText(first, result),
+    answer: first === undefined ? totalText(result) : failureText(first, result),
     warnings: [
       ...unchecked(result).map(
         (each) => `${formatCount(each.seeds.length, 'run')} inconclusive: ${each.why}`,
@@ -50,6 +50,11 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
     ...{ rerun, files, charts },
   };
 }
+
+const totalText = (result: HuntResult): string =>
+  result.verdict === 'pass'
+    ? `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}.`
+    : `${capital(totalsText(result))}.`;
 
 function failureText(first: FailureGroup, { failures, seeds }: HuntResult): string {
   const more = failures.length - 1;

@@ -54,6 +54,10 @@ export interface Remark {
 
 export const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
 
+/** Replaces the space between a number and its unit, so that no line breaks there. */
+export const withUnitsJoined = (text: string, space: string): string =>
+  text.replace(/(?<=\d) (?=(%|[nµm]?s|min)(\W|$))/g, space);
+
 /** Ends a text with a full stop. */
 export const stopped = (text: string): string => (/[.?…]$/.test(text) ? text : `${text}.`);
 

@@ -2,6 +2,7 @@
 
 import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
+import { leadBound } from '../charts/expectation.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
@@ -18,6 +19,8 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
+  // Without faults, the critical path is the best explanation of a latency.
+  const isOfLatency = result.faults.length === 0 && leadBound(data)?.metric?.unit === 'ms';
   return {
     question: questionText(result, result.settings),
     verdict,
@@ -30,7 +33,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     basis: basisOf(result),
     rerun: detail.rerun,
     files,
-    charts: charts.toSpliced(2, 0, ...breakdown),
+    charts: charts.toSpliced(isOfLatency ? 1 : 2, 0, ...breakdown),
     diagram,
   };
 }

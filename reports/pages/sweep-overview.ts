@@ -2,18 +2,21 @@
 
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { worst } from '../../src/analysis/verdict.js';
+import { type Verdict, worst } from '../../src/analysis/verdict.js';
 import { pointsDone, settingsText, valueText, varyingParameters } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { type Check, command, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
 import { type Cell, left, right, type Table, table, verdictCell } from './page.js';
-import { pointMetrics, steadinessNotes } from './sweep-metrics.js';
+import { pointMetrics } from './sweep-metrics.js';
 
 /** Maximum number of columns in a table of two parameters. */
 const ACROSS_MAX = 7;
 const METRICS_MAX = 4;
 const NAMED_MAX = 2;
+const FINDINGS_MAX = 2;
+/** With more points than this, a table lists only the points that have something to report. */
+const LISTED_MAX = 20;
 
 /** Returns the indices of the parameters that vary between points. If none varies, returns all indices. */
 export function namingParameters(result: SweepResult): readonly number[] {
@@ -34,9 +37,10 @@ export function sweepOverview(
   const undone = pointsAll - pointsDone(result);
   const lost = points.reduce((sum, point) => sum + point.lost.length, 0);
   const [replay] = points.flatMap(({ informational }) => informational.flatMap((each) => each.replay ?? []));
-  const [answer = verdict.text, ...others] = found;
-  const [reason, ...reasons] = verdict.reasons.map((text) => remark('Reason', text));
-  const findings = others.map((text) => remark('Finding', text));
+  const outcomes = outcomesOf(result);
+  const failed = outcomes.find((each) => each.verdict === 'fail');
+  const [answer = verdict.text, ...others] = [...(failed ? [failureText(result, failed)] : []), ...found];
+  const reasons = verdict.reasons.slice(0, 1).map((text) => remark('Reason', text));
   return {
     verdict: result.verdict,
     answer: sentence(answer),
@@ -44,31 +48,82 @@ export function sweepOverview(
       ...(undone > 0 ? [`only ${pointsDone(result)} of ${counted(pointsAll, 'point')} were run`] : []),
       ...(lost > 0 ? [`${counted(lost, 'run')} ended with an internal error`] : []),
       ...(result.unlisted ? [`the findings use a coarser grid of ${counted(points.length, 'point')}`] : []),
-      ...steadinessNotes(points),
+      ...steadinessWarnings(points),
     ].map(sentence),
-    checks: checksOf(result),
+    checks: checksOf(outcomes),
     numbers: points.length === 0 ? undefined : numbersOf(result),
-    findings: reason === undefined ? findings : [reason, ...reasons, ...findings],
+    findings: [...reasons, ...others.slice(0, FINDINGS_MAX).map((text) => remark('Finding', text))],
     steps: replay === undefined ? [] : [command('Replay', replay)],
   };
 }
 
-/** Each expectation, with the points at which it does not hold. */
-function checksOf(result: SweepResult): Check[] {
-  const { points } = result;
+function steadinessWarnings(points: readonly SweepPoint[]): string[] {
+  const count = (kind: string) => points.filter(({ steadiness }) => steadiness?.kind === kind).length;
+  const at = (kind: string) => `At ${counted(count(kind), 'point')}`;
+  const needs = points.reduce((most, { steadiness }) => Math.max(most, steadiness?.needs_s ?? 0), 0);
+  return [
+    count('growing') > 0 &&
+      `${at('growing')} the load exceeds the capacity, so latency grows with the run length`,
+    count('too short') > 0 &&
+      `${at('too short')} the runs are too short to measure latency. Use --set duration=${needs}s`,
+  ].filter((text) => text !== false);
+}
+
+/** The worst verdict of an expectation, and the points that have this verdict. */
+interface Outcome {
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly at: readonly SweepPoint[];
+  /** The number of points at which the expectation was evaluated. */
+  readonly evaluated: number;
+}
+
+function outcomesOf({ points }: SweepResult): Outcome[] {
   const first = points.find(({ expectations }) => expectations !== undefined)?.expectations ?? [];
-  const checks = first.map((expectation): Check => {
+  return first.map((expectation) => {
     const verdictAt = (point: SweepPoint) => counterpart(expectation, point.expectations)?.verdict;
-    const evaluated = points.filter((point) => verdictAt(point) !== undefined);
-    const verdict = worst(evaluated.map((point) => verdictAt(point)!));
-    const at = evaluated.filter((point) => verdictAt(point) === verdict);
-    const names = at.map((point) => settingsText(result, namingParameters(result), point.at, true));
-    const where = verdict === 'pass' || at.length > NAMED_MAX ? '' : `: ${names.join('; ')}`;
-    const verb = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' }[verdict];
-    const observed = `${verb} at ${at.length} of ${counted(evaluated.length, 'point')}${where}`;
-    return { verdict, text: expectation.text, observed };
+    const verdicts = points.flatMap((point) => verdictAt(point) ?? []);
+    const verdict = worst(verdicts);
+    const at = points.filter((point) => verdictAt(point) === verdict);
+    return { text: expectation.text, verdict, at, evaluated: verdicts.length };
   });
-  return worstFirst(checks);
+}
+
+const shareOf = ({ at, evaluated }: Outcome): string => `${at.length} of ${counted(evaluated, 'point')}`;
+
+/** Says where an expectation fails: beyond which value, or else at which points. */
+function failureText(result: SweepResult, outcome: Outcome): string {
+  const { points, parameters } = result;
+  const { text, at } = outcome;
+  const naming = namingParameters(result);
+  const nameOf = (point: SweepPoint) => settingsText(result, naming, point.at, true);
+  const lead = `${text} fails at ${shareOf(outcome)}`;
+  if (at.length === points.length) return lead;
+  const numbers = parameters[naming[0]!]!.values.map(({ number }) => number ?? Number.NaN);
+  const isRising =
+    naming.length === 1 && numbers.every((number, i) => number > (numbers[i - 1] ?? -Infinity));
+  if (isRising && at.length > 1 && at[0] === points.at(-at.length))
+    return `${lead}: at ${nameOf(at[0]!)} and above`;
+  if (isRising && at.length > 1 && at.at(-1) === points[at.length - 1])
+    return `${lead}: at ${nameOf(at.at(-1)!)} and below`;
+  return `${lead}: at ${listed(at.map(nameOf), NAMED_MAX)}`;
+}
+
+/** One check per expectation. If several expectations hold at all points, they share one. */
+function checksOf(outcomes: readonly Outcome[]): Check[] {
+  const [first] = outcomes;
+  if (outcomes.length > 1 && outcomes.every(({ verdict }) => verdict === 'pass'))
+    return [
+      { verdict: 'pass', text: `${outcomes.length} expectations`, observed: `hold at ${shareOf(first!)}` },
+    ];
+  const verbs = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
+  return worstFirst(
+    outcomes.map((each) => ({
+      verdict: each.verdict,
+      text: each.text,
+      observed: `${verbs[each.verdict]} at ${shareOf(each)}`,
+    })),
+  );
 }
 
 function numbersOf(result: SweepResult): Overview['numbers'] {
@@ -76,6 +131,11 @@ function numbersOf(result: SweepResult): Overview['numbers'] {
   if (grid !== undefined) return { table: grid, noun: 'row' };
   return { table: violationTable(result) ?? pointTable(result), noun: 'point' };
 }
+
+const notable = (
+  { points }: SweepResult,
+  isNotable: (point: SweepPoint) => boolean,
+): readonly SweepPoint[] => (points.length > LISTED_MAX ? points.filter(isNotable) : points);
 
 const namesOf = (result: SweepResult) => ({
   columns: namingParameters(result).map((i) => left(result.parameters[i]!.label, 20)),
@@ -94,7 +154,7 @@ function pointTable(result: SweepResult): Table {
       ...metrics.map(({ title, weight }) => right(TITLES[title] ?? title, weight)),
       ...(hasVerdicts ? [left('verdict', 9.5)] : []),
     ],
-    result.points.map((point) => [
+    notable(result, ({ verdict }) => verdict !== 'pass').map((point) => [
       ...cellsOf(point),
       ...metrics.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : plainCell(rowOf(point)))),
       ...(hasVerdicts ? [verdictCell(point.verdict)] : []),
@@ -118,7 +178,9 @@ function plainCell(row: Parameters<typeof measuredCell>[0]): Cell {
 function violationTable(result: SweepResult): Table | undefined {
   if (result.points.every(({ informational }) => informational.length === 0)) return undefined;
   const { columns, cellsOf } = namesOf(result);
-  const rows = result.points.map((point) => {
+  const rows = notable(result, ({ informational }) =>
+    informational.some(({ finding }) => finding === 'fail'),
+  ).map((point) => {
     const named = (finding: string) =>
       point.informational.filter((each) => each.finding === finding).map(({ text }) => text);
     const [violated, unknown] = [named('fail'), named('inconclusive')];

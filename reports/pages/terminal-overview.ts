@@ -29,12 +29,11 @@ type Shown = Record<'question' | 'checks' | 'rows' | 'findings' | 'steps' | 'war
 
 /** Each entry shortens a list to no fewer than that many items. Warnings are cut only if nothing else is left. */
 const CUTS: readonly (readonly [list: keyof Shown, least: number])[] = [
-  ['findings', 4],
+  ['findings', 3],
   ['rows', 12],
   ['checks', 8],
-  ['findings', 2],
-  ['rows', 6],
   ['findings', 1],
+  ['rows', 6],
   ['question', 0],
   ['checks', 4],
   ['rows', 2],
@@ -108,9 +107,13 @@ const WARNING = 'Warning';
 function head(title: string, overview: Overview, shown: Shown, { width, paint }: Writing): string[] {
   const { verdict, question, answer } = overview;
   const label = verdict === undefined ? '' : `${verdictLabel(verdict)}  `;
-  const margin = verdict === undefined ? 0 : 'PASS  '.length;
+  const margin = verdict === undefined ? INDENT.length : 'PASS  '.length;
   const asked = shown.question === 0 ? [] : wrapped(question, width - margin, TEXT_LINES_MAX.question);
-  const answered = wrapped(answer, width - margin, TEXT_LINES_MAX.answer);
+  const answered = wrapped(
+    verdict === undefined ? `Answer: ${answer}` : answer,
+    width - margin,
+    TEXT_LINES_MAX.answer,
+  );
   return [
     toneOf(verdict, paint)(label) + paint.bold(clip(printable(title), width - label.length)),
     ...[...asked.map(paint.dim), ...answered.map(paint.bold)].map((line) => ' '.repeat(margin) + line),
@@ -170,7 +173,7 @@ const GLUE = String.fromCharCode(1);
 
 /** Wraps a text, and keeps numbers with their units. Ends with an ellipsis if it needs more than `max` lines. */
 function wrapped(text: string, width: number, max: number): string[] {
-  const glued = printable(text).replace(/(?<=\d) (?=(%|[nµm]?s|min)(\W|$))/g, GLUE);
+  const glued = withUnitsJoined(printable(text), GLUE);
   const lines = wrap(glued, width).map((line) => line.replaceAll(GLUE, ' '));
   if (lines.length <= max) return lines;
   return [...lines.slice(0, max - 1), clip(`${lines[max - 1]} …`, width)];
