@@ -13,6 +13,7 @@ import {
   type Overview,
   type Remark,
   SIGNS,
+  withUnitsJoined,
 } from './overview.js';
 import { printable } from './printable.js';
 import { tableLines } from './terminal-table.js';
