@@ -29,7 +29,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-const COLUMNS = [11, 12, 10, 10, 7, 15, 7, 7];
+const COLUMNS = [17, 12, 10, 10, 7, 15, 7, 7];
 const print = (...cells: readonly string[]) =>
   console.log(
     cells.map((cell, i) => (i < 2 ? cell.padEnd(COLUMNS[i]!) : cell.padStart(COLUMNS[i]!))).join(' '),
@@ -43,7 +43,7 @@ function time(ns: number): string {
 
 /** Returns whether the row is significantly slower than its target. */
 function compare(name: string, turns: number): boolean {
-  const old = buildOf(values.commit ?? ROWS[name]?.commit ?? COMMIT, ROOT);
+  const old = buildOf(values.commit ?? ALL[name]!.commit ?? COMMIT, ROOT);
   const took = (build: string) =>
     name in COMMANDS
       ? measureCommand(name, build)
@@ -54,11 +54,12 @@ function compare(name: string, turns: number): boolean {
   const { unit, target } = ALL[name]!;
   const isOver = median(ratios) > target;
   const isCertain = interval !== undefined && interval.low > target;
+  const cost = COMMANDS[name]?.by === 'memory' ? (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB` : time;
   print(
     name,
     unit,
-    time(median(pairs.map((pair) => pair.old))),
-    time(median(pairs.map((pair) => pair.new))),
+    cost(median(pairs.map((pair) => pair.old))),
+    cost(median(pairs.map((pair) => pair.new))),
     median(ratios).toFixed(2),
     interval === undefined ? 'too few turns' : `${interval.low.toFixed(2)} to ${interval.high.toFixed(2)}`,
     target.toFixed(2),
@@ -73,7 +74,7 @@ function main(): void {
   if (unknown !== undefined) throw new Error(`no row ${unknown}; there are ${Object.keys(ALL).join(', ')}`);
   const turns = Number(values.turns);
   if (!(turns >= 1)) throw new Error('--turns is a number from 1');
-  print('row', 'time for a', 'old', 'new', 'ratio', 'interval', 'target', '');
+  print('row', 'cost of a', 'old', 'new', 'ratio', 'interval', 'target', '');
   const over = names.filter((name) => compare(name, turns));
   process.exitCode = over.length > 0 ? 1 : 0;
 }

@@ -1,18 +1,18 @@
 /** Benchmarks of whole commands, including start-up, module loading and JIT compilation. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { performance } from 'node:perf_hooks';
+import { existsSync, readFileSync } from 'node:fs';
+import { measureNode } from '../process.js';
 
 interface CommandRow {
   readonly unit: string;
   /** The maximum ratio of the new build's time to the old build's. */
   readonly target: number;
-  readonly scenario: string;
+  /** The commit to compare with, if it is not the default one. */
+  readonly commit?: string;
+  /** The text of the scenario, or a function that reads it for the build in a folder. */
+  readonly scenario: string | ((folder: string) => string);
   readonly args: readonly string[];
-  /** CPU time on one core, or wall-clock time if several threads share the work. */
-  readonly by: 'processor' | 'clock';
+  /** CPU time on one core or on all cores, wall-clock time, or peak memory. */
+  readonly by: 'processor' | 'all processors' | 'clock' | 'memory';
 }
 
 const SECOND_OF_QUEUE = `
@@ -31,6 +31,23 @@ sweep:
   clients.app.arrivals: [${Array.from({ length: 40 }, (_, i) => `poisson(${100 + 20 * i}/s)`).join(', ')}]
 `;
 
+/** The baseline for systems of services. */
+const SERVICES = { commit: '76d25c97', by: 'all processors' } as const;
+/** Each build reads the copy in its own checkout. */
+const ORDERS = {
+  ...SERVICES,
+  scenario: (folder: string) => readFileSync(`${folder}/../scenarios/services/orders.yaml`, 'utf8'),
+};
+const PHOTO_FEED = {
+  ...SERVICES,
+  scenario: () => readFileSync(new URL('../../../bench/beside/photo-feed.yaml', import.meta.url), 'utf8'),
+};
+const LONG_RUN = ['run', '--set', 'duration=4000s', '--runs', '1'];
+const SIZE = [
+  ...['size', '--vary', 'nodes.api.count', '--set', 'clients.shoppers.arrivals=poisson(750/s)'],
+  ...['--slo', 'p99(shoppers) < 900ms', '--slo', 'availability(shoppers) > 99.9%'],
+];
+
 export const COMMANDS: Readonly<Record<string, CommandRow>> = {
   start: {
     unit: 'run of 1 s',
@@ -47,42 +64,23 @@ export const COMMANDS: Readonly<Record<string, CommandRow>> = {
     args: ['sweep', '--no-report', '--jobs', '2'],
     by: 'clock',
   },
+  orders: { ...ORDERS, unit: 'long run', target: 0.33, args: [...LONG_RUN, '--no-report'] },
+  'orders-report': { ...ORDERS, unit: 'and report', target: 0.25, args: LONG_RUN },
+  'photo-feed': { ...PHOTO_FEED, unit: 'run of 30 s', target: 0.33, args: ['run', '--no-report'] },
+  'photo-feed-report': { ...PHOTO_FEED, unit: 'and report', target: 0.33, args: ['run'] },
+  size: { ...ORDERS, unit: 'search', target: 0.2, args: SIZE },
+  'size-memory': { ...ORDERS, unit: 'search', target: 0.4, args: SIZE, by: 'memory' },
+  limit: { ...ORDERS, unit: 'search', target: 0.2, args: ['limit'] },
 };
 
-/** Writes the milliseconds that the process has used to a file when it ends. */
-const NOTE_USED = `data:text/javascript,${encodeURIComponent(`
-  import { writeFileSync } from 'node:fs';
-  process.on('exit', () => {
-    const { user, system } = process.cpuUsage();
-    writeFileSync(process.env.USED_FILE, String((user + system) / 1000));
-  });
-`)}`;
-
-/** The command that pins another one to a core; empty on systems without `taskset`. */
-function pinning(): readonly string[] {
-  const allowed = spawnSync('taskset', ['-cp', String(process.pid)], { encoding: 'utf8' }).stdout;
-  const core = /(\d+)\s*$/.exec(allowed ?? '')?.[1];
-  return core === undefined ? [] : ['taskset', '-c', core];
-}
-
-/** Nanoseconds that the command takes with the build in that folder. */
+/** The nanoseconds that the command takes with the build in that folder, or its peak memory in bytes. */
 export function measureCommand(name: string, folder: string): number {
   const { scenario, args, by } = COMMANDS[name]!;
-  const cwd = mkdtempSync(join(tmpdir(), 'foretell-beside-'));
-  const used = join(cwd, 'used');
-  writeFileSync(join(cwd, 'scenario.yaml'), scenario);
   const bundled = `${folder}/bundle/cli.js`;
   const cli = existsSync(bundled) ? bundled : `${folder}/src/host/cli/main.js`;
-  const [program, ...before] = [...(by === 'processor' ? pinning() : []), process.execPath];
-  const began = performance.now();
-  try {
-    execFileSync(program!, [...before, '--import', NOTE_USED, cli, ...args, 'scenario.yaml'], {
-      cwd,
-      env: { ...process.env, USED_FILE: used },
-      stdio: ['ignore', 'ignore', 'inherit'],
-    });
-    return (by === 'clock' ? performance.now() - began : Number(readFileSync(used, 'utf8'))) * 1e6;
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  const { cpuMs, clockMs, peakBytes } = measureNode([cli, ...args, 'scenario.yaml'], {
+    scenario: typeof scenario === 'string' ? scenario : scenario(folder),
+    isPinned: by === 'processor',
+  });
+  return by === 'memory' ? peakBytes : (by === 'clock' ? clockMs : cpuMs) * 1e6;
 }
