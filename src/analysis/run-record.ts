@@ -54,7 +54,31 @@ export interface ClientRecord {
   readonly name: string;
   /** The operations, sorted by invocation, with their `key` fields set. */
   readonly operations: readonly Operation[];
+  /** The outages, if they were found during the run. `operations` then has only the beginning of the history. */
+  readonly outages?: readonly Outages[];
 }
+
+/** See `metrics/outages.ts` for the definition. */
+export interface Outage {
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** The outages of a client group in one run, for one operation name or for all operations. */
+export interface Outages {
+  readonly client: string;
+  /** The operation name, or `undefined` for all operations together. */
+  readonly operation: string | undefined;
+  /** The outages sorted by time, or `undefined` if there were no operations. Without a history, only the longest. */
+  readonly outages: readonly Outage[] | undefined;
+  /** The number of successes. */
+  readonly responses: number;
+  /** The start and end of the first successes, in the order of completion. They define the usual latency and gap. */
+  readonly sample: readonly Outage[];
+}
+
+/** The maximum number of operations in a report. */
+export const OPERATIONS_SHOWN = 3000;
 
 export interface FaultRecord {
   /** Printed form, as in the scenario. */

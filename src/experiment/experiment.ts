@@ -69,7 +69,15 @@ interface Kept extends Pick<FinishedRun, 'span'> {
 }
 
 export function createExperiment(scenario: Scenario, models: Models, options: ExperimentOptions): Collector {
-  const { seeds, version, file, queue = 'fast', shuffleTies = false, settings = [] } = options;
+  const {
+    seeds,
+    version,
+    file,
+    queue = 'fast',
+    shuffleTies = false,
+    histories = 'all',
+    settings = [],
+  } = options;
   const aggregate = createAggregate(scenario, version, theoryOf(scenario, models, CURVE_QUANTILES));
   const nodes = scenario.nodes.reduce((sum, { count: members }) => sum + members, 0);
   const kept = new Map<string, Kept>();
@@ -80,7 +88,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     simulateAndFollow(
       scenario,
       models,
-      { seed, queue, shuffleTies, ...(trace && { trace }) },
+      // A traced run shows a failure or a fault, so its history may be written.
+      { seed, queue, shuffleTies, ...(trace ? { trace } : { histories }) },
       // The timeline supplies the symptom if no expectation fails.
       options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
     );
@@ -98,7 +107,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     simulate(seed) {
       // A run with faults is repeated in any case, to trace the messages around a fault.
       if (seed !== seeds[0] || scenario.faults.length > 0)
-        return simulate(scenario, models, { seed, queue, shuffleTies }).record;
+        return simulate(scenario, models, { seed, queue, shuffleTies, histories }).record;
       repeated = { again: follow(seed), shown: undefined };
       return repeated.again.record;
     },

@@ -20,7 +20,7 @@ import { type RunSummary, summarise } from './summary.js';
 import { needsPilots, type Pilot, pilot } from './warm-up.js';
 
 /** Options that must be the same for all runs of an experiment. */
-export type RunOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies'>;
+export type RunOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'histories'>;
 
 export interface FinishedRun {
   readonly kind: 'finished';

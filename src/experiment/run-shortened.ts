@@ -4,7 +4,7 @@ import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
-import { runOne } from './run-one.js';
+import { type FinishedRun, runJob } from './run-one.js';
 import { needsPilots } from './warm-up.js';
 
 /** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
@@ -33,12 +33,7 @@ export function runShortened(
     `duration=${seconds}s`,
   ];
   const experiment = createExperiment(scenario, models, { ...options, seeds: [seed], settings });
-  experiment.add(
-    runOne(scenario, models, seed, {
-      queue: options.queue ?? 'fast',
-      shuffleTies: options.shuffleTies ?? false,
-    }),
-  );
+  experiment.add(runJob({ scenario, models, simulateHere: experiment.simulate }, seed) as FinishedRun);
   const concluded = experiment.conclude(false, false);
   const reason = `interrupted during the first run; this preliminary result covers the first ${formatCount(seconds)} of ${formatCount(Math.round(full.duration / SECOND))} s`;
   const result = {

@@ -31,6 +31,7 @@ import type { Models } from '../scenario/source.js';
 import { type FaultPlan, scheduleFaults } from '../sim/faults/schedule.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { addClients } from '../sim/workload/clients.js';
+import { PrefixRecorder } from '../sim/workload/prefix-recorder.js';
 import { createRecorder, StreamingRecorder, type Watch } from '../sim/workload/recorder.js';
 import { ScriptedClients } from '../sim/workload/script.js';
 import { keyspacesOf } from '../sim/workload/transactions.js';
@@ -44,7 +45,7 @@ import { createTrace, type Trace } from '../sim/world/trace.js';
 import { World } from '../sim/world/world.js';
 import { seedAt } from './seeds.js';
 import { auditConservation } from './simulate/conservation.js';
-import { type Needs, needsOf } from './simulate/needs.js';
+import { type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
@@ -56,6 +57,8 @@ export interface SimulateOptions {
   /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
   readonly queue?: 'fast' | 'heap';
   readonly shuffleTies?: boolean;
+  /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
+  readonly histories?: 'all' | 'needed';
   /** Freezes messages and disk records, to detect models that share state. */
   readonly freeze?: boolean;
   /** Records a trace of this window. */
@@ -100,15 +103,19 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     const { name } = group;
     const { digest } = world.kernel;
     const { watcher } = options;
+    const streaming = () =>
+      new StreamingRecorder(
+        name,
+        positions,
+        digest,
+        watchedClients(new LiveMetrics(live, name, faultySince, group.until), name, watcher, world),
+      );
     const recorder =
-      group.history && watcher === undefined
-        ? createRecorder(name, positions, digest)
-        : new StreamingRecorder(
-            name,
-            positions,
-            digest,
-            watchedClients(new LiveMetrics(live, name, faultySince, group.until), name, watcher, world),
-          );
+      !group.history || watcher !== undefined
+        ? streaming()
+        : options.histories === 'needed' && !needsHistory(scenario, group)
+          ? new PrefixRecorder(name, positions, scenario, streaming())
+          : createRecorder(name, positions, digest);
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     const active = group.until >= scenario.duration ? endless(group) : group;
     return addClients(world, active, recorder, () => sessions++, keyspaces.get(group.target));

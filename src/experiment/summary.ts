@@ -43,7 +43,8 @@ export function summarise(
   const { duration, warmUp } = scenario;
   const recorder = createMetrics({ duration, warmUp, endedAt, faults, clients: scenario.clients });
   for (const client of record.clients)
-    for (const operation of client.operations) recorder.record(client.name, operation);
+    if (client.outages === undefined)
+      for (const operation of client.operations) recorder.record(client.name, operation);
   const { metrics } = recorder;
   for (const [client, operations] of record.unrecorded) metrics.clients.set(client, operations);
   for (const station of record.stations)

@@ -238,7 +238,7 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'flag',
       about:
-        'Whether to record every operation for checkers and reports. With false, memory use does not grow with the number of operations.',
+        'Whether operations may be recorded for checkers and reports. Without faults, transactions or an expectation that needs the history, only the first ones are kept. With false, none are kept in any case, and outages are not measured.',
     }),
     true,
   ),

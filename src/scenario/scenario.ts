@@ -107,6 +107,8 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
   table?(data: Data, seed: string): DataTable;
   /** Returns extra files about the displayed run, with paths relative to the result folder. Content may be in chunks. */
   files?(run: DatasetRun): Iterable<readonly [path: string, content: string | Iterable<string>]>;
+  /** Like `files`, for histories. They are written only with `--history`, or if a correctness check has failed. */
+  histories?(run: DatasetRun): Iterable<readonly [path: string, content: string | Iterable<string>]>;
   /** The zod definition of the data, for the published schema of sweeps. */
   readonly definition?: ZodType;
 }

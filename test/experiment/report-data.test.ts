@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { RunRecord } from '../../src/analysis/run-record.js';
-import { OPERATIONS_MAX } from '../../src/experiment/detail/operations.js';
+import { OPERATIONS_SHOWN } from '../../src/analysis/run-record.js';
 import { detailOf } from '../../src/experiment/detail.js';
 import { runCommand, seedList } from '../../src/experiment/seeds.js';
 import { summarise } from '../../src/experiment/summary.js';
@@ -131,8 +131,8 @@ describe('operations of the shown run', () => {
     const { detail } = reported(large(9000));
     expect(detail.sampled).toBe(true);
     const ids = detail.operations.map(({ id }) => id);
-    expect(ids.length).toBe(OPERATIONS_MAX);
-    expect(ids.at(-1)! - ids[0]!).toBe(OPERATIONS_MAX - 1);
+    expect(ids.length).toBe(OPERATIONS_SHOWN);
+    expect(ids.at(-1)! - ids[0]!).toBe(OPERATIONS_SHOWN - 1);
     // The fault begins at 500 ms, at operation 5000. A third of the range precedes it.
     expect(ids[0]).toBe(4000);
   });
@@ -141,10 +141,10 @@ describe('operations of the shown run', () => {
     const { detail } = reported(large(9000), [linearizable], failingAt(8000, 8010));
     const failing = detail.operations.filter((each) => each.failing).map(({ id }) => id);
     expect(failing).toEqual([8000, 8010]);
-    expect(detail.operations.length).toBe(OPERATIONS_MAX);
+    expect(detail.operations.length).toBe(OPERATIONS_SHOWN);
     const apart = reported(large(9000), [linearizable], failingAt(10, 8990)).detail;
     expect(apart.operations.filter((each) => each.failing).map(({ id }) => id)).toEqual([10, 8990]);
-    expect(apart.operations.length).toBeLessThanOrEqual(OPERATIONS_MAX);
+    expect(apart.operations.length).toBeLessThanOrEqual(OPERATIONS_SHOWN);
   });
 });
 

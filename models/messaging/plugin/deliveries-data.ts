@@ -48,11 +48,13 @@ export const deliveriesData = defineDataset<Deliveries>({
       note: `Seed ${seed}. Messages are numbered in the order of publishing. An asterisk marks a redelivery.${times}`,
     };
   },
-  *files(run) {
+  *histories(run) {
     const flows = resultOf(run.record, deliveries).filter(({ source }) => source === undefined);
     for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
       for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
         yield [`messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`, linesOf(flow, run.record)];
+  },
+  *files(run) {
     const log = logOf(run);
     if (log !== undefined) yield ['deliveries.csv', csvOf<DeliveryEvent>(COLUMNS)(log)];
   },

@@ -1,7 +1,7 @@
 /**
  * Outages: periods in which operations were in progress but none succeeded.
  *
- * Outages are computed from the whole history of a run. Times are in ns.
+ * This file computes them from the whole history of a run, and `live-outages.ts` during the run. Times are in ns.
  *
  * Definitions:
  * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the
@@ -16,26 +16,13 @@
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { hasResponse, type Operation } from '../history/history.js';
-import { isIdle, type RunRecord } from '../run-record.js';
+import { isIdle, type Outage, type Outages, type RunRecord } from '../run-record.js';
 
-export interface Outage {
-  readonly from: Instant;
-  readonly to: Instant;
-}
-
-/** The outages of a client group in one run, for one operation name or for all operations. */
-export interface Outages {
-  readonly client: string;
-  /** The operation name, or `undefined` for all operations together. */
-  readonly operation: string | undefined;
-  /** The outages sorted by time, or `undefined` if there were no operations. */
-  readonly outages: readonly Outage[] | undefined;
-  /** The operations that were examined. */
-  readonly operations: readonly Operation[];
-}
+export type { Outage, Outages };
 
 /** Maximum number of notable outages per client and operation in a run. */
-const NOTABLE_MAX = 20;
+export const NOTABLE_MAX = 20;
+export const SAMPLED_RESPONSES = 3000;
 /** A notable outage is at least this many median latencies long. */
 const MEDIAN_LATENCIES = 10;
 /**
@@ -57,7 +44,8 @@ export function outagesOf(
     (first, fault) => (isIdle(fault) ? first : Math.min(first, fault.from)),
     Infinity,
   );
-  return record.clients.flatMap(({ name: client, operations }) => {
+  return record.clients.flatMap(({ name: client, operations, outages: found }) => {
+    if (found !== undefined) return found;
     const names = [...new Set(operations.map(({ f }) => f))];
     return [undefined, ...names].map((operation): Outages => {
       const own = operation === undefined ? operations : operations.filter(({ f }) => f === operation);
@@ -65,7 +53,17 @@ export function outagesOf(
       const outages = findOutages(own, endedAt, firstFaultAt)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
         .filter(({ from, to }) => from < to);
-      return { client, operation, outages: hasOperations ? outages : undefined, operations: own };
+      const responses = own.filter(hasResponse).sort((a, b) => endOf(a, 0) - endOf(b, 0));
+      const sample = responses
+        .slice(0, SAMPLED_RESPONSES)
+        .map((each) => ({ from: startOf(each), to: endOf(each, 0) }));
+      return {
+        client,
+        operation,
+        outages: hasOperations ? outages : undefined,
+        responses: responses.length,
+        sample,
+      };
     });
   });
 }
@@ -127,19 +125,19 @@ const lengthOf = ({ from, to }: Outage): Duration => to - from;
  * The outages that are much longer than the usual latency and the usual gap between responses, sorted by time. If there
  * are too many, only the longest are kept.
  */
-export function notableOutages({ outages = [], operations }: Outages): readonly Outage[] {
-  const responseTimes = operations
-    .filter(hasResponse)
-    .map((each): Outage => ({ from: startOf(each), to: endOf(each, 0) }));
-  const ends = responseTimes.map(({ to }) => to).sort((a, b) => a - b);
-  const gaps = ends.slice(1).map((end, i) => end - ends[i]!);
+export function notableOutages({ outages = [], responses, sample }: Outages): readonly Outage[] {
+  const gaps = sample.slice(1).map(({ to }, i) => to - sample[i]!.to);
   const usual = Math.max(
-    (RARE_DOUBLINGS + doublings(gaps.length)) * median(gaps),
-    MEDIAN_LATENCIES * median(responseTimes.map(lengthOf)),
+    (RARE_DOUBLINGS + doublings(responses - 1)) * median(gaps),
+    MEDIAN_LATENCIES * median(sample.map(lengthOf)),
   );
+  return longestOf(outages.filter((each) => lengthOf(each) > usual));
+}
+
+/** The `NOTABLE_MAX` longest outages, sorted by time. */
+export function longestOf(outages: readonly Outage[]): Outage[] {
   return outages
-    .filter((each) => lengthOf(each) > usual)
-    .sort((a, b) => lengthOf(b) - lengthOf(a) || a.from - b.from)
+    .toSorted((a, b) => lengthOf(b) - lengthOf(a) || a.from - b.from)
     .slice(0, NOTABLE_MAX)
     .sort((a, b) => a.from - b.from);
 }

@@ -2,11 +2,9 @@
 import type { OperationRef } from '../../analysis/check/evaluation.js';
 import { hasResponse, type Operation } from '../../analysis/history/history.js';
 import type { OperationRow } from '../../analysis/results/result.js';
-import type { RunRecord } from '../../analysis/run-record.js';
+import { OPERATIONS_SHOWN, type RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 
-/** The maximum number of operations in a report. */
-export const OPERATIONS_MAX = 3000;
 /** Share of the selected operations that come before the first fault. */
 const LEAD = 1 / 3;
 const NS_PER_S = 1e9;
@@ -38,7 +36,7 @@ export function operationRows(
     )
     .filter((owned) => owned.operation.invokedAt < duration || owned.failing)
     .sort((a, b) => a.operation.start - b.operation.start);
-  const shown = all.length <= OPERATIONS_MAX ? all : sample(all, record);
+  const shown = all.length <= OPERATIONS_SHOWN ? all : sample(all, record);
   // Processes in recorded histories may have names, which are numbered here.
   const names = new Set(
     all.map(({ operation }) => operation.process).filter((who) => typeof who === 'string'),
@@ -54,13 +52,13 @@ function sample(all: readonly Owned[], { faults }: RunRecord): readonly Owned[] 
   const first = all.findIndex((owned) => owned.failing);
   const last = all.findLastIndex((owned) => owned.failing);
   const span = last - first + 1;
-  if (first >= 0 && span <= OPERATIONS_MAX)
-    return stretch(all, first - Math.floor((OPERATIONS_MAX - span) / 2), OPERATIONS_MAX);
+  if (first >= 0 && span <= OPERATIONS_SHOWN)
+    return stretch(all, first - Math.floor((OPERATIONS_SHOWN - span) / 2), OPERATIONS_SHOWN);
   const around = first >= 0 ? first : firstAt(all, faults);
-  if (first < 0) return stretch(all, around - Math.floor(OPERATIONS_MAX * LEAD), OPERATIONS_MAX);
+  if (first < 0) return stretch(all, around - Math.floor(OPERATIONS_SHOWN * LEAD), OPERATIONS_SHOWN);
   // If the failing operations are far apart, keep all of them, but keep the neighbours of only the first.
-  const apart = all.filter((owned) => owned.failing).slice(0, OPERATIONS_MAX);
-  const room = OPERATIONS_MAX - apart.length;
+  const apart = all.filter((owned) => owned.failing).slice(0, OPERATIONS_SHOWN);
+  const room = OPERATIONS_SHOWN - apart.length;
   const near = new Set([...stretch(all, first - Math.floor(room / 2), room), ...apart]);
   return all.filter((owned) => near.has(owned));
 }

@@ -28,6 +28,19 @@ export interface Needs {
 export const needsOf = ({ expect, observe: evaluate, clients, nodes, report, families }: Scenario): Needs =>
   derived(expect, evaluate, clients, nodes, report, families);
 
+/**
+ * Whether the results depend on the whole history of a client group. Checkers read it, plugins may read it, and reports
+ * show the operations around a fault. Transactions and scripts have operations that do not begin at their intended times.
+ */
+export const needsHistory = ({ expect, observe, faults, plugins }: Scenario, group: ClientGroup): boolean =>
+  faults.length + plugins.length > 0 ||
+  group.transactions !== undefined ||
+  group.script !== undefined ||
+  [...expect, ...observe].some((expectation) => {
+    const [keyword] = keywordAndDataOf(expectation) ?? [];
+    return keyword?.groups === 'clients' || keyword?.needs.some((need) => typeof need === 'string');
+  });
+
 const derived = cached(
   (
     expect: readonly Expectation[],

@@ -9,6 +9,7 @@ import { version } from '../files/version.js';
 import { milliseconds, nanoseconds, range, several, shard, someText, wholeNumber } from './option-values.js';
 import {
   common,
+  history,
   JOBS_MAX,
   junit,
   precisionOption,
@@ -43,6 +44,7 @@ runs(program.command('run'))
   )
   .addOption(untilCi())
   .addOption(sensitivity())
+  .addOption(history())
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
   .option('--open', 'also write the interactive page of foretell open, and open the report')
   .addOption(junit())
@@ -145,6 +147,7 @@ common(program.command('replay'))
   .description('rerun a failure that a hunt has found')
   .argument('<failure>', 'the hunt’s result folder, such as out/raft/latest, or its minimal.yaml')
   .option('--seed <seed>', 'seed (default: the file’s seed)', someText('--seed'))
+  .addOption(history())
   .action(lazily(async () => (await import('./commands/replay.js')).replay));
 
 program

@@ -8,12 +8,14 @@ import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Experiment } from '../../experiment/experiment.js';
+import { isExpectation } from '../../experiment/hunt/case.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
 import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
+import type { RunnerOptions } from './runner.js';
 
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, Content>;
@@ -118,21 +120,29 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
   return complete;
 }
 
-/** Builds the output files of an experiment: the history, tables and traces of the reported run, and the report. */
+/**
+ * Builds the output files of an experiment: the tables and traces of the reported run, and the report. Histories are
+ * large, so they are included only on request or if a correctness check has failed.
+ */
 export async function contentsOf(
   scenario: Scenario,
   { report: data, record, traces }: Experiment,
-  options: OutputOptions & Pick<ReportOptions, 'more'>,
+  options: OutputOptions & Pick<ReportOptions, 'more'> & Pick<RunnerOptions, 'history'>,
 ): Promise<Contents> {
   const { clients, families, report: charts } = scenario;
   const contents: Contents = new Map();
-  if (clients.some(({ history }) => history)) {
+  const hasFailed =
+    record.violations.length > 0 ||
+    scenario.expect.some((each, i) => isExpectation(each) && data.result.expectations[i]!.verdict === 'fail');
+  const withHistories = options.history === true || hasFailed;
+  if (withHistories && clients.some(({ history }) => history)) {
     const events = recordEvents(record);
     contents.set('history.jsonl', writeJsonlHistory(events));
     contents.set('history.edn', writeEdnHistory(events));
   }
   for (const dataset of datasetsIn(families, record))
-    for (const [path, content] of dataset.files?.({ scenario, record }) ?? []) contents.set(path, content);
+    for (const files of [dataset.files, withHistories ? dataset.histories : undefined])
+      for (const [path, content] of files?.({ scenario, record }) ?? []) contents.set(path, content);
   if (traces !== undefined) {
     contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
     contents.set('spans.perfetto.json', traceEventsJson(traces));

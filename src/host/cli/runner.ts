@@ -19,6 +19,8 @@ export interface RunnerOptions extends RunOptions, ProgressOptions {
   readonly jobs?: number;
   /** Address of a queue with workers that execute the runs. */
   readonly on?: string;
+  /** Whether the user has asked for the history of the reported run. */
+  readonly history?: boolean;
   /** The time limit of the whole command, in milliseconds. */
   readonly for?: number | undefined;
 }
@@ -47,12 +49,13 @@ export async function withRunner<T>(
     out,
     for: limitMs = Infinity,
     logProgress = false,
+    history = false,
     queue = 'fast',
     shuffleTies = false,
   }: RunnerOptions & { readonly out?: string | undefined },
   use: (runner: Runner) => Promise<T>,
 ): Promise<T> {
-  const options: RunOptions = { queue, shuffleTies };
+  const options: RunOptions = { queue, shuffleTies, histories: history ? 'all' : 'needed' };
   const here = createInProcess(options);
   /** The executor for other threads or machines, if one was started. */
   let others: Executor | undefined;

@@ -84,6 +84,13 @@ export function logProgress(): Option {
   );
 }
 
+export function history(): Option {
+  return new Option(
+    '--history',
+    'write the histories of the reported run, even if no correctness check has failed',
+  );
+}
+
 export function sensitivity(): Option {
   return new Option(
     '--sensitivity',

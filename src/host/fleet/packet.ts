@@ -40,7 +40,11 @@ const plain = z.record(z.string(), z.unknown());
 const file = z.strictObject({ path: z.string(), file: z.string() });
 
 const chunk = z.strictObject({
-  options: z.strictObject({ queue: z.enum(['fast', 'heap']), shuffleTies: z.boolean() }),
+  options: z.strictObject({
+    queue: z.enum(['fast', 'heap']),
+    shuffleTies: z.boolean(),
+    histories: z.enum(['all', 'needed']).exactOptional(),
+  }),
   points: z.array(
     z.strictObject({
       name: z.string(),

@@ -162,7 +162,7 @@ describe('the keys of clients', () => {
     ['scan(3)', '0120120'],
     ['shifting(10, 50, every=2)', '00662288'],
   ])('%s', (keys, start) => {
-    expect(run(keys).stderr).toBe('');
+    expect(run(keys, '--history').stderr).toBe('');
     const events = read('out/clients/latest/history.jsonl')
       .trim()
       .split('\n')

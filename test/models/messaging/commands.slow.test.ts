@@ -28,7 +28,7 @@ function run(params: object, rest: object = {}): string {
     join(folder, 'q.yaml'),
     JSON.stringify({ duration: '3s', nodes: nodes(params), clients, ...rest }),
   );
-  return outputOf('run', 'q.yaml', '--jobs', '1', '--no-report');
+  return outputOf('run', 'q.yaml', '--jobs', '1', '--no-report', '--history');
 }
 
 test.each([{ priorities: ['mial'] }, { measuredOperations: 'mial' }])('%j is rejected', (params) => {

@@ -19,7 +19,7 @@ import { malformedDrain, takenBy } from './queue.js';
 export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
   malformed: malformedDrain,
   knowsKeys: true,
-  hint: 'a run with a delivery expectation writes a suitable history to the messages folder, next to history.jsonl',
+  hint: 'if a scenario has a delivery expectation, foretell run --history writes a suitable history to the messages folder',
   check(operations, options): CountingResult {
     const { lagMax = Infinity } = options;
     const end = operations.reduce((last, each) => Math.max(last, each.completedAt ?? each.invokedAt), 0);

@@ -44,6 +44,9 @@ export async function runFile(
   tryFolder(home);
   if (options.spans && loaded.scenario.clients.length === 0)
     throw new UsageError(`${file}: --spans traces client operations, but the scenario has no clients`);
+  for (const { name, history } of options.history ? loaded.scenario.clients : [])
+    if (!history)
+      runner.report(`${file}: --history omits the client group ${name}, because it has history: false`);
   const page = options.open ? await pageOf(source, options) : undefined;
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
   const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);

@@ -1,0 +1,74 @@
+/**
+ * Finds outages during a run without faults, so that no history has to be stored. The definitions are in `outages.ts`.
+ *
+ * Operations must begin at their intended times. Only those that can still determine an outage stay in memory.
+ */
+import type { Instant } from '../../kernel/time.js';
+import { longestOf, NOTABLE_MAX, type Outage, type Outages, SAMPLED_RESPONSES } from './outages.js';
+
+/** An operation in a list that is sorted by start time. `to` is `Infinity` while it is in progress. */
+export interface Tracked {
+  readonly from: Instant;
+  to: Instant;
+  next: Tracked | undefined;
+}
+
+export class LiveOutages {
+  private head: Tracked | undefined = undefined;
+  private tail: Tracked | undefined = undefined;
+  /** The end of the last success, or -1. */
+  private last = -1;
+  /** The latest start of a successful operation. Operations that started earlier are ignored. */
+  private overtaken = -1;
+  private outages: Outage[] = [];
+  /** An outage that is not longer than this cannot be among the longest. */
+  private floor = 0;
+  /** The number of operations that began within the duration and did not end during the warm-up. */
+  private measured = 0;
+  private responses = 0;
+  private readonly sample: Outage[] = [];
+
+  constructor(private readonly period: { readonly warmUp: Instant; readonly duration: Instant }) {}
+
+  begin(now: Instant): Tracked {
+    const operation = { from: now, to: Infinity, next: undefined };
+    if (this.head === undefined) this.head = operation;
+    else this.tail!.next = operation;
+    this.tail = operation;
+    if (now < this.period.duration) this.measured++;
+    return operation;
+  }
+
+  end(operation: Tracked, now: Instant, isResponse: boolean): void {
+    operation.to = now;
+    if (now <= this.period.warmUp) this.measured--;
+    if (!isResponse) return;
+    if (this.last >= 0) this.endOutage(now);
+    this.last = now;
+    this.overtaken = Math.max(this.overtaken, operation.from);
+    if (this.responses++ < SAMPLED_RESPONSES) this.sample.push({ from: operation.from, to: now });
+  }
+
+  finish(endedAt: Instant): Pick<Outages, 'outages' | 'responses' | 'sample'> {
+    this.endOutage(endedAt);
+    const hasOperations = this.measured > 0 && endedAt > this.period.warmUp;
+    const { responses, sample } = this;
+    return { outages: hasOperations ? longestOf(this.outages) : undefined, responses, sample };
+  }
+
+  private endOutage(now: Instant): void {
+    let { head } = this;
+    while (head !== undefined && (head.from < this.overtaken || head.to <= this.last)) {
+      const { next } = head;
+      head.next = undefined; // an old operation that is still in progress must not keep its successors alive
+      head = next;
+    }
+    this.head = head;
+    if (head === undefined) return;
+    const from = Math.max(head.from, this.last, this.period.warmUp);
+    const to = Math.min(now, this.period.duration);
+    if (to - from <= this.floor || this.outages.push({ from, to }) < 2 * NOTABLE_MAX) return;
+    this.outages = longestOf(this.outages);
+    this.floor = Math.min(...this.outages.map((each) => each.to - each.from));
+  }
+}

@@ -1,0 +1,67 @@
+/** Omitting the histories that no expectation needs changes neither the result nor the report. */
+import { expect, test } from 'vitest';
+import { OPERATIONS_SHOWN } from '../../src/analysis/run-record.js';
+import { createExperiment } from '../../src/experiment/experiment.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { withClockListener } from '../../src/experiment/simulate/clock-listener.js';
+import { models, parsed } from './queues.js';
+
+function experimentOf(text: string, histories: 'all' | 'needed') {
+  const scenario = parsed(text);
+  const experiment = createExperiment(scenario, models, {
+    seeds: ['1'],
+    version: '',
+    file: 'a.yaml',
+    histories,
+  });
+  experiment.add(runOne(scenario, models, '1', { histories }));
+  return experiment.conclude();
+}
+
+const service = (steps: string, clients: string) => `
+duration: 10s
+warmUp: 1s
+nodes: { api: { model: service, params: { threads: 4, operations: [ ${steps} ] } } }
+clients:
+  app: { target: api, operations: { get: 90%, put: 10% }, ${clients} }
+  rare: { target: api, operations: { get: 100% }, arrivals: poisson(5/s), until: 6s }
+`;
+
+const STORE = `
+duration: 5s
+warmUp: 0s
+nodes: { db: { model: consensus/raft, count: 3 } }
+clients: { app: { target: db, arrivals: poisson(700/s), operations: { read: 50%, write: 50% }, keys: uniform(1000) } }
+`;
+
+test.each([
+  ['failures', service('wait exponential(5ms), fail 20%', 'arrivals: poisson(500/s)')],
+  ['simultaneous events', service('wait 4ms, fail 50%', 'arrivals: constant(500/s)')],
+  ['stalls', service('wait lognormal(p50=1ms, p99=60ms)', 'arrivals: poisson(400/s), timeout: 100ms')],
+  ['an overload', service('wait 9ms', 'arrivals: poisson(500/s), timeout: 300ms, maxInFlight: 140')],
+  ['no success', service('fail 100%', 'arrivals: poisson(400/s)')],
+  ['a store', STORE],
+])('a scenario with %s gives the same report without its history', (name, text) => {
+  const [all, needed] = [experimentOf(text, 'all'), experimentOf(text, 'needed')];
+  expect(all.record.clients[0]!.operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
+  expect(needed.record.clients[0]!.operations).toHaveLength(OPERATIONS_SHOWN + 1);
+  expect(needed.report).toEqual(all.report);
+  if (name === 'an overload') expect(all.report.detail.outages).not.toEqual([]);
+});
+
+test.each([
+  'expect: [ linearizable(app) ]',
+  'observe: [ progress(app) within 1s ]',
+  'faults: [ { at: 2s, crash: db/1 } ]',
+])('the whole history is kept for %s', (more) => {
+  const { operations } = experimentOf(STORE + more, 'needed').record.clients[0]!;
+  expect(operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
+});
+
+test('a listener sees the simulated time advance, and does not change the run', () => {
+  const times: number[] = [];
+  const run = () => runOne(parsed(STORE), models, '1').summary;
+  expect(withClockListener(({ now }) => times.push(now), run)).toEqual(run());
+  expect(times.length).toBeGreaterThan(1);
+  expect(times[1]).toBeGreaterThan(times[0]!);
+});
