@@ -27,13 +27,13 @@ function foretell(): Measured {
     ...['--set', `duration=${SECONDS}s`, '--runs', '1', '--no-report', '--json'],
   ]);
   const { rows } = JSON.parse(stdout) as Result;
-  const latency = (name: string) =>
-    rows.find(({ metric, of }) => metric === name && of === 'shoppers')!.value!;
+  const latency = (share: number) =>
+    rows.find(({ quantile, of }) => quantile === share && of === 'shoppers')!.value!;
   return {
     cpuMs,
     requests: RATE_PER_S * (SECONDS - WARM_UP_S),
-    p50Ms: latency('p50'),
-    p99Ms: latency('p99'),
+    p50Ms: latency(0.5),
+    p99Ms: latency(0.99),
   };
 }
 

@@ -11,6 +11,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';
+import { diagramOf } from './diagram.js';
 import { disturbanceOf } from './disturbance.js';
 import { focusOf, simulateAndFollow } from './follow.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
@@ -97,7 +98,11 @@ export function runOne(
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
   const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const run = evaluate(scenario, models, record, options);
-  return withFocus ? { ...run, system: withFocus(focusOf(scenario, run.summary.evaluations, record)) } : run;
+  if (withFocus === undefined) return run;
+  const { metrics, evaluations: expectations } = run.summary;
+  const system = withFocus(focusOf(scenario, expectations, record));
+  const diagram = diagramOf(scenario, models, { record, metrics, expectations, system });
+  return { ...run, system: { ...system, diagram } };
 }
 
 function evaluate(scenario: Scenario, models: Models, record: RunRecord, options: RunOptions): FinishedRun {

@@ -37,7 +37,13 @@ clients: { app: { target: db, arrivals: poisson(700/s), operations: { read: 50%,
 test.each([
   ['failures', service('wait exponential(5ms), fail 20%', 'arrivals: poisson(500/s)')],
   ['simultaneous events', service('wait 4ms, fail 50%', 'arrivals: constant(500/s)')],
-  ['stalls', service('wait lognormal(p50=1ms, p99=60ms)', 'arrivals: poisson(400/s), timeout: 100ms')],
+  [
+    'stalls',
+    service(
+      'by chance: { 99.9%: [ wait 0.2ms ], 0.1%: [ wait 150ms ] }',
+      'arrivals: poisson(400/s), timeout: 100ms',
+    ).replace('threads: 4', 'threads: 1'),
+  ],
   ['an overload', service('wait 9ms', 'arrivals: poisson(500/s), timeout: 300ms, maxInFlight: 140')],
   ['no success', service('fail 100%', 'arrivals: poisson(400/s)')],
   ['a store', STORE],
@@ -46,7 +52,7 @@ test.each([
   expect(all.record.clients[0]!.operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
   expect(needed.record.clients[0]!.operations).toHaveLength(OPERATIONS_SHOWN + 1);
   expect(needed.report).toEqual(all.report);
-  if (name === 'an overload') expect(all.report.detail.outages).not.toEqual([]);
+  if (name === 'stalls') expect(all.report.detail.outages).not.toEqual([]);
 });
 
 test.each([
