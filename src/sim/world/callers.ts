@@ -183,6 +183,7 @@ export class Callers {
       tokens = tokens === undefined ? { [name]: token } : { ...tokens, [name]: token };
     }
     if (request.revocable !== undefined) this.undo.delete(id);
+    // Every reply has all fields, so that the code that reads replies sees only one V8 hidden class.
     const reply = {
       kind: 'reply',
       from: node.id,
@@ -195,10 +196,10 @@ export class Callers {
       duplicated,
       to: where?.to,
       routing: where?.routing,
+      failure: where?.failure,
+      meta: where?.meta,
+      code: where?.code,
     };
-    if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
-    if (where?.meta !== undefined) Object.assign(reply, { meta: where.meta });
-    if (where?.code !== undefined) Object.assign(reply, { code: where.code });
     this.world.send(node.id, request.from, reply);
   }
 

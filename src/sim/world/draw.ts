@@ -6,6 +6,7 @@ import type { Stream } from '../../kernel/random.js';
 import { wholeNs } from '../../kernel/time.js';
 import { type Distribution, lawOf } from '../../language/distributions/index.js';
 import type { Draw } from '../../model/params.js';
+import { ReadAhead } from './read-ahead.js';
 
 /** A compiled distribution, to be used with many streams. */
 export interface DrawFactory {
@@ -30,22 +31,33 @@ function compile(distribution: Distribution): DrawFactory {
   const of = (u: number) => Math.max(0, wholeNs(quantile(u)));
   if (distribution.kind === 'exponential')
     return { bind: exponential(distribution.mean), of, ofAll: undefined, constant: false };
-  return {
-    bind(stream) {
-      let bound: Stream | undefined;
-      return () => {
-        bound ??= stream();
-        return of(bound());
-      };
-    },
-    of,
-    ofAll:
-      quantiles &&
-      ((batch) => {
-        quantiles(batch);
-        for (let i = 0; i < batch.length; i++) batch[i] = Math.max(0, wholeNs(batch[i]!));
-      }),
-    constant: false,
+  const ofAll =
+    quantiles &&
+    ((batch: number[]) => {
+      quantiles(batch);
+      for (let i = 0; i < batch.length; i++) batch[i] = Math.max(0, wholeNs(batch[i]!));
+    });
+  return { bind: ofAll === undefined ? oneByOne(of) : inBatches(ofAll), of, ofAll, constant: false };
+}
+
+function oneByOne(of: DrawFactory['of']): DrawFactory['bind'] {
+  return (stream) => {
+    let bound: Stream | undefined;
+    return () => {
+      bound ??= stream();
+      return of(bound());
+    };
+  };
+}
+
+function inBatches(ofAll: (batch: number[]) => void): DrawFactory['bind'] {
+  return (stream) => {
+    const values = new ReadAhead(stream);
+    return () => {
+      const at = values.next();
+      if (at === 0) ofAll(values.batch);
+      return values.batch[at]!;
+    };
   };
 }
 

@@ -7,8 +7,7 @@
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
 import type { DrawFactory } from './draw.js';
-
-const BATCH_MAX = 64;
+import { ReadAhead } from './read-ahead.js';
 
 export class Sender {
   readonly duplicate: Stream;
@@ -25,8 +24,8 @@ export class Sender {
     this.duplicate = lazy('duplicate');
     this.secondLatency = lazy('duplicate latency');
     this.corrupt = lazy('corrupt');
-    this.forLatency = new ReadAhead(stream, 'latency');
-    this.forLoss = new ReadAhead(stream, 'loss');
+    this.forLatency = new ReadAhead(() => stream('latency'));
+    this.forLoss = new ReadAhead(() => stream('loss'));
   }
 
   /** The latency of the next message, in ns. */
@@ -49,31 +48,5 @@ export class Sender {
     for (let i = 0; i < batch.length; i++) this.latencies[i] = batch[i]!;
     draw.ofAll(this.latencies);
     this.convertedBy = draw;
-  }
-}
-
-/** Draws a stream's numbers in batches. Batches start small, so that little work is wasted on a rarely used stream. */
-class ReadAhead {
-  readonly batch = [Number.NaN];
-  private taken = 1;
-  private stream: Stream | undefined = undefined;
-
-  constructor(
-    private readonly named: (purpose: string) => Stream,
-    private readonly purpose: string,
-  ) {}
-
-  /** The index of the stream's next number in `batch`. */
-  next(): number {
-    if (this.taken === this.batch.length) this.refill();
-    return this.taken++;
-  }
-
-  private refill(): void {
-    this.stream ??= this.named(this.purpose);
-    const { batch, stream } = this;
-    if (batch.length < BATCH_MAX) batch.push(Number.NaN);
-    for (let i = 0; i < batch.length; i++) batch[i] = stream();
-    this.taken = 0;
   }
 }
