@@ -8,6 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { summary } from '../reports/pages/run-page.js';
 import { createExperiment } from '../src/experiment/experiment.js';
 import { runOne } from '../src/experiment/run-one.js';
 import { seedsOf } from '../src/experiment/simulate.js';
@@ -26,6 +27,7 @@ import {
   scenarioOf,
   textOf,
 } from './support/small-scenario.js';
+import { heightOf } from './support/terminal.js';
 
 /** Enough runs for a smoke test. The files specify more, for their users. */
 const RUNS = effort(1, 2);
@@ -80,21 +82,32 @@ describe.each(files)('%s', (file) => {
     const { scenario } = parsed;
     const runs = Math.min(few, scenario.runs);
     const seeds = seedsOf(scenario.seed, runs);
-    const experiment = createExperiment(scenario, models, { seeds, version: 'test', file });
+    const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
     // This repeats the displayed run with the other event queue, and throws if the two runs differ.
-    return experiment.conclude().result;
+    return experiment.conclude().report;
   });
 
   test('has the stated verdict, and the same result when run again', () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
-    const result = asWritten();
+    const { result } = asWritten();
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
     });
     // The output of `--json` matches its schema.
     expect(validate(schema, JSON.parse(JSON.stringify(result)), schema.$defs.result)).toEqual([]);
+  });
+
+  test('prints at most 25 lines if it passes, and at most 40 otherwise', () => {
+    const report = asWritten();
+    const written = { report: `out/${file}/seed-1-runs-1-01234567/report.html` };
+    const output = summary(
+      { ...report, result: { ...report.result, files: written } },
+      { width: 80, color: false },
+    );
+    expect(heightOf(output)).toBeLessThanOrEqual(report.result.verdict === 'pass' ? 25 : 40);
+    expect(output).not.toMatch(/undefined|NaN|more warning/);
   });
 
   const swept = full.ok ? full.sweep : [];
@@ -107,7 +120,7 @@ describe.each(files)('%s', (file) => {
       const at = { ...fewer, ...settings };
       const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
       const { verdict, reasons } =
-        isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
+        isAsWritten && few <= parsed.scenario.runs ? asWritten().result : pointOf(file, at, { runs: few });
       expect({ verdict, reasons }).toEqual(
         OVERLOADED.includes(file) && settings === ends[1]
           ? { verdict: 'fail', reasons: [expect.stringContaining('grows without bound')] }

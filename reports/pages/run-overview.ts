@@ -16,6 +16,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const { text: answer, reason, rest = '' } = answerOf(data);
   const { failure } = detail;
   const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
+  const context = (verdict === 'fail' && failure?.context) || '';
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
@@ -28,7 +29,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     warnings: warningsOf(data, reason).map(sentence),
     checks: checksOf(data),
     numbers: clientTable(data),
-    findings: findingsOf(data, isAdvice ? '' : (isWitnessed && failure.context) || rest),
+    findings: findingsOf(data, isAdvice ? '' : (isWitnessed && context) || rest || context),
     steps: isAdvice ? [remark('Next', rest)] : stepsOf(data),
     basis: basisOf(result),
     rerun: detail.rerun,

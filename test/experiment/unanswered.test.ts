@@ -62,7 +62,7 @@ test('the summary says where to find the rows that do not fit in the terminal', 
   const shown = (files: Readonly<Record<string, string>>) => {
     const text = summary(
       { ...data, result: { ...data.result, expectations, files } },
-      { width: 80, color: false },
+      { width: 80, color: false, verbose: true },
     );
     return /and .* more rows, in (.*)/.exec(text)?.[1];
   };

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { PASSES } from '../../../src/experiment/hunt/candidates.js';
 import { followed, hopsOf, scenarioWith, service } from '../../sim/spans/followed.js';
-import { foretellIn } from '../../support/foretell.js';
+import { verboseForetellIn } from '../../support/foretell.js';
 import { models } from '../../support/small-scenario.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-messaging-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const foretell = foretellIn(folder);
+const foretell = verboseForetellIn(folder);
 
 function outputOf(...args: string[]): string {
   const { status, stdout, stderr } = foretell(...args);
@@ -28,7 +28,7 @@ function run(params: object, rest: object = {}): string {
     join(folder, 'q.yaml'),
     JSON.stringify({ duration: '3s', nodes: nodes(params), clients, ...rest }),
   );
-  return outputOf('run', 'q.yaml', '--jobs', '1', '--no-report');
+  return outputOf('run', 'q.yaml', '--jobs', '1', '--no-report', '--history');
 }
 
 test.each([{ priorities: ['mial'] }, { measuredOperations: 'mial' }])('%j is rejected', (params) => {
