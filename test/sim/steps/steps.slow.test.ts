@@ -278,6 +278,33 @@ test('repeat runs its steps again, each time as a separate operation', () => {
   expect(idsOf(db.got).size).toBe(db.got.length);
 });
 
+test('nested, empty and concurrent repetitions each run their full count, then the next step follows', () => {
+  const time = (steps: string) => serve(steps).ms[0];
+  expect(time('[ repeat 2: [ repeat 3: [ wait 1ms ], wait 10ms ], wait 100ms ]')).toBe(126);
+  expect(time('[ repeat 3: [], wait 1ms ]')).toBe(1);
+  expect(time('[ repeat 2: [ together: [ repeat 3: [ wait 2ms ], repeat 5: [ wait 1ms ] ] ] ]')).toBe(12);
+});
+
+test('a failed call ends a repetition, and the repetition starts from the beginning the next time', () => {
+  const db = server((request, ctx) =>
+    request.f === 'write' ? ctx.fail(request, 'full') : ctx.ok(request, 1),
+  );
+  const inner = 'repeat 3: [ wait 1ms, call db.write ], if failed: [ wait 10ms ]';
+  expect(serve(`[ repeat 2: [ ${inner} ] ]`, { db }).ms[0]).toBe(22);
+  // `first` abandons the repetition after its first round. The next round of the outer step must not continue it.
+  const abandoned = 'first 1 of: [ wait 3ms, repeat 2: [ wait 2ms ] ]';
+  expect(serve(`[ repeat 2: [ ${abandoned} ] ]`).ms[0]).toBe(6);
+});
+
+test('only threads and limited cores have metrics', () => {
+  const resources = (params: string) =>
+    serve('[ compute 1ms, wait 1ms ]', { params })
+      .record.stations.filter(({ group }) => group === 'api')
+      .map(({ resource }) => resource);
+  expect(resources('')).toEqual(['threads']);
+  expect(resources('cores: 2,')).toEqual(['threads', 'cores']);
+});
+
 describe('chance', () => {
   const many = 'constant(500/s)';
 
