@@ -46,7 +46,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ['Recovery', isOfLoad && recovery?.text],
     ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
     ['Slowest', isOfLoad && saturated === undefined && impact?.kind !== 'failed' && slowestText(result)],
-    ['Measured', !isFailed && measuresText(data)],
+    ['Measured', (!isFailed || !isOfLoad) && measuresText(data)],
   ];
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
   // Whoever asks for the sensitivity wants to see it, but not instead of the cause of a failure.

@@ -56,7 +56,9 @@ export function assumptionsOf(
 function networkText({ network }: Scenario): string {
   const { length } = network.links;
   const { latency, ...rest } = printLink(network);
-  const own = entriesOf(rest).filter(([name, value]) => value !== '0' && value !== LINK_DEFAULTS[name as keyof typeof rest]);
+  const own = entriesOf(rest).filter(
+    ([name, value]) => value !== '0' && value !== LINK_DEFAULTS[name as keyof typeof rest],
+  );
   const links = length === 0 ? '' : `; ${formatCount(length, 'link rule')} with other values`;
   return inline({ latency, ...Object.fromEntries(own) }) + links;
 }

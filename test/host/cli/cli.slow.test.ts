@@ -272,7 +272,9 @@ test('the service template runs without edits, and recovers from its fault', () 
   const { status, stdout } = foretell('run', 'shop.yaml', '--runs', '1', '--no-report');
   expect(stdout).toContain('✓ recovers(users) within 10s');
   expect(stdout).not.toContain('wait mean');
-  expect(foretell('run', 'shop.yaml', '--runs', '1', '--no-report', '--verbose').stdout).toContain('wait mean');
+  expect(foretell('run', 'shop.yaml', '--runs', '1', '--no-report', '--verbose').stdout).toContain(
+    'wait mean',
+  );
   expect(status).toBe(0);
 });
 

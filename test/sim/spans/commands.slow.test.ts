@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { systemCharts } from '../../../reports/charts/system.js';
 import { createRenderer } from '../../../reports/pages/render.js';
-import { htmlText } from '../../support/report-text.js';
 import { verboseForetellIn } from '../../support/foretell.js';
+import { htmlText } from '../../support/report-text.js';
 import { followed, service, station, users } from './followed.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-spans-'));
@@ -37,10 +37,9 @@ test('the timeline shows when health checks remove and restore a server', () => 
   const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
   writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
   foretell('run', 'checks.yaml');
-  expect(htmlText(read('out/checks/latest/report.html')).match(/(?<=in rotation at a\/1 changed ).*/g)).toEqual([
-    'from 2 to 1.',
-    'from 1 to 2.',
-  ]);
+  expect(
+    htmlText(read('out/checks/latest/report.html')).match(/(?<=in rotation at a\/1 changed ).*/g),
+  ).toEqual(['from 2 to 1.', 'from 1 to 2.']);
 });
 
 test('sweep and compare show each variant, independently of the thread that ran it', () => {
