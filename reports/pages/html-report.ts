@@ -6,24 +6,13 @@
  * policy. Lists and pictures outside the collapsed sections are limited, so that the length of the report is too.
  */
 
-import { formatCount } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
-import { short } from '../charts/text.js';
 import { escapeHtml, POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
-import {
-  type Check,
-  checkText,
-  distinctLabels,
-  type Overview,
-  type Remark,
-  SIGNS,
-  withUnitsJoined,
-} from './overview.js';
+import { writeSummary } from './html-summary.js';
 import { type Block, type ChartBlock, capped, type ResultPage, shownOn, table, titled } from './page.js';
 
-/** Limits that keep the overview on one screen. */
-const SHOWN_MAX = { checks: 6, findings: 3, rows: 12, charts: 3, characters: 330 };
+const SHOWN_MAX = { rows: 12, charts: 3 };
 
 /** The ratio of height to width above which a chart leaves no room for a table below it. */
 const TALL = 0.8;
@@ -61,7 +50,7 @@ export function writeHtml(
     '<body>',
     '<main>',
     '<section class="overview">',
-    `<div class="summary">${summary(title, overview, isLeft ? numbersTable : '')}</div>`,
+    `<div class="summary">${writeSummary(title, overview, isLeft ? numbersTable : '')}</div>`,
     proof === '' ? '' : `<div class="proof">${proof}</div>`,
     '</section>',
     diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
@@ -78,46 +67,10 @@ export function writeHtml(
   ].join('\n');
 }
 
-function summary(title: string, overview: Overview, numbers: string): string {
-  const { question, verdict, answer, warnings, checks, findings, steps, basis } = overview;
-  const label = verdict ?? 'answer';
-  const more = checks.length - SHOWN_MAX.checks;
-  const remarks = distinctLabels([...findings.slice(0, SHOWN_MAX.findings), ...steps]);
-  return [
-    `<h1>${escapeHtml(title)}</h1>`,
-    question === '' ? '' : `<p class="question">${escapeHtml(question)}</p>`,
-    `<section class="verdict ${label}"><p><strong>${label}</strong> ${brief(answer)}</p></section>`,
-    warnings.length === 0 ? '' : `<div class="warnings">${warnings.map(warning).join('')}</div>`,
-    checks.length === 0
-      ? ''
-      : `<ul class="checks" aria-label="Expectations">${checks.slice(0, SHOWN_MAX.checks).map(check).join('')}</ul>`,
-    more > 0 ? `<p class="note">The details below list ${formatCount(more, 'more expectation')}.</p>` : '',
-    remarks.length === 0 ? '' : `<dl class="remarks">${remarks.map(remark).join('')}</dl>`,
-    numbers,
-    `<p class="note">Based on ${escapeHtml(basis)}.</p>`,
-  ].join('\n');
-}
-
 function aspectOf({ svg }: ChartBlock): number {
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
   return Number(height) / Number(width);
 }
-
-/** Shortens a long text at the end of a sentence, if it has one. */
-function brief(text: string): string {
-  const cut = short(text, SHOWN_MAX.characters);
-  const end = cut === text ? -1 : cut.lastIndexOf('. ');
-  return escapeHtml(withUnitsJoined(end < 0 ? cut : cut.slice(0, end + 1), '\u00a0'));
-}
-
-const warning = (text: string): string => `<p><b>Warning:</b> ${escapeHtml(text)}</p>`;
-
-const check = (each: Check): string =>
-  `<li><b class="sign ${each.verdict}" role="img" aria-label="${each.verdict}">${SIGNS[each.verdict]}</b>` +
-  `<code>${brief(checkText(each))}</code><span>${brief(each.observed)}</span></li>`;
-
-const remark = ({ label, text, isCommand }: Remark): string =>
-  `${label === '' ? '' : `<dt>${escapeHtml(label)}</dt>`}<dd>${isCommand ? `<code>${escapeHtml(text)}</code>` : brief(text)}</dd>`;
 
 /** Removes the charts that the report has already shown. */
 const without = (charts: ReadonlySet<string | undefined>, blocks: readonly Block[]): Block[] =>

@@ -11,6 +11,7 @@ import { seconds } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { command, type Remark, remark } from './overview.js';
 import { sensitivityRemarks } from './sensitivity.js';
+import { clientNames } from './stations.js';
 
 const FAULTS_MAX = 3;
 const MEASURES_MAX = 2;
@@ -28,6 +29,11 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const isFailed = verdict === 'fail';
   // Utilisation and latency do not explain a violation of correctness.
   const isOfLoad = !isFailed || !isViolation(data);
+  const isOfLatency =
+    result.expectations.length === 0 ||
+    result.expectations.some(
+      ({ metric }) => metric?.unit === 'ms' && clientNames(result.rows).includes(metric.row.of),
+    );
   const planned = firstFew(
     faults.map(({ text }) => text),
     FAULTS_MAX,
@@ -41,11 +47,15 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
         `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`,
     ],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
+    ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
     ['Bottleneck', isOfLoad && saturated && since(saturated)],
     ['Impact', isOfLoad && impact && since(impact)],
     ['Recovery', isOfLoad && recovery?.text],
     ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
-    ['Slowest', isOfLoad && saturated === undefined && impact?.kind !== 'failed' && slowestText(result)],
+    [
+      'Slowest',
+      isOfLoad && saturated === undefined && impact?.kind !== 'failed' && isOfLatency && slowestText(result),
+    ],
     ['Measured', (!isFailed || !isOfLoad) && measuresText(data)],
   ];
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));

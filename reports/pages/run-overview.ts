@@ -50,7 +50,8 @@ function warningsOf({ result }: ReportData, answered: string | undefined): strin
       !expectations.some((each) => isReasonOf(each, text)) &&
       !unsteady.some((each) => subjectOf(each) === subjectOf(text)),
   );
-  return [...others, ...unsteady];
+  const isAnswered = (text: string) => text.toLowerCase() === `${answered?.toLowerCase()}.`;
+  return [...others, ...unsteady.filter((text) => !isAnswered(text))];
 }
 
 function checksOf(data: ReportData): Check[] {
@@ -90,8 +91,7 @@ function clientTable({ result: { rows, faults } }: ReportData): Overview['number
   const clients = clientNames(rows);
   if (clients.length === 0) return undefined;
   const hasOutage =
-    faults.length > 0 &&
-    clients.some((client) => (clientMetric(rows, client, 'availability')?.value ?? 1) < 1);
+    faults.length > 0 && clients.some((client) => clientMetric(rows, client, 'worst outage')?.value);
   const body = clients.map((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
     const rate = of('throughput')?.value;

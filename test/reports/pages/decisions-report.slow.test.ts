@@ -35,7 +35,7 @@ test('a sweep shows question, verdict and answer first, then charts, points and 
     '## Points',
     '## Reproduce',
     'foretell sweep scenarios/queueing/example.yaml --set clients.users.arrivals=10/s,20/s',
-    'b7c09d2e41f3a865',
+    '| digest | b7c09d2e41f3a865 |',
   ].map((part) => text.indexOf(part));
   expect(order).not.toContain(-1);
   expect([...order].sort((a, b) => a - b)).toEqual(order);

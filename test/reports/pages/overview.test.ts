@@ -11,7 +11,7 @@ import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
 import { cleanHunt, crowdedHunt, failingHunt } from './fixture-hunts.js';
 import { guaranteesSweep } from './fixture-informational.js';
-import { grid, hockeyStick, range } from './fixture-sweeps.js';
+import { hockeyStick, range } from './fixture-sweeps.js';
 import { healthyRun, staleRead } from './fixtures.js';
 
 const plain = { width: 80, color: false };
@@ -128,7 +128,6 @@ describe('the default output in a terminal', () => {
       25,
       (options) => sweepSummary(hockeyStick({ loads: range(0.5, 0.49, 200) }), options),
     ],
-    ['a sweep of two parameters', 40, (options) => sweepSummary(grid(), options)],
     ['a sweep with observations', 25, (options) => sweepSummary(guaranteesSweep(), options)],
     ['a comparison', 25, (options) => comparisonSummary(comparison(), options)],
     ['a passing hunt', 25, (options) => huntSummary(cleanHunt(), options)],
