@@ -27,6 +27,7 @@ import {
   unevaluatedTexts,
 } from '../charts/sizing.js';
 import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { checkTable } from './check-table.js';
 import { comparisonOverview, sizingOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import {
@@ -53,9 +54,10 @@ const REASONS_MAX = 2;
 
 export function composeComparison(result: ComparisonResult, drawn: Drawn): ResultPage {
   const differing = result.rows.filter(({ verdict }) => verdict === 'lower' || verdict === 'higher').length;
+  const overview = comparisonOverview(result, drawn);
   return {
     title: result.scenario,
-    overview: comparisonOverview(result, drawn),
+    overview,
     blocks: [
       ...question(result),
       {
@@ -70,6 +72,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Resul
         ],
       },
       sides(result),
+      ...titled('Expectations', 'expectations', checkTable(overview.checks)),
       ...sensitivityBlocks(result.sensitivity),
       ...chartBlocks(drawn),
       ...systemVariants(variantsOfComparison(result), drawn),

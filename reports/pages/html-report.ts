@@ -30,7 +30,7 @@ export function writeHtml(
   // The table goes into the column that has more room.
   const isLeft = lead !== undefined && aspectOf(lead) > TALL;
   const proof = writeBlocks(lead ? [lead] : []) + (isLeft ? '' : numbersTable);
-  const rows = assumptions.map(({ topic, text }) => [topic, text]);
+  const rows = assumptions.map(({ topic, text, settings = '' }) => [topic, `${text} ${settings}`.trim()]);
   const assumed = titled(
     'Assumptions',
     'assumptions',

@@ -62,7 +62,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
       ...conditionBlocks(result),
       ...requiredBlocks(result),
       ...faultBlocks(result),
-      ...only('pages', titled('Expectations checked', 'expectations', expectations(result))),
+      ...titled('Expectations checked', 'expectations', expectations(result)),
       ...reproduceHunt(result, seedsText(result)),
     ],
   };

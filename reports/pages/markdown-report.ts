@@ -3,9 +3,10 @@
  * assumptions, and how to reproduce it.
  */
 import type { Assumption } from '../../src/analysis/results/assumption.js';
-import { escapeMarkdown, writeBlocks } from './markdown.js';
-import { checkText, type Remark, stopped } from './overview.js';
-import { type Block, capped, paragraph, type ResultPage, table, verdictCell } from './page.js';
+import { checkTable } from './check-table.js';
+import { escapeMarkdown, inlineCode, writeBlocks } from './markdown.js';
+import { type Remark, stopped } from './overview.js';
+import { type Block, capped, paragraph, type ResultPage } from './page.js';
 
 const PICTURES_MAX = 3;
 const FINDINGS_MAX = 4;
@@ -13,7 +14,6 @@ const ROWS_MAX = 40;
 
 export function writeMarkdown({ title, overview }: ResultPage, assumptions: readonly Assumption[]): string {
   const { question, verdict, answer, warnings, checks, numbers, findings, steps, charts, diagram } = overview;
-  const rows = checks.map((check) => [checkText(check), verdictCell(check.verdict), check.observed]);
   const pictures = [...charts.slice(0, 1), ...(diagram ? [diagram] : []), ...charts.slice(1)];
   const commands = steps.filter(({ isCommand }) => isCommand);
   const remarks = [...findings.slice(0, FINDINGS_MAX), ...steps.filter(({ isCommand }) => !isCommand)];
@@ -22,14 +22,11 @@ export function writeMarkdown({ title, overview }: ResultPage, assumptions: read
     question === '' ? '' : labelled('Question', question),
     labelled(verdict === undefined ? 'Answer' : `Answer (${verdict.toUpperCase()})`, answer),
     ...warnings.map((text) => `> ${labelled('Warning', text)}`),
-    writeBlocks([
-      ...capped(table(['Expectation', 'Verdict', 'Observed'], rows), ROWS_MAX),
-      ...(numbers ? capped(numbers.table, ROWS_MAX) : []),
-    ]),
+    writeBlocks([...checkTable(checks), ...(numbers ? capped(numbers.table, ROWS_MAX) : [])]),
     remarks.map(({ label, text }) => `- ${labelled(label, text)}`).join('\n'),
     writeBlocks(pictures.slice(0, PICTURES_MAX)),
     assumptions.length === 0 ? '' : '### Assumptions',
-    assumptions.map(({ topic, text }) => `- ${labelled(topic, stopped(text))}`).join('\n'),
+    assumptions.map(assumed).join('\n'),
     '### How to reproduce',
     writeBlocks([
       paragraph(`The result is based on ${overview.basis}.`),
@@ -42,5 +39,9 @@ export function writeMarkdown({ title, overview }: ResultPage, assumptions: read
 
 const labelled = (label: string, text: string): string =>
   `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
+
+const assumed = ({ topic, text, settings }: Assumption): string =>
+  `- ${labelled(topic, settings === undefined ? stopped(text) : text)}`.trimEnd() +
+  (settings === undefined ? '' : ` ${inlineCode(settings)}`);
 
 const code = ({ label, text }: Remark): Block => ({ kind: 'code', about: label, text });

@@ -71,10 +71,18 @@ function box(label: string, text: string, more: readonly string[]): string {
   return [first, ...(items.length > 0 ? ['>', ...items] : [])].join('\n');
 }
 
-/** A fenced code block; its fence is longer than any run of backticks inside. */
+/** A fence of at least `least` backticks that is longer than any run of backticks in the text. */
+const fenceFor = (text: string, least: number): string =>
+  '`'.repeat((text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length + 1), least));
+
+export function inlineCode(text: string): string {
+  const fence = fenceFor(text, 1);
+  const space = fence.length > 1 ? ' ' : '';
+  return fence + space + printable(text).replace(/\s+/g, ' ') + space + fence;
+}
+
 function fenced(text: string): string {
-  const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
-  const fence = '`'.repeat(Math.max(3, longest + 1));
+  const fence = fenceFor(text, 3);
   return `${fence}\n${printable(text)}\n${fence}`;
 }
 

@@ -5,6 +5,7 @@ import type { Verdict } from '../../src/analysis/verdict.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
 import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
 import { counted } from '../charts/text.js';
+import { checkTable } from './check-table.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { basisOf } from './overview.js';
@@ -47,11 +48,12 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
   const informational = informationalTables(result);
   const points = pointTables(result);
   const outcome = verdict(result);
+  const overview = sweepOverview(result, found, outcome);
   return {
     title: result.scenario,
     overview: {
       question: questionText(result, fixedSettings(result)),
-      ...sweepOverview(result, found, outcome),
+      ...overview,
       ...{ basis: basisOf(result), rerun: result.rerun, files: result.files, charts: drawn.charts },
     },
     blocks: [
@@ -59,6 +61,7 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
       outcome,
       ...(result.unlisted === undefined ? [] : [coarser(result)]),
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
+      ...titled('Expectations', 'expectations', checkTable(overview.checks)),
       ...informational,
       ...chartBlocks(drawn),
       ...systemVariants(variantsOfSweep(result), drawn),

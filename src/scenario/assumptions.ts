@@ -31,7 +31,7 @@ export function assumptionsOf(
       : [{ topic: 'Varied', text: `${varied}. The other entries describe the scenario file.` }]),
     ...clients.map((group) => {
       const { history: _, object: __, ...tree } = clientTree(group, duration);
-      return { topic: `Load from ${group.name}`, text: inline(tree) };
+      return { topic: `Load from ${group.name}`, text: '', settings: inline(tree) };
     }),
     ...nodes.map((group) => {
       const model = models.get(group.model);
@@ -41,10 +41,12 @@ export function assumptionsOf(
       const changed = entriesOf(params).filter(
         ([name, value]) => !entriesOf(defaults).some((each) => inline(each) === inline([name, value])),
       );
-      const settings = inline({ ...Object.fromEntries(changed), ...rest }) || 'default parameters';
-      return { topic: `Nodes of ${group.name}`, text: `${group.count} × ${group.model}; ${settings}` };
+      const settings = inline({ ...Object.fromEntries(changed), ...rest });
+      const text = `${group.count} × ${group.model} with`;
+      const topic = `Nodes of ${group.name}`;
+      return settings === '' ? { topic, text: `${text} default parameters` } : { topic, text, settings };
     }),
-    { topic: 'Network', text: networkText(scenario) },
+    networkOf(scenario),
     { topic: 'Faults', text: faultsText(scenario) },
     { topic: 'Duration', text: durationText(scenario) },
     ...used.flatMap(({ name, leavesOut }) =>
@@ -53,14 +55,14 @@ export function assumptionsOf(
   ];
 }
 
-function networkText({ network }: Scenario): string {
+function networkOf({ network }: Scenario): Assumption {
   const { length } = network.links;
   const { latency, ...rest } = printLink(network);
   const own = entriesOf(rest).filter(
     ([name, value]) => value !== '0' && value !== LINK_DEFAULTS[name as keyof typeof rest],
   );
-  const links = length === 0 ? '' : `; ${formatCount(length, 'link rule')} with other values`;
-  return inline({ latency, ...Object.fromEntries(own) }) + links;
+  const text = length === 0 ? '' : `${formatCount(length, 'link rule')}, and for all other links`;
+  return { topic: 'Network', text, settings: inline({ latency, ...Object.fromEntries(own) }) };
 }
 
 const faultsText = ({ faults }: Scenario): string =>

@@ -3,5 +3,8 @@
 export interface Assumption {
   /** What the assumption is about, such as `Load from users` or `Faults`. */
   readonly topic: string;
+  /** May be empty if there are settings. */
   readonly text: string;
+  /** Values in the notation of scenario files, which continue the text. */
+  readonly settings?: string;
 }

@@ -281,9 +281,10 @@ test.each([
   ['p90(jobs.done) < 50ms', 'expectation'],
   ['availability(users) < 50%', 'throughput'],
 ])('the first chart of a run that fails %s is %s', (bound, chart) => {
-  const page = report(queue(15, 'p50(users) < 1s', bound));
-  expect(/charts\/([\w-]+)\.svg/.exec(page)![1]).toBe(chart);
-  expect(page.split(`charts/${chart}.svg`)).toHaveLength(2);
+  report(queue(15, 'p50(users) < 1s', bound));
+  const page = readFileSync(join(dirname(write('')), 'out/design/latest/report.html'), 'utf8');
+  expect(/<figure id="([\w-]+)"/.exec(page)![1]).toBe(chart);
+  expect(page.split(`<figure id="${chart}"`)).toHaveLength(2);
 });
 
 test('the chart of the backlog shows the bound on the lag, and names it in the title only if it fails', () => {

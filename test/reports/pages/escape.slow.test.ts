@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { escapeHtml } from '../../../reports/pages/html.js';
 import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
-import { escapeMarkdown } from '../../../reports/pages/markdown.js';
+import { escapeMarkdown, inlineCode } from '../../../reports/pages/markdown.js';
 import { addressOf } from '../../../reports/pages/page.js';
 import { printable } from '../../../reports/pages/printable.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
@@ -73,6 +73,7 @@ test('HTML escaping covers the five special characters, and replaces control cha
 });
 
 test('Markdown escaping prevents markup, links, table cells and lists', () => {
+  expect(inlineCode('a`\n\n<b>')).toBe('`` a` <b> ``');
   expect(escapeMarkdown('a|b')).toBe('a\\|b');
   expect(escapeMarkdown('*x* _y_ `z`')).toBe('\\*x\\* \\_y\\_ \\`z\\`');
   expect(escapeMarkdown('![a](b)')).toBe('\\!\\[a\\](b)');

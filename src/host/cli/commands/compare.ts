@@ -81,8 +81,8 @@ export async function compare(a: string, b: string | undefined, options: Compare
 /** The assumptions of both designs. One that only one design has is marked with the design's letter. */
 function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
   const [a, b] = [assumptionsOf(loaded[0]), assumptionsOf(loaded[1])];
-  const isIn = (all: readonly Assumption[], { topic, text }: Assumption) =>
-    all.some((each) => each.topic === topic && each.text === text);
+  const isIn = (all: readonly Assumption[], { topic, text, settings }: Assumption) =>
+    all.some((each) => each.topic === topic && each.text === text && each.settings === settings);
   const own = (letter: string, all: readonly Assumption[], others: readonly Assumption[]) =>
     all
       .filter((each) => !isIn(others, each))
