@@ -31,6 +31,8 @@ const printLine = (line: string): void =>
 /** With fewer runs than this, starting threads costs more time than it saves. */
 const MIN_RUNS_FOR_THREADS = 4;
 
+const DUPLICATE_SIGNAL_MS = 200;
+
 /** Whether this process has received Ctrl-C. */
 let interrupted = false;
 
@@ -64,8 +66,11 @@ export async function withRunner<T>(
   const isStopped = () => interrupted || performance.now() >= deadline;
   const line = progressLine({ logProgress });
   const onInterrupt = () => {
-    if (interrupted) process.exit(EXIT.interrupted);
     interrupted = true;
+    // Under npx, one Ctrl-C arrives twice: from the terminal and from npm. Wait for the duplicate, and discard it.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, DUPLICATE_SIGNAL_MS);
+    // Without a handler, the second Ctrl-C ends the process even while this thread is busy.
+    process.off('SIGINT', onInterrupt);
   };
   // A model that calls `process.exit(0)` in this thread would otherwise look like success.
   const onExit = (code: number) => {

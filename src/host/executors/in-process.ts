@@ -1,6 +1,6 @@
 /** Executes runs one after the other in this thread. */
 import { setImmediate } from 'node:timers/promises';
-import { runInNewContext } from 'node:vm';
+import { type Context, createContext, runInContext } from 'node:vm';
 import { type RunOptions, runJob } from '../../experiment/run-one.js';
 import { dropped, type Executor, type Job } from '../../experiment/runs.js';
 import { withClockListener } from '../../experiment/simulate/clock-listener.js';
@@ -11,11 +11,12 @@ export interface InProcess extends Executor {
   readonly running: Job | undefined;
 }
 
-/** If a run takes less time than this, the next one is not made interruptible, which would cost a millisecond. */
+/** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
 const SHORT_RUN_MS = 200;
 const ABANDONED = Symbol('the run was abandoned');
 
 export function createInProcess(options: RunOptions): InProcess {
+  let lastPoint: Job['point'] | undefined;
   let running: Job | undefined;
   let areRunsShort = false;
   return {
@@ -30,6 +31,8 @@ export function createInProcess(options: RunOptions): InProcess {
         if (isOver?.()) throw ABANDONED;
       });
       const run = () => runJob(job.point, job.seed, options);
+      areRunsShort &&= job.point === lastPoint;
+      lastPoint = job.point;
       running = job;
       try {
         return withClockListener(listener, areRunsShort ? run : () => interruptible(run));
@@ -46,10 +49,14 @@ export function createInProcess(options: RunOptions): InProcess {
   };
 }
 
+let context: Context | undefined;
+
 /** Abandons the work on Ctrl-C. An ordinary signal handler would not be called until the work returns. */
 function interruptible<T>(work: () => T): T {
+  context ??= createContext();
+  context.work = work;
   try {
-    return runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false });
+    return runInContext('work()', context, { breakOnSigint: true, displayErrors: false });
   } catch (error) {
     if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED')
       throw error;
