@@ -19,7 +19,7 @@ const [TIMEOUT, ATTEMPTS, FAILURE_RATE] = [1000, 2, 0.01];
 const Z99 = 2.3263478740408408;
 const [DATABASE_P50, DATABASE_SIGMA] = [6, Math.log(40 / 6) / Z99];
 const [PAYMENT_P50, PAYMENT_SIGMA] = [80, Math.log(600 / 80) / Z99];
-/** The maximum number of requests in progress. */
+/** The maximum number of requests in progress; a power of two. */
 const REQUESTS_MAX = 4096;
 /** The histogram has buckets of 0.1 ms. The last one counts failures and latencies above 5 s. */
 const [BUCKETS_PER_MS, BUCKETS] = [10, 50_000];
@@ -33,6 +33,7 @@ export function ordersLoop(seconds: number, threads = 32): Latencies {
   const random = xorshift();
   const normal = normalDraws(random);
   const heap = new Heap();
+  const links = new Fifo();
   const began = new Float64Array(REQUESTS_MAX);
   const serverOf = new Uint8Array(REQUESTS_MAX);
   const attempts = new Uint8Array(REQUESTS_MAX);
@@ -44,21 +45,22 @@ export function ordersLoop(seconds: number, threads = 32): Latencies {
   const histogram = new Uint32Array(BUCKETS);
   let free = 0;
   let arrivals = 0;
-  heap.push(0, ARRIVAL);
-  while (heap.size > 0) {
-    const now = heap.times[0]!;
-    const event = heap.pop();
+  // V8 optimises a function better than the body of a loop that is already running.
+  const step = () => {
+    const isMessage = links.size > 0 && (heap.size === 0 || links.times[links.head]! <= heap.times[0]!);
+    const now = isMessage ? links.times[links.head]! : heap.times[0]!;
+    const event = isMessage ? links.pop() : heap.pop();
     const kind = event & 15;
     const request = event >> 4;
     const server = serverOf[request]!;
     const base = event - kind;
     if (kind === ARRIVAL) {
-      if (now >= seconds * 1000) continue;
+      if (now >= seconds * 1000) return;
       if (free === REQUESTS_MAX) throw new Error('too many requests are in progress');
       began[free] = now;
       serverOf[free] = arrivals++ % SERVERS;
       attempts[free] = 1;
-      heap.push(now + LINK, free * 16 + AT_API);
+      links.push(now + LINK, free * 16 + AT_API);
       free = next[free]!;
       heap.push(now - Math.log(random()) / RATE_PER_MS, ARRIVAL);
     } else if (kind === AT_API && idle[server]! > 0) {
@@ -70,7 +72,7 @@ export function ordersLoop(seconds: number, threads = 32): Latencies {
       else next[last[server]!] = request;
       last[server] = request;
     } else if (kind === COMPUTED || kind === QUERIED || kind === FROM_DATABASE) {
-      heap.push(now + LINK, event + 1);
+      links.push(now + LINK, event + 1);
     } else if (kind === AT_DATABASE) {
       heap.push(now + DATABASE_P50 * Math.exp(DATABASE_SIGMA * normal()), base + QUERIED);
     } else if (kind === AT_PAYMENTS) {
@@ -79,11 +81,11 @@ export function ordersLoop(seconds: number, threads = 32): Latencies {
       if (wait + 2 * LINK < TIMEOUT) heap.push(now + wait, base + CHARGED);
       else heap.push(now - LINK + TIMEOUT, base + NOT_PAID);
     } else if (kind === CHARGED) {
-      heap.push(now + LINK, base + (random() < FAILURE_RATE ? NOT_PAID : PAID));
+      links.push(now + LINK, base + (random() < FAILURE_RATE ? NOT_PAID : PAID));
     } else if (kind === NOT_PAID && attempts[request]!++ < ATTEMPTS) {
-      heap.push(now + LINK, base + AT_PAYMENTS);
+      links.push(now + LINK, base + AT_PAYMENTS);
     } else if (kind === PAID || kind === NOT_PAID) {
-      heap.push(now + LINK, base + (kind === PAID ? SUCCESS : FAILURE));
+      links.push(now + LINK, base + (kind === PAID ? SUCCESS : FAILURE));
       const waiting = first[server]!;
       if (waiting < 0) idle[server]!++;
       else {
@@ -96,7 +98,9 @@ export function ordersLoop(seconds: number, threads = 32): Latencies {
       next[request] = free;
       free = request;
     }
-  }
+  };
+  heap.push(0, ARRIVAL);
+  while (heap.size > 0 || links.size > 0) step();
   return latenciesOf(histogram);
 }
 
@@ -127,6 +131,27 @@ function normalDraws(random: () => number): () => number {
       return u * scale;
     }
   };
+}
+
+/** All messages have the same latency, so a ring buffer keeps them in order. */
+class Fifo {
+  readonly times = new Float64Array(REQUESTS_MAX);
+  private readonly events = new Int32Array(REQUESTS_MAX);
+  head = 0;
+  size = 0;
+
+  push(time: number, event: number): void {
+    const i = (this.head + this.size++) & (REQUESTS_MAX - 1);
+    this.times[i] = time;
+    this.events[i] = event;
+  }
+
+  pop(): number {
+    const event = this.events[this.head]!;
+    this.head = (this.head + 1) & (REQUESTS_MAX - 1);
+    this.size--;
+    return event;
+  }
 }
 
 /** A binary heap of events in typed arrays. Each request has one pending event, and so has the next arrival. */

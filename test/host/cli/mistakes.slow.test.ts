@@ -106,11 +106,13 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
     cwd: folder,
     env: QUIET,
   });
-  let [stdout, sent] = ['', false];
+  let [stdout, requests, sent] = ['', 0, false];
   child.stdout.on('data', (data) => {
     stdout += data;
   });
-  child.stderr.on('data', () => {
+  child.stderr.on('data', (dots) => {
+    requests += dots.length;
+    if (requests < 1000) return; // the first runs must have ended
     if (!sent) child.kill('SIGINT');
     sent = true;
   });
