@@ -4,6 +4,7 @@ import { put } from '../../kernel/collect.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import type { CallObserver } from '../calls/observer.js';
 import type { Response } from '../calls/outgoing.js';
+import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { WorldView } from '../world/options.js';
 import { timesOf } from './counts.js';
@@ -43,13 +44,10 @@ interface Route {
 /** The span of a call or an attempt. The call engine keeps it in the field `traced`. */
 type CallSpan = Span<Route>;
 
-/** Finished calls are removed from the list of calls whenever it has grown by this many, plus half its length. */
-const TIDY_AFTER = 32;
-
 export class CallSpans implements CallObserver {
-  /** The calls in progress, and some that have finished since. */
-  private readonly calls: CallSpan[] = [];
-  private tidyAt = TIDY_AFTER;
+  /** The calls in progress. */
+  private readonly calls = new Waiting<CallSpan>();
+  private nextId = 1;
   /** The gauges, keyed by caller and callee. `Edge` objects are not used as keys, because a restart replaces them. */
   private readonly guards = new Map<string, Guards>();
   private replaced: Span | undefined = undefined;
@@ -77,7 +75,8 @@ export class CallSpans implements CallObserver {
     );
     this.replaced = undefined;
     operation.traced = call;
-    if (this.calls.push(call) >= this.tidyAt) this.tidy();
+    call.id = this.nextId++;
+    this.calls.add(call);
   }
 
   fallsBack(operation: Operation): void {
@@ -210,6 +209,7 @@ export class CallSpans implements CallObserver {
 
   private endCall(call: CallSpan, outcome: Outcome, error?: string): void {
     if (!isOpen(call)) return;
+    this.calls.remove(call);
     call.end(this.now, outcome, error);
     const { parent, node } = call;
     if (parent?.kind === 'visit') {
@@ -231,18 +231,10 @@ export class CallSpans implements CallObserver {
   }
 
   private endAll(outcome: Outcome, applies: (span: Span) => boolean): void {
-    const calls = this.calls.filter((call) => isOpen(call) && applies(call));
+    const calls = this.calls.all().filter(applies);
     for (const span of calls.flatMap(childrenOf))
       if (span.kind === 'attempt' && isOpen(span)) this.endAttempt(span as CallSpan, outcome);
     for (const call of calls) this.endCall(call, outcome);
-  }
-
-  private tidy(): void {
-    const { calls } = this;
-    let kept = 0;
-    for (const call of calls) if (isOpen(call)) calls[kept++] = call;
-    while (calls.length > kept) calls.pop();
-    this.tidyAt = kept + (kept >> 1) + TIDY_AFTER;
   }
 
   private routeOf(edge: Edge, node: Node): Route {

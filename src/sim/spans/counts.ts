@@ -1,6 +1,13 @@
 /** Counts and times a set of spans: either the calls between two groups, or the requests that a node handled. */
 
-import { createHistogram, quantileOf, recordBeyond, recordValue } from '../../analysis/metrics/histogram.js';
+import {
+  BATCH,
+  createBatch,
+  createHistogram,
+  quantileOf,
+  recordBeyond,
+  recordValues,
+} from '../../analysis/metrics/histogram.js';
 import type { SystemMetrics } from '../../analysis/results/system.js';
 import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
@@ -22,19 +29,19 @@ export interface Times {
  * of each call is also added to `uses`, multiplied by `weight`.
  */
 export function timesOf(whole: Span, uses?: Window, weight = 1): Times {
-  const times = { waiting: 0, working: 0, calling: 0, network: 0 };
+  let [waiting, working, calling, network] = [0, 0, 0, 0];
   walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
     const time = to - from;
     if (span !== whole && span.kind === 'call') {
-      times.calling += time;
+      calling += time;
       addCause(uses, at, time * weight);
     } else if (part === 'work') {
-      times.working += time;
+      working += time;
       addCause(uses, hop, time * weight);
-    } else if (part === 'network' || part === 'silence') times.network += time;
-    else times.waiting += time;
+    } else if (part === 'network' || part === 'silence') network += time;
+    else waiting += time;
   });
-  return times;
+  return { waiting, working, calling, network };
 }
 
 export class SpanCounts {
@@ -51,6 +58,9 @@ export class SpanCounts {
   private longest = 0;
   private readonly errors = new Map<string, number>();
   private readonly latency = createHistogram();
+  /** The latencies that are not yet in the histogram. Recording them in batches saves cache misses. */
+  private readonly batch = createBatch();
+  private batched = 0;
 
   /** Adds the parts of a span's duration. `weight` is the number of spans that it represents. */
   addTimes({ waiting, working, calling, network }: Times, weight: number, abandoned = false): void {
@@ -63,17 +73,24 @@ export class SpanCounts {
   }
 
   add(span: Span): void {
+    const duration = span.to - span.from;
     this.ended++;
-    this.time += span.to - span.from;
+    this.time += duration;
     if (span.outcome === 'degraded') this.degraded++;
     if (hasFailed(span)) {
       this.failed++;
       addBounded(this.errors, span.error!, 1);
       recordBeyond(this.latency);
     } else if (span.outcome !== 'cancelled') {
-      recordValue(this.latency, Math.round(span.to - span.from));
-      this.longest = Math.max(this.longest, span.to - span.from);
+      this.batch[this.batched++] = Math.round(duration);
+      if (this.batched === BATCH) this.flush();
+      if (duration > this.longest) this.longest = duration;
     }
+  }
+
+  private flush(): void {
+    recordValues(this.latency, this.batch, this.batched);
+    this.batched = 0;
   }
 
   /**
@@ -88,6 +105,7 @@ export class SpanCounts {
 
   /** Computes the metrics. `time` is the length of the measured period in ns. */
   metrics(time: number): SystemMetrics {
+    this.flush();
     const { ended, times } = this;
     const mean = (sum: number) => ratio(sum, ended) / MILLISECOND;
     // Scale the sampled parts so that they add up to the exact total.

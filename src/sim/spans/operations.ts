@@ -3,7 +3,7 @@
 import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
 import { put } from '../../kernel/collect.js';
 import { walkPath } from './critical-path.js';
-import { type Bucket, countIn, enter, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
+import { countIn, exampleAt, fastestFirst, meanPath, Ranking } from './ranking.js';
 import type { Sample } from './sample.js';
 import { Sampler } from './sampler.js';
 import {
@@ -18,7 +18,7 @@ import {
   type Window,
   windowAt,
 } from './series.js';
-import { causeOf, hasFailed, type Span } from './span.js';
+import { causeOf, type Hop, hasFailed, type Span } from './span.js';
 import { prune } from './trace.js';
 
 /** The statistics of one type of operation of one client group. */
@@ -69,21 +69,23 @@ export class Operations {
       addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
     addValue(record.latency, at, took);
-    const bucket = measured ? enter(failed ? record.unsuccessful : record.succeeded, span) : undefined;
-    const weight = record.samplers[failed ? 1 : 0].weigh(span, bucket?.count === 1);
-    if (weight > 0) addPath(span, weight, windowAt(record.latency, at), bucket);
-    if (bucket === undefined) return;
+    const ranking = measured ? (failed ? record.unsuccessful : record.succeeded) : undefined;
+    const isExample = ranking?.enter(span) === true;
+    // Examples are always analysed, so that every bucket has a sample.
+    const weight = record.samplers[failed ? 1 : 0].weigh(span, isExample);
+    if (weight > 0) addPath(span, weight, windowAt(record.latency, at), ranking?.hopsOf(span));
+    if (!measured) return;
     if (failed) client.firstFailed ??= span;
     if (client.slowest === undefined || took > client.slowest.to - client.slowest.from) client.slowest = span;
     if (this.sample !== undefined) this.sample.offer(span);
-    else if (bucket.example === span) prune(span);
+    else if (isExample) prune(span);
   }
 
   private record(operation: string): OperationRecord {
     return {
       operation,
-      succeeded: new Map(),
-      unsuccessful: new Map(),
+      succeeded: new Ranking(),
+      unsuccessful: new Ranking(),
       samplers: [new Sampler(this.period), new Sampler(this.period)],
       failing: createSeries(this.period),
       degraded: createSeries(this.period),
@@ -92,10 +94,15 @@ export class Operations {
   }
 }
 
-function addPath(span: Span, weight: number, window: Window | undefined, bucket: Bucket | undefined): void {
+function addPath(
+  span: Span,
+  weight: number,
+  window: Window | undefined,
+  hops: Map<Hop, number> | undefined,
+): void {
   walkPath(span, 'whole', (_, hop, from, to) => {
     addCause(window, hop.hop, (to - from) * weight);
-    if (bucket !== undefined) addTo(bucket.hops, hop, (to - from) * weight);
+    if (hops !== undefined) addTo(hops, hop, (to - from) * weight);
   });
 }
 

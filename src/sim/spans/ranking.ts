@@ -7,47 +7,70 @@
 
 import type { CriticalPath } from '../../analysis/results/system.js';
 import { put, sumOf } from '../../kernel/collect.js';
-import { MILLISECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { addTo, ratio } from './series.js';
 import type { Hop, Span } from './span.js';
 
-export interface Bucket {
-  /** The lower bound of the durations in this bucket, in ns. */
-  readonly low: number;
-  example: Span;
+interface Bucket {
+  /** Buckets with longer durations have higher numbers. */
+  readonly number: number;
+  readonly example: Span;
   /** The time on the critical paths. Long runs estimate it from a sample. */
   readonly hops: Map<Hop, number>;
   /** The exact number and total duration of the operations. */
-  count: number;
-  time: number;
+  readonly count: number;
+  readonly time: number;
 }
 
-/** Buckets by their numbers. */
-export type Ranking = Map<number, Bucket>;
+/** Each octave of durations has this many buckets. Octave 0 has twice as many, for the durations below 256 ns. */
+const SLOTS = 128;
+/** The width of the buckets in each octave. */
+const WIDTHS = Array.from({ length: 46 }, (_, octave) => Number(1n << BigInt(octave)));
 
-/** The width of the buckets in each octave. Durations below 256 ns form octave 0. */
-const WIDTHS = Array.from({ length: 64 }, (_, octave) => Number(1n << BigInt(octave)));
+export class Ranking {
+  /** The count and the total duration of each bucket. Most operations touch nothing else. */
+  private readonly totals = new Float64Array(2 * SLOTS * (WIDTHS.length + 1));
+  private readonly details = new Map<number, { example: Span; readonly hops: Map<Hop, number> }>();
 
-/**
- * Counts an operation. The 1st, 2nd, 4th, … operation in a bucket replaces the bucket's example, because the first
- * operation is rarely typical.
- */
-export function enter(ranking: Ranking, example: Span): Bucket {
-  const duration = example.to - example.from;
+  /**
+   * Counts an operation, and returns whether it became its bucket's example. The 1st, 2nd, 4th, … operation in a bucket
+   * replaces the example, because the first operation is rarely typical.
+   */
+  enter(example: Span): boolean {
+    const { totals, details } = this;
+    const duration = example.to - example.from;
+    const number = numberOf(duration);
+    const count = ++totals[2 * number]!;
+    totals[2 * number + 1]! += duration;
+    if ((count & (count - 1)) !== 0) return false;
+    (details.get(number) ?? put(details, number, { example, hops: new Map() })).example = example;
+    return true;
+  }
+
+  /** Returns the sums of the critical paths in the bucket of an operation that has been entered. */
+  hopsOf({ from, to }: Span): Map<Hop, number> {
+    return this.details.get(numberOf(to - from))!.hops;
+  }
+
+  buckets(): Bucket[] {
+    const { totals } = this;
+    return [...this.details].map(([number, { example, hops }]) => ({
+      number,
+      example,
+      hops,
+      count: totals[2 * number]!,
+      time: totals[2 * number + 1]!,
+    }));
+  }
+}
+
+function numberOf(duration: Duration): number {
   const octave = duration < 2 ** 39 ? 32 - Math.clz32(duration / 256) : 63 - Math.clz32(duration / 2 ** 39);
-  const slot = Math.floor(duration / WIDTHS[octave]!);
-  const number = (128 * octave + slot) | 0;
-  const bucket =
-    ranking.get(number) ??
-    put(ranking, number, { low: slot * WIDTHS[octave]!, example, hops: new Map(), count: 0, time: 0 });
-  bucket.count++;
-  bucket.time += duration;
-  if ((bucket.count & (bucket.count - 1)) === 0) bucket.example = example;
-  return bucket;
+  return SLOTS * octave + ((duration / WIDTHS[octave]!) | 0);
 }
 
 export const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>
-  rankings.flatMap((ranking) => [...ranking.values()]).sort((a, b) => a.low - b.low || a.count - b.count);
+  rankings.flatMap((ranking) => ranking.buckets()).sort((a, b) => a.number - b.number || a.count - b.count);
 
 export const countIn = (buckets: readonly Bucket[]): number => sumOf(buckets, ({ count }) => count);
 

@@ -24,6 +24,8 @@ export interface Hop {
 }
 
 export class Span<Place = unknown> {
+  /** For a visit, the id of its request. For a call, a serial number. */
+  id = 0;
   /** The end time of the span, or `Infinity` while the span is open. */
   to: Instant = Infinity;
   outcome: Outcome = 'unfinished';

@@ -40,7 +40,9 @@ export class Visits implements RequestObserver {
   /** The node and the request for which the next job is started. */
   private servingNode: Node | undefined = undefined;
   private servingId: number | undefined = undefined;
-  private latest: Span | undefined = undefined;
+  /** The request on which a node has most recently begun or resumed work. */
+  private latestNode: NodeId = -1;
+  private latestId = 0;
   private latestAt: Instant = 0;
   private sweepAt = SWEEP_FROM;
 
@@ -131,7 +133,8 @@ export class Visits implements RequestObserver {
 
   /** Records that the node is now working on this request. */
   resumed(visit: Span): void {
-    this.latest = visit;
+    this.latestNode = visit.node.id;
+    this.latestId = visit.id;
     this.latestAt = this.world.kernel.now;
   }
 
@@ -141,8 +144,9 @@ export class Visits implements RequestObserver {
    */
   causeAt(node: Node, id: number | undefined): Span | undefined {
     if (id !== undefined) return this.find(node, id);
-    const { latest, latestAt } = this;
-    return latest?.node === node && latestAt === this.world.kernel.now && isOpen(latest) ? latest : undefined;
+    if (this.latestNode !== node.id || this.latestAt !== this.world.kernel.now) return undefined;
+    const latest = this.find(node, this.latestId);
+    return latest?.node === node ? latest : undefined;
   }
 
   cancelled(node: Node, id: number): void {
@@ -170,6 +174,7 @@ export class Visits implements RequestObserver {
     const way = pending.attempt?.last;
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
     const visit = new Span('visit', f, node, hop, now, pending.attempt, place);
+    visit.id = pending.id;
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     addValue(group.arriving, now, 1);
     if (isMeasured(ledger.period, now)) {
