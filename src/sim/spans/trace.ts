@@ -44,15 +44,12 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
 
 /** Drops most calls of wide fan-outs. Keeps the critical path and all spans that outlasted the operation. */
 export function prune(root: Span): Span {
-  const critical = new Set<Span>();
-  walkPath(root, 'whole', (span) => {
-    for (let each: Span | undefined = span; each && !critical.has(each); each = each.parent)
-      critical.add(each);
-  });
+  let critical: ReadonlySet<Span> | undefined;
   const thin = (span: Span): void => {
     const children = childrenOf(span);
     if (children.length > WIDE && span.to <= root.to) {
-      const kept = children.filter((child, i) => i < FIRST || child.kind !== 'call' || critical.has(child));
+      critical ??= criticalSpans(root);
+      const kept = children.filter((child, i) => i < FIRST || child.kind !== 'call' || critical!.has(child));
       span.omitted += children.length - kept.length;
       span.last = undefined;
       for (const child of kept) span.append(child);
@@ -61,4 +58,13 @@ export function prune(root: Span): Span {
   };
   thin(root);
   return root;
+}
+
+function criticalSpans(root: Span): ReadonlySet<Span> {
+  const critical = new Set<Span>();
+  walkPath(root, 'whole', (span) => {
+    for (let each: Span | undefined = span; each && !critical.has(each); each = each.parent)
+      critical.add(each);
+  });
+  return critical;
 }
