@@ -1,5 +1,6 @@
 /**
- * The report in a real browser fetches nothing, obeys its content policy, and has all content visible.
+ * The report in a real browser fetches nothing, obeys its content policy, has the answer and its proof on the first
+ * screen, and has all content visible once its sections are expanded.
  *
  * Uses a Chromium of the system: `CHROMIUM_PATH`, or one of the usual names. Without one the test fails
  * under CI and is skipped elsewhere. Screenshots go to a temporary folder.
@@ -11,15 +12,20 @@ import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import { ARGUMENTS, executablePath } from '../../support/chromium.js';
 import { effort } from '../../support/effort.js';
+import { models, scenarioOf } from '../../support/small-scenario.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
 import { cleanHunt, crowdedHunt, failingHunt, staleHunt } from './fixture-hunts.js';
 import { grid, hockeyStick, manyVariants } from './fixture-sweeps.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
+const SCREEN = { width: 1440, height: 900 };
+const SCREENS_MAX = 6;
 const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 
 /** Each entry has a name, a function that renders the report, and the expected verdict labels. */
@@ -29,9 +35,9 @@ const reports: readonly (readonly [string, () => Promise<Report>, readonly strin
   ['empty', () => renderReport(emptyRun()), ['inconclusive']],
   ['crowded', () => renderReport(severalClients()), ['pass']],
   ['hostile', () => renderReport(staleRead({ scenario: hostile })), ['fail']],
-  ['sweep', () => renderSweep(hockeyStick()), ['pass', 'answer']],
-  ['sweep of two', () => renderSweep(grid()), ['fail', 'answer']],
-  ['hostile sweep', () => renderSweep({ ...manyVariants(), scenario: hostile }), ['pass', 'answer']],
+  ['sweep', () => renderSweep(hockeyStick()), ['pass']],
+  ['sweep of two', () => renderSweep(grid()), ['fail']],
+  ['hostile sweep', () => renderSweep({ ...manyVariants(), scenario: hostile }), ['pass']],
   ['comparison', () => renderComparison(comparison()), ['answer']],
   ['sizing', () => renderSizing(sizing()), ['answer']],
   ['hunt', () => renderHunt(failingHunt()), ['fail']],
@@ -65,7 +71,12 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       const { files } = await render();
       const file = write(folder, name, files.get('report.html') as string);
       const { complaints, requests } = await open(page, file);
-      for (const width of [1280, 390]) {
+      await page.setViewportSize(SCREEN);
+      expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toEqual([]);
+      expect(await screens(page)).toBeLessThanOrEqual(SCREENS_MAX);
+      expect(await page.locator('a:visible').count()).toBe(0);
+      await page.evaluate(EXPAND);
+      for (const width of [1440, 390]) {
         await page.setViewportSize({ width, height: 900 });
         expect(complaints).toEqual([]);
         expect(requests).toEqual([file]);
@@ -83,6 +94,41 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       }
     });
   }
+
+  test('the diagram follows the first screen, and the report works in the dark and in print', async () => {
+    const { files } = await renderReport(reportOf('services/slow-payments.yaml'));
+    await open(page, write(folder, 'system', files.get('report.html') as string));
+    await page.setViewportSize(SCREEN);
+    expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toEqual([]);
+    expect(await page.locator('.remarks dt').allTextContents()).toEqual(
+      expect.arrayContaining(['Cause', 'Next']),
+    );
+    const figures = await page.evaluate("[...document.querySelectorAll('figure')].map((e) => e.id)");
+    expect((figures as string[]).slice(0, 2)).toEqual(['latency-over-time', 'system-graph']);
+    expect(await screens(page)).toBeLessThanOrEqual(SCREENS_MAX);
+
+    const colours = async (media: 'screen' | 'print', colorScheme: 'light' | 'dark') => {
+      await page.emulateMedia({ media, colorScheme });
+      return page.evaluate(COLOURS);
+    };
+    const light = { isPaperDark: false, isInkDark: true, isChartInverted: false };
+    expect(await colours('screen', 'dark')).toEqual({
+      isPaperDark: true,
+      isInkDark: false,
+      isChartInverted: true,
+    });
+    expect(await colours('print', 'dark')).toEqual(light);
+    await page.setViewportSize({ width: 680, height: 1000 }); // the printable width of A4
+    expect(await page.evaluate(SCROLLING)).toBe(0);
+    expect(await colours('screen', 'light')).toEqual(light);
+
+    // Negative control: expanded sections make the report longer, and a tall heading pushes the chart down.
+    await page.evaluate(EXPAND);
+    await page.setViewportSize(SCREEN);
+    expect(await screens(page)).toBeGreaterThan(SCREENS_MAX);
+    await page.evaluate("document.querySelector('main').style.paddingTop = '600px'");
+    expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toContain('svg');
+  });
 
   test('control: a page that runs scripts, fetches or overflows is detected', async () => {
     const { files } = await renderReport(emptyRun());
@@ -140,6 +186,35 @@ function overflowing(page: Page): Promise<string[]> {
     return document.documentElement.scrollWidth > width ? ['the page itself', ...wide] : wide;
   })()`);
 }
+
+/** The report data of one run of a scenario of the repository. */
+function reportOf(file: string) {
+  const scenario = scenarioOf(file, { 'clients.shoppers.arrivals': 'poisson(200/s)', duration: '100s' });
+  const seeds = [scenario.seed];
+  const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
+  experiment.add(runOne(scenario, models, scenario.seed));
+  return experiment.conclude().report;
+}
+
+const screens = async (page: Page): Promise<number> =>
+  Number(await page.evaluate('document.documentElement.scrollHeight')) / SCREEN.height;
+
+const EXPAND = "document.querySelectorAll('details').forEach((e) => { e.open = true; })";
+
+/** The parts of the overview that do not end on the first screen. */
+const BELOW_THE_FIRST_SCREEN = `[...document.querySelectorAll('.overview :is(.question, .verdict, .warnings, .checks, .remarks, svg)')]
+  .filter((e) => e.getBoundingClientRect().bottom > innerHeight)
+  .map((e) => e.tagName === 'svg' ? 'svg' : e.className)`;
+
+/** The number of visible pictures and tables that are cut off at their right edge. */
+const SCROLLING = `[...document.querySelectorAll('.scroll')].filter((e) => e.checkVisibility() && e.scrollWidth > e.clientWidth + 1).length`;
+
+const COLOURS = `(() => {
+  const isDark = (colour) => colour.match(/\\d+/g).slice(0, 3).every((value) => value < 80);
+  const { color, backgroundColor } = getComputedStyle(document.body);
+  const { filter } = getComputedStyle(document.querySelector('svg'));
+  return { isPaperDark: isDark(backgroundColor), isInkDark: isDark(color), isChartInverted: filter.includes('invert') };
+})()`;
 
 const EMPTY_PICTURES = `[...document.querySelectorAll('svg')]
   .map((e) => e.getBoundingClientRect())
