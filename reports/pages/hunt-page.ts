@@ -4,6 +4,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
+import { huntOverview } from './hunt-overview.js';
 import {
   conditionBlocks,
   faultBlocks,
@@ -18,9 +19,9 @@ import {
   type Drawn,
   note,
   only,
-  type Page,
   paragraph,
   question,
+  type ResultPage,
   right,
   table,
   titled,
@@ -33,13 +34,14 @@ import { printed } from './terminal.js';
 const FAILURES_MAX = 50;
 const SEEDS_MAX = 200;
 
-export function composeHunt(result: HuntResult, drawn: Drawn): Page {
+export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
   const shown = result.failures.slice(0, FAILURES_MAX);
   const more = result.failures.length - shown.length;
   const past = regressionsText(result);
   const warnings = warningsOf(result);
   return {
     title: result.scenario,
+    overview: huntOverview(result, drawn),
     blocks: [
       ...question(result),
       { kind: 'verdict', verdict: result.verdict, text: `${totalsText(result)}.`, reasons: result.reasons },

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { foretellIn } from './foretell.js';
+import { htmlText } from './report-text.js';
 
 export function designs() {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-designs-'));
@@ -15,17 +16,17 @@ export function designs() {
   };
   /** Runs a command on a file with this text. Returns the status, the output as one line, and the parsed result.json. */
   const runCommand = (command: string, text: string, ...args: readonly string[]) => {
-    const done = foretell(command, write(text), '--jobs', '1', '--no-report', ...args);
+    const done = foretell(command, write(text), '--jobs', '1', '--no-report', '--verbose', ...args);
     const json: unknown =
       done.status > 2
         ? done.stderr
         : JSON.parse(readFileSync(join(folder, 'out/design/latest/result.json'), 'utf8'));
     return { status: done.status, output: `${done.stdout}${done.stderr}`.replace(/\s+/g, ' '), json };
   };
-  /** The Markdown report of `foretell run` for a file with this text. */
+  /** The text of the report of `foretell run` for a file with this text. */
   const report = (text: string): string => {
     foretell('run', write(text), '--jobs', '1');
-    return readFileSync(join(folder, 'out/design/latest/report.md'), 'utf8');
+    return htmlText(readFileSync(join(folder, 'out/design/latest/report.html'), 'utf8'));
   };
   return { write, runCommand, report };
 }

@@ -2,6 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Report } from '../../../reports/pages/index.js';
 import { renderReport } from '../../../src/host/builtin.js';
+import { reportText } from '../../support/report-text.js';
 import { smallRun } from './fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
@@ -43,45 +44,62 @@ test('other data gives other bytes', () => {
 });
 
 test('a failing report gives the cause, operations, faults and the command to reproduce it', () => {
-  for (const file of ['report.html', 'report.md']) {
-    const page = text(failing, file).replace(/\\(.)/g, '$1').replace(/&gt;/g, '>');
-    for (const part of [
-      '1 of 3 expectations failed in 5 runs.',
-      'linearizable(app) fails in 1 of 5 runs: seed 3',
-      'Stale read of key 3',
-      'which had been cut off from the others since 10.000 s',
-      'foretell run scenarios/consensus/raft-lease.yaml --seed 3',
-      'read 3 → 471',
-      'db/4 becomes leader, while db/1 still believes that it is leader until 20.02 s.',
-      'No operation succeeds for 329 ms',
-      'Messages dropped: 1,604.',
-      '8,020 messages dropped',
-      'seeds 1–5 (5 runs)',
-      '9f3c01d2a4b5e677',
-    ]) {
-      expect(page, `${file} contains: ${part}`).toContain(part);
-    }
+  const page = reportText(failing);
+  for (const part of [
+    'linearizable(app) fails in 1 of 5 runs: seed 3',
+    'Stale read of key 3',
+    'which had been cut off from the others since 10.000 s',
+    'foretell run scenarios/consensus/raft-lease.yaml --seed 3',
+    'read 3 → 471',
+    'db/4 becomes leader, while db/1 still believes that it is leader until 20.02 s.',
+    'No operation succeeds for 329 ms',
+    'Messages dropped: 1,604.',
+    '8,020 messages dropped',
+    'seeds 1–5 (5 runs)',
+    '9f3c01d2a4b5e677',
+  ]) {
+    expect(page, part).toContain(part);
   }
 });
 
 test('a passing report shows no failure', () => {
-  const page = text(healthy, 'report.md');
-  expect(page).toContain('> **PASS** All expectations passed in 20 runs.');
+  const page = reportText(healthy);
+  expect(page).toMatch(/\*\*PASS\*\* All \d expectations pass: .*\d/);
   expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|outlined in red/i);
 });
 
+test('report.md has the answer, at most three pictures, the assumptions and the command, in this order', async () => {
+  const assumptions = [{ topic: 'Faults', text: 'none' }];
+  const report = await renderReport(smallRun(), { assumptions });
+  const page = text(report, 'report.md');
+  expect(page).toMatch(
+    /^## .*\*\*Answer \(FAIL\):\*\* .*\(charts\/operations\.svg\).*### Assumptions\n\n- \*\*Faults:\*\* none\..*### How to reproduce.*foretell run /s,
+  );
+  expect(page.match(/^!\[/gm)).toHaveLength(3);
+  expect([...report.files.keys()].filter((path) => path.endsWith('.svg')).length).toBeGreaterThan(3);
+  expect(reportText(report)).toContain('| Faults | none |');
+});
+
+test('the notes of a chart are in its collapsed help text', () => {
+  const { usermeta } = JSON.parse(text(healthy, 'charts/throughput.vl.json'));
+  expect(usermeta.notes.length).toBeGreaterThan(0);
+  for (const note of usermeta.notes) expect(reportText(healthy)).toContain(note);
+});
+
 test('a report of an empty run says that it is empty', async () => {
-  const { files } = await renderReport(emptyRun());
-  const page = String(files.get('report.md'));
-  expect(page).toContain('> **INCONCLUSIVE** 1 of 1 expectations is inconclusive in 1 run.');
-  expect(page).toContain('Throughput: omitted, because there are no operations that ended.');
+  const page = reportText(await renderReport(emptyRun()));
+  expect(page).toContain('**INCONCLUSIVE**');
+  expect(page).not.toMatch(/omitted|How to read this chart/);
+  expect(reportText(await renderReport(emptyRun(), { charts: ['throughput'] }))).toContain(
+    'Throughput: omitted, because there are no operations that ended.',
+  );
   expect(page).toContain('No faults were injected.');
 });
 
 test('charts that do not exist are reported, not ignored', async () => {
   const report = await renderReport(emptyRun(), { charts: ['thruput'] });
   expect(report.unknownCharts).toEqual(['thruput']);
-  expect(text(report, 'report.md')).toContain('There is no chart named thruput.');
+  expect(reportText(report)).toContain('There is no chart named thruput.');
 });
 
 test('fifty thousand operations stay a page of less than 3 MB', async () => {
