@@ -35,11 +35,46 @@ function dataOf(node: Node): unknown {
   );
 }
 
-/** Replaces an existing scalar value. Comments and layout are preserved, unless the value spans several lines. */
+/**
+ * Sets a scalar value, and adds its key and any missing parent keys. Comments and layout are preserved, unless the old
+ * value spans several lines.
+ */
 export function withValue(text: string, setting: Setting): string {
-  const node = nodeAt(text, setting.path);
-  if (node?.kind !== 'scalar' || !node.exact) return rewritten(text, [setting]);
-  return text.slice(0, node.offset) + setting.value + text.slice(node.offset + node.text.length);
+  const { path, value } = setting;
+  const isCorrect = (edited: string | undefined) => {
+    const node = edited === undefined ? undefined : nodeAt(edited, path);
+    return node?.kind === 'scalar' && node.text === value;
+  };
+  const edits = [value, JSON.stringify(value)].map((form) => spliced(text, path.split('.'), form));
+  return edits.find(isCorrect) ?? rewritten(text, [setting]);
+}
+
+/** Writes `value` verbatim at the path `keys`. The caller must check that the result is valid YAML. */
+function spliced(text: string, keys: readonly string[], value: string): string | undefined {
+  const node = nodeAt(text, keys.join('.'));
+  if (node !== undefined) {
+    if (node.kind !== 'scalar' || !node.exact) return undefined;
+    return text.slice(0, node.offset) + value + text.slice(node.offset + node.text.length);
+  }
+  const parent = nodeAt(text, keys.slice(0, -1).join('.'));
+  const entry = `${keys.at(-1)}: ${value}`;
+  if (parent === undefined)
+    return keys.length > 1 ? spliced(text, keys.slice(0, -1), `{ ${entry} }`) : undefined;
+  if (parent.kind !== 'map') return undefined;
+  const insert = (at: number, added: string) => text.slice(0, at) + added + text.slice(at);
+  // Nodes do not record where they end, so the new entry follows the last entry that has a one-line scalar value.
+  const last = parent.entries
+    .map((each) => each.value)
+    .filter((each) => each.kind === 'scalar')
+    .findLast((each) => each.exact && each.indent === undefined && each.offset > parent.offset);
+  if (text[parent.offset] === '{') {
+    if (last === undefined)
+      return insert(parent.offset + 1, ` ${entry}${parent.entries.length > 0 ? ',' : ' '}`);
+    return insert(last.offset + last.text.length + Number(/["']/.test(text[last.offset - 1]!)), `, ${entry}`);
+  }
+  const newLine = `\n${' '.repeat(parent.offset - text.lastIndexOf('\n', parent.offset) - 1)}`;
+  if (last === undefined) return insert(parent.offset, entry + newLine);
+  return insert(`${text}\n`.indexOf('\n', last.offset), newLine + entry);
 }
 
 /** Appends a fault such as `{ at: 1s, crash: db }`. Preserves comments and layout, unless `faults` is in flow style. */
@@ -76,5 +111,5 @@ function nodeAt(text: string, path: string): Node | undefined {
     if (node?.kind === 'list') return node.items[Number(key)];
     return node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
   };
-  return path.split('.').reduce(inside, read.ok ? read.root : undefined);
+  return (path === '' ? [] : path.split('.')).reduce(inside, read.ok ? read.root : undefined);
 }

@@ -165,7 +165,8 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, count
 const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boolean =>
   spec?.default === 'none' ? setting === spec.none : spec?.default === 'unlimited' && setting === Infinity;
 
-function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
+/** Returns the value of a model parameter in the notation of scenario files. */
+export function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
   if (typeof setting === 'object') return paramSection(setting);
   if (setting === spec?.none) return 'none';
   if (setting === Infinity) return 'unlimited';

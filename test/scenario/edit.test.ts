@@ -27,3 +27,21 @@ test('a value is replaced in its place, also in quotes and over several lines', 
   expect(parse(withValue('a:\n - >-\n  f(1,\n  2)', setting))).toEqual({ a: ['f(3, 2)'] });
   expect(withValue('a: [', setting)).toBe('a: [');
 });
+
+test.each([
+  ['a:\n  x: 1 # kept\n  y: [2]\n', 'a.n', 'a:\n  x: 1 # kept\n  n: 5\n  y: [2]\n'],
+  ['a:\n  y: [2] # kept', 'a.n', 'a:\n  n: 5\n  y: [2] # kept'],
+  ['a:\n  x: 1', 'a.b.c.n', 'a:\n  x: 1\n  b: { c: { n: 5 } }'],
+  ['a: { x: "f(1, 2)", y: [2] } # kept', 'a.n', 'a: { x: "f(1, 2)", n: 5, y: [2] } # kept'],
+  ['a: { y: [2] } # kept', 'a.n', 'a: { n: 5, y: [2] } # kept'],
+  ['a: {} # kept', 'a.n', 'a: { n: 5 } # kept'],
+  ['a: 1 # kept\n', 'b.n', 'a: 1 # kept\nb: { n: 5 }\n'],
+])('a missing key is added to %j at %s', (text, path, expected) => {
+  expect(withValue(text, { path, value: '5' })).toBe(expected);
+});
+
+test('a value that would change the structure of the file is quoted', () => {
+  expect(withValue('a: { x: 1 } # kept', { path: 'a.x', value: '2, y: 3' })).toBe(
+    'a: { x: "2, y: 3" } # kept',
+  );
+});

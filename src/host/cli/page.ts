@@ -34,8 +34,8 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
     data: [],
   }));
   const starts = packed ? [{ title: packed.file, ...packed }, ...templates] : templates;
-  const [, reply] = replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() });
-  const opened: Opened = { starts, preview: reply?.kind === 'metrics' ? reply : undefined };
+  const preview = [...replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() })];
+  const opened: Opened = { starts, preview };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
     'id="opened">null',

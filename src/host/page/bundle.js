@@ -14,7 +14,7 @@ const { outputFiles, metafile } = await build({
     main: 'src/host/page/main.ts',
     engine: 'src/host/page/engine/main.ts',
     painter: 'src/host/page/painter.ts',
-    style: 'src/host/page/style.css',
+    style: 'src/host/page/style/index.css',
   },
   bundle: true,
   minify: true,
@@ -53,7 +53,7 @@ const compressed = (name) =>
 
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
-  style: `<style>${STYLE}${built('style.css')}</style>`,
+  style: `<style>@layer report {${STYLE}}${built('style.css')}</style>`,
   scripts: [
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,

@@ -14,16 +14,18 @@ import { createWorker } from './worker.js';
  */
 const TIMEOUT_MS = { preview: 3000, runs: 400 };
 
+const isOfParser = ({ kind }: Reply) => kind === 'read' || kind === 'invalid';
+
 export async function createEngine(receive: (reply: Reply) => void) {
   const address = await workerAddress('engine');
   let wantsPreview = false;
   const spawn = () => new Worker(address);
   const quick = createWorker(spawn, TIMEOUT_MS.preview, (reply) => {
-    if (reply.kind === 'read' || (reply.kind === 'metrics' && wantsPreview)) receive(reply);
+    if (isOfParser(reply) || (reply.kind === 'metrics' && wantsPreview)) receive(reply);
   });
   const thorough = createWorker(spawn, TIMEOUT_MS.runs, (reply) => {
-    if (reply.kind === 'read') return;
-    wantsPreview = false;
+    if (isOfParser(reply)) return;
+    if (reply.kind !== 'progress') wantsPreview = false;
     receive(reply);
   });
   return {

@@ -1,17 +1,21 @@
 /**
  * Starts the page and connects its parts.
  *
- * The scenario's text is the main state: sliders and faults edit it, and every edit runs it again.
+ * The scenario's text is the main state: the controls and faults edit it, and every edit runs it again.
  */
-import { withFault } from '../../scenario/edit.js';
+import { withMix } from '../../experiment/sensitivity/inputs.js';
+import { withFault, withValue } from '../../scenario/edit.js';
+import { type Setting, valuesIn } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 import { byId, html, notify } from './dom.js';
 import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
-import type { Opened, Reply } from './messages.js';
+import type { Metrics, Opened, Outline, Reply } from './messages.js';
 import { save } from './save.js';
+import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
+import { connectPanels } from './view/panels.js';
 import { createResults } from './view/results.js';
-import { showSliders } from './view/sliders.js';
+import { createStatus } from './view/status.js';
 import { createSystem } from './view/system.js';
 
 /** The scenario is rerun after the user has stopped typing for this long. */
@@ -19,12 +23,16 @@ const TYPING_MS = 300;
 
 const { starts, preview }: Opened = JSON.parse(byId('opened').textContent);
 let design: PackedFile = starts[0]!;
-/** The paths that sliders have changed since the design was opened. */
+/** The paths that controls have changed since the design was opened. */
 const varied = new Set<string>();
 let typing: number | undefined;
+let outline: Outline | undefined;
+/** The latest result of the current design, unless there is only a preview. */
+let latest: Metrics | undefined;
 
 const results = createResults();
-const system = createSystem((fault) => {
+const status = createStatus(() => load(design), stop);
+const system = createSystem(change, (fault) => {
   const text = withFault(design.text, fault);
   const isAdded = text !== design.text;
   load({ ...design, text });
@@ -43,8 +51,16 @@ const editor = loaded.then(() => import('./view/editor.js')).then(({ createEdito
 
 function typed(text: string): void {
   design = { ...design, text };
+  outdate();
   clearTimeout(typing);
   typing = setTimeout(() => load(design), TYPING_MS);
+}
+
+function change(settings: readonly Setting[]): void {
+  const values = valuesIn(design.text, []);
+  for (const { path } of settings) varied.add(path);
+  const text = settings.flatMap((setting) => withMix(setting, values)).reduce(withValue, design.text);
+  load({ ...design, text });
 }
 
 function open(next: PackedFile, fromLink = false): void {
@@ -54,46 +70,66 @@ function open(next: PackedFile, fromLink = false): void {
 
 function load(next: PackedFile, fromLink = false): void {
   design = next;
-  run(fromLink);
-  showSliders(design.text, (path, edit) => {
-    varied.add(path);
-    design = { ...design, text: edit(design.text) };
-    run();
-  });
-}
-
-function run(fromLink = false): void {
   clearTimeout(typing);
+  typing = undefined;
   engine.then((ready) => ready.run(design, fromLink, [...varied]));
   editor.then(({ show }) => show(design.text));
   notify('');
   document.title = `${design.file} – Foretell`;
+  outdate();
+}
+
+function outdate(): void {
+  latest = undefined;
   document.body.dataset.stage = 'stale';
-  showStatus('Running…', true);
+  results.outdate();
+  showNoVerdict('Running', 'The results in grey are from before your change.');
+  status.running('Running…');
 }
 
 function receive(reply: Reply): void {
-  if (reply.kind === 'ended') showStatus(reply.why, false);
-  else if (reply.kind === 'read') {
+  // While the user types, replies still describe the previous text.
+  if (typing !== undefined) return;
+  if (reply.kind === 'invalid') {
     editor.then(({ mark }) => mark(reply.problems));
-    if (reply.problems.length > 0) showStatus('Not run: see the problems below the scenario.', false);
-  } else {
-    document.body.dataset.stage = reply.stage;
-    results.show(reply);
-    system.show(reply);
-    performance.mark(reply.stage);
-  }
+    status.idle('Not run.');
+    showNoVerdict('Not run', 'The scenario has errors. Select an error to go to its line.');
+  } else if (reply.kind === 'read') {
+    outline = reply.outline;
+    editor.then(({ mark }) => mark([]));
+    showQuestion(outline);
+    system.showOutline(outline);
+  } else if (reply.kind === 'progress') {
+    const { isOfFile, done, total } = reply;
+    status.running(`${isOfFile ? 'Running' : 'Refining'}: ${done} of ${total}`, done / total);
+  } else if (reply.kind === 'metrics') showMetrics(reply);
+  else end(reply.why);
 }
 
-function showStatus(text: string, isRunning: boolean): void {
-  byId('status').textContent = text;
-  byId('run').textContent = isRunning ? 'Stop' : 'Run';
-  byId('run').onclick = isRunning ? stop : () => run();
+function showMetrics(metrics: Metrics): void {
+  document.body.dataset.stage = metrics.stage;
+  results.show(metrics);
+  system.show(metrics);
+  performance.mark(metrics.stage);
+  latest = metrics.stage === 'preview' ? undefined : metrics;
+  if (latest) showAnswer(latest, true);
+  else showPreview();
+}
+
+function showPreview(): void {
+  showNoVerdict('Running', 'These numbers are a preview. The verdict follows after the first run.');
+  if (outline) showPendingChecks(outline);
+}
+
+function end(why: string): void {
+  status.idle(why);
+  if (latest) showAnswer(latest, false);
+  else showNoVerdict('No result', why);
 }
 
 function stop(): void {
   engine.then((ready) => ready.stop());
-  showStatus('Stopped.', false);
+  end('Stopped.');
 }
 
 async function followLink(): Promise<void> {
@@ -128,9 +164,13 @@ byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () =>
   share().catch((error: Error) => notify(`No link was created: ${error.message}.`));
 addEventListener('hashchange', followLink);
-const first = location.hash.startsWith(PREFIX) ? undefined : preview;
-if (first) receive(first);
+connectPanels();
+const first = location.hash.startsWith(PREFIX) ? [] : preview;
+for (const reply of first) receive(reply);
 loaded.then(() => {
   followLink();
-  if (first) document.body.dataset.stage = first.stage;
+  // The embedded preview describes the scenario that has just started, so it is not stale.
+  if (first.at(-1)?.kind !== 'metrics') return;
+  document.body.dataset.stage = 'preview';
+  showPreview();
 });

@@ -5,14 +5,15 @@ import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { Problem } from '../../language/problem.js';
+import type { Setting } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 
 /** The data that `foretell open` embeds in the page. */
 export interface Opened {
   /** The user's file, if there is one, and the templates. The page opens the first. */
   readonly starts: readonly (PackedFile & { readonly title: string })[];
-  /** A preview of the first scenario, shown while the workers start. */
-  readonly preview: Metrics | undefined;
+  /** The replies to a preview of the first scenario, shown while the workers start. */
+  readonly preview: readonly Reply[];
 }
 
 /** A request to a worker. It supersedes the previous request. */
@@ -25,15 +26,56 @@ export interface Request extends PackedFile {
   readonly task: 'preview' | 'runs';
   /** Whether the scenario came from a link. A large scenario from a link is not run automatically. */
   readonly fromLink: boolean;
-  /** The paths that sliders have changed. The parser accepts settings that have no effect because of these changes. */
+  /** The paths that controls have changed. The parser accepts settings that have no effect because of these changes. */
   readonly varied?: readonly string[];
 }
 
 export type Reply =
-  /** The first reply to every request; runs follow if there are no problems. */
-  | { readonly kind: 'read'; readonly problems: readonly Problem[] }
+  /** The only reply if the scenario has errors. */
+  | { readonly kind: 'invalid'; readonly problems: readonly Problem[] }
+  /** The first reply for a valid scenario. */
+  | { readonly kind: 'read'; readonly outline: Outline }
+  /** Sent after each run. `isOfFile` is false for the runs that the page adds to refine the result. */
+  | { readonly kind: 'progress'; readonly done: number; readonly total: number; readonly isOfFile: boolean }
   | Metrics
   | { readonly kind: 'ended'; readonly why: string };
+
+/** The parts of a scenario that the user can select and edit. */
+export interface Outline {
+  readonly name: string;
+  readonly question: string;
+  readonly expectations: readonly string[];
+  /** The client groups, the node groups, the calls between them, and the network. */
+  readonly parts: readonly Part[];
+  readonly faults: readonly ParameterGroup[];
+  /** The values that the load slider scales: all arrival rates or, if there are none, the numbers of clients. */
+  readonly load: readonly Setting[];
+}
+
+export interface Part {
+  /** The name of a group, or of an edge such as `shop → payments`. */
+  readonly name: string;
+  /** What the part is: the name of its model, `clients` or `calls`. */
+  readonly about: string;
+  readonly groups: readonly ParameterGroup[];
+}
+
+export interface ParameterGroup {
+  readonly title: string;
+  readonly parameters: readonly Parameter[];
+  readonly isFolded?: boolean;
+}
+
+/** A value in the notation of scenario files. It is empty if the model chooses the value. */
+export interface Parameter extends Setting {
+  readonly label: string;
+  readonly about: string;
+  /** Whether the file omits the parameter. */
+  readonly isDefault: boolean;
+  /** All valid values, if the parameter is a choice. */
+  readonly options?: readonly string[] | undefined;
+  readonly examples?: readonly string[] | undefined;
+}
 
 export interface Metrics {
   readonly kind: 'metrics';
@@ -44,6 +86,7 @@ export interface Metrics {
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
   readonly layout: Layout;
+  readonly overview: { readonly answer: string; readonly checks: ReportData['result']['expectations'] };
   /** The report's page, without charts. */
   readonly blocks: readonly Block[];
   readonly charts: readonly Picture[];
@@ -53,6 +96,8 @@ export interface Picture {
   readonly name: string;
   readonly title: string;
   readonly question: string;
+  /** The title that is drawn in the chart. */
+  readonly finding: string;
   readonly howToRead: string;
   readonly spec: Spec;
 }

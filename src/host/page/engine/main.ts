@@ -14,7 +14,7 @@ addEventListener('message', async ({ data: { id, request } }: MessageEvent<Sent>
   newest = id;
   try {
     for (const reply of replies({ ...request, version: VERSION })) {
-      if (reply !== undefined) send(reply);
+      send(reply);
       if (!(await isNewest())) return;
     }
   } catch (error) {

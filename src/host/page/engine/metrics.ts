@@ -15,7 +15,15 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
   const { result, detail } = report;
   const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
   if (stage === 'preview')
-    return { kind: 'metrics', stage, report: brief(report), layout, blocks: [], charts: [] };
+    return {
+      kind: 'metrics',
+      stage,
+      report: brief(report),
+      layout,
+      overview: { answer: '', checks: [] },
+      blocks: [],
+      charts: [],
+    };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -27,7 +35,15 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });
-  return { kind: 'metrics', stage, report, layout, blocks, charts };
+  return {
+    kind: 'metrics',
+    stage,
+    report,
+    layout,
+    overview: { answer: result.reasons[0] ?? 'All expectations passed.', checks: result.expectations },
+    blocks,
+    charts,
+  };
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */
@@ -42,10 +58,19 @@ const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData
 });
 
 const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
-  drawn.map(({ name, title, question, howToRead, spec }) => ({
-    name,
-    title,
-    question,
-    howToRead: howToRead(data),
-    spec: spec(data),
-  }));
+  drawn.map(({ name, title, question, howToRead, spec: specOf }) => {
+    const spec = specOf(data);
+    const { title: drawnTitle, usermeta } = spec as {
+      title?: { text: string[] };
+      usermeta?: { notes: string[] };
+    };
+    const notes = [howToRead(data), ...(usermeta?.notes ?? [])].join(' ');
+    return {
+      name,
+      title,
+      question,
+      finding: [drawnTitle?.text ?? question].flat().join(' '),
+      howToRead: notes,
+      spec,
+    };
+  });

@@ -1,5 +1,5 @@
 /**
- * Handles a request from the page. The first reply lists the parse errors. Further replies contain either a short
+ * Handles a request from the page. The first reply has the parse errors or the scenario's outline. Further replies contain either a short
  * preview, or the results of the file's runs and then of additional or longer runs.
  *
  * The choice of runs does not depend on wall-clock time, so the command shown with a result reproduces it exactly.
@@ -22,6 +22,7 @@ import type { Setting } from '../../../scenario/settings.js';
 import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
+import { outlineOf } from './outline.js';
 
 type PendingRequest = Request & { readonly version: string };
 
@@ -38,16 +39,14 @@ const LONGER_MAX = 8;
 const NODES_MAX = 2000;
 const EVENTS_MAX = 5_000_000;
 
-/**
- * The replies to a request. A run that produces no reply yields `undefined`, so that the caller can stop after any run.
- */
-type Replies = Generator<Reply | undefined, void, void>;
+/** The replies to a request. Every run yields at least one, so that the caller can stop after any run. */
+type Replies = Generator<Reply, void, void>;
 
 export function* replies(request: PendingRequest): Replies {
   const parsed = parse(request, []);
-  yield { kind: 'read', problems: parsed.ok ? [] : parsed.problems.map(withFileHint) };
-  if (!parsed.ok) return;
+  if (!parsed.ok) return yield { kind: 'invalid', problems: parsed.problems.map(withFileHint) };
   const { scenario } = parsed;
+  yield { kind: 'read', outline: outlineOf(scenario, request.text, MODELS) };
   if (scenario.plugins.length > 0)
     return yield ended(`The plugins ${scenario.plugins.join(', ')} cannot be loaded. ${NO_FILES}.`);
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
@@ -88,8 +87,9 @@ function* runs(
   const experiment = experimentOf(request, scenario, seeds, settings ?? []);
   for (const seed of seeds) {
     experiment.add(runOne(scenario, MODELS, seed));
-    yield;
     const { done } = experiment;
+    const isOfFile = settings === undefined && done <= least;
+    yield { kind: 'progress', done, total: isOfFile ? least : seeds.length, isOfFile };
     const isDue = done === least || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
     const { report } = experiment.conclude(false, done >= least);

@@ -1,31 +1,31 @@
-/** The charts. A worker draws them one at a time, and only when they come into view. */
+/** The charts. A worker draws them one at a time: the main chart at once, and the others when they come into view. */
 import { printable } from '../../../../reports/pages/printable.js';
 import { button, byId, html, refill, workerAddress } from '../dom.js';
 import type { Painted, Picture } from '../messages.js';
 import { pngOf, save, svgAddress } from '../save.js';
 
-/** Returns a function that replaces the charts. The old charts stay visible in grey until the new ones are drawn. */
-export function createCharts(): (charts: readonly Picture[]) => void {
-  const parent = byId('charts');
+export function createCharts() {
+  const [lead, others] = [byId('lead'), byId('charts')];
   let worker: Worker | undefined;
   let waiting: Picture[] = [];
   let isBusy = false;
   let isInView = false;
-  const elementOf = ({ name, title }: Picture) =>
-    parent.querySelector(`#chart-${name}`) ?? html('figure', { id: `chart-${name}` }, `${title}…`);
+  /** Counts the versions of the scenario, so that a chart of an earlier version stays marked as outdated. */
+  let version = 0;
+  const find = ({ name }: Picture) => document.getElementById(`chart-${name}`);
+  const elementOf = (chart: Picture) => find(chart) ?? html('figure', { id: `chart-${chart.name}` });
 
   async function drawNext(): Promise<void> {
-    const chart = isInView && !isBusy && waiting.shift();
-    if (!chart) return;
+    const [chart] = waiting;
+    if (chart === undefined || isBusy || !(isInView || lead.contains(find(chart)))) return;
+    waiting.shift();
     isBusy = true;
+    const drawn = version;
     worker ??= new Worker(await workerAddress('painter'));
     worker.onmessage = ({ data }: MessageEvent<Painted>) => {
       const element = elementOf(chart);
       refill(element, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
-      element.classList.toggle(
-        'outdated',
-        waiting.some(({ name }) => name === chart.name),
-      );
+      element.classList.toggle('outdated', drawn !== version);
       isBusy = false;
       drawNext();
     };
@@ -35,29 +35,32 @@ export function createCharts(): (charts: readonly Picture[]) => void {
   new IntersectionObserver((entries) => {
     isInView = entries.at(-1)!.isIntersecting;
     drawNext();
-  }).observe(parent);
+  }).observe(others);
 
-  return (charts) => {
-    waiting = [...charts];
-    refill(parent, charts.map(elementOf));
-    for (const element of parent.children) element.classList.add('outdated');
-    drawNext();
+  return {
+    /** Marks the charts as outdated. They stay visible in grey until new ones are drawn. */
+    outdate(): void {
+      version++;
+      waiting = [];
+      for (const element of document.querySelectorAll('figure')) element.classList.add('outdated');
+    },
+    show(charts: readonly Picture[]): void {
+      waiting = [...charts];
+      const [first, ...rest] = charts.map(elementOf);
+      refill(lead, [first ?? html('p', {}, 'This result has no chart.')]);
+      refill(others, rest);
+      drawNext();
+    },
   };
 }
 
-function contentOf({ name, title, question, howToRead }: Picture, svg: string): readonly HTMLElement[] {
-  const image = () => html('img', { src: svgAddress(svg), alt: `${title}. ${question}` });
+function contentOf(
+  { name, title, question, finding, howToRead }: Picture,
+  svg: string,
+): readonly HTMLElement[] {
+  const image = () => html('img', { src: svgAddress(svg), alt: `${title}: ${finding}` });
   const dialog = byId<HTMLDialogElement>('enlarged');
-  const enlarge = () => {
-    refill(dialog, [
-      button('Close', () => dialog.close()),
-      html('p', {}, howToRead),
-      html('div', { class: 'scroll' }, image()),
-    ]);
-    dialog.showModal();
-  };
-  return [
-    button(image(), enlarge, { class: 'enlarge' }),
+  const caption = (...more: readonly HTMLElement[]) =>
     html(
       'figcaption',
       { class: 'row' },
@@ -66,6 +69,15 @@ function contentOf({ name, title, question, howToRead }: Picture, svg: string): 
       button('PNG', async () => save(`${name}.png`, await pngOf(svg)), {
         'aria-label': `Save ${title} as PNG`,
       }),
-    ),
-  ];
+      ...more,
+    );
+  const enlarge = () => {
+    refill(dialog, [
+      caption(button('Close', () => dialog.close())),
+      html('div', { class: 'scroll' }, image()),
+      html('p', { class: 'note' }, howToRead),
+    ]);
+    dialog.showModal();
+  };
+  return [button(image(), enlarge, { class: 'enlarge', title: 'Enlarge or save the chart' }), caption()];
 }

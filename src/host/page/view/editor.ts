@@ -1,4 +1,4 @@
-/** The scenario editor. It underlines parse errors in the text and lists them below it. */
+/** The scenario editor. It underlines parse errors in the text and lists them below the verdict. */
 import { autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, undo } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
@@ -11,6 +11,7 @@ import { capital } from '../../../../reports/charts/text.js';
 import type { Problem } from '../../../language/problem.js';
 import { button, byId, refill } from '../dom.js';
 import { complete, explain } from './hints.js';
+import { showSource } from './panels.js';
 
 /** @param typed called with the text after each change that did not come from `show` */
 export function createEditor(typed: (text: string) => void) {
@@ -42,6 +43,7 @@ export function createEditor(typed: (text: string) => void) {
   }
 
   function goTo(anchor: number): void {
+    showSource(true);
     view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) }, scrollIntoView: true });
     view.focus();
   }

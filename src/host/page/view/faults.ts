@@ -33,8 +33,15 @@ const FAULT_OPTIONS: readonly FaultOption[] = [
   },
 ];
 
-/** @param now returns the selected time, in seconds */
-export function offerFaults(now: () => number, add: (fault: string) => void): void {
+/**
+ * @param now returns the selected time, in seconds
+ * @param select called with the name of a part that the user presses while no fault is chosen
+ */
+export function offerFaults(
+  now: () => number,
+  add: (fault: string) => void,
+  select: (name: string) => void,
+): void {
   const graph = byId('graph');
   let chosen: FaultOption | undefined;
   const buttons = FAULT_OPTIONS.map((option) => {
@@ -59,18 +66,18 @@ export function offerFaults(now: () => number, add: (fault: string) => void): vo
 
   function drop(event: Event): void {
     event.preventDefault();
-    const ends = targetOf(event)?.split(' → ');
-    if (chosen === undefined || ends === undefined) {
-      notify(
-        chosen
-          ? `To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`
-          : 'Choose a fault first, then its target.',
-      );
-      return;
-    }
+    const pressed = (event.target as Element).closest<SVGElement>('.part')?.dataset.name;
+    const target = targetOf(event);
+    if (chosen && target) addAt(chosen, target.split(' → '));
+    else if (chosen)
+      notify(`To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`);
+    else if (pressed) select(pressed);
+  }
+
+  function addAt({ action }: FaultOption, ends: readonly string[]): void {
     const nodes = byId<HTMLSelectElement>('reach').value.replace('*', ends.at(-1)!);
     const lasting = byId<HTMLInputElement>('lasting').valueAsNumber;
-    add(`{ at: ${now()}s, ${lasting > 0 ? `for: ${lasting}s, ` : ''}${chosen.action(nodes, ends[0]!)} }`);
+    add(`{ at: ${now()}s, ${lasting > 0 ? `for: ${lasting}s, ` : ''}${action(nodes, ends[0]!)} }`);
     choose(undefined);
   }
 

@@ -1,4 +1,4 @@
-/** The right column: verdict, main metrics, and the sections of the report. */
+/** The main metrics, the charts, and the sections of the report. */
 import { seconds } from '../../../../reports/charts/text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
 import type { Block } from '../../../../reports/pages/page.js';
@@ -10,10 +10,10 @@ import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
 /** Sections that are open by default, and appear above the charts. */
-const FINDINGS = ['failure', 'glance', 'expectations', 'observed', 'story'];
+const FINDINGS = ['failure', 'glance', 'story'];
 
 export function createResults() {
-  const showCharts = createCharts();
+  const figures = createCharts();
   let rows: readonly Row[] = [];
   let kept: readonly Row[] = [];
   byId('keep').onclick = () => {
@@ -22,35 +22,24 @@ export function createResults() {
     refill(byId('tiles'), tiles(rows, kept));
   };
   return {
+    outdate: figures.outdate,
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s);
-      rows = result.rows;
-      const verdict = stage === 'preview' ? 'inconclusive' : result.verdict;
-      const label = verdict.toUpperCase();
-      refill(byId('brief'), [
-        html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${label} so far` : label),
-      ]);
+      // A preview is too short for most percentiles. It shows only the metrics that have a value.
+      rows = result.rows.filter(({ value }) => stage !== 'preview' || value !== null);
       refill(byId('tiles'), tiles(rows, kept));
       byId('basis').textContent =
-        `${runs} of ${length}, with 95 % confidence intervals. ${stage === 'preview' ? '' : result.steadiness.text}`;
+        stage === 'preview'
+          ? `Preview of the first ${length}, warm-up included.`
+          : `${runs} of ${length}${result.seeds.length > 1 ? ', with 95 % confidence intervals' : ''}.`;
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'
             ? `Result of the file’s ${runs}, identical to foretell run: ${result.verdict.toUpperCase()}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
-      if (stage === 'preview') {
-        const text = `Preview: only the first ${length}, warm-up included.`;
-        byId('verdict').innerHTML = writeBlocks([
-          { kind: 'question', text: result.question },
-          { kind: 'verdict', verdict, text, reasons: [] },
-        ]);
-        return;
-      }
-      const [top, ...sections] = sectionsOf(blocks);
-      byId('verdict').innerHTML = writeBlocks(
-        top!.blocks.filter(({ kind }) => kind === 'question' || kind === 'verdict'),
-      );
+      if (stage === 'preview') return;
+      const [, ...sections] = sectionsOf(blocks);
       showSections(
         byId('findings'),
         sections.filter(({ id }) => FINDINGS.includes(id)),
@@ -59,7 +48,7 @@ export function createResults() {
         byId('tables'),
         sections.filter(({ id }) => !FINDINGS.includes(id) && id !== 'charts'),
       );
-      showCharts(charts);
+      figures.show(charts);
     },
   };
 }

@@ -22,8 +22,11 @@ export function createStepper(stepped: (step: Step) => void) {
     position.valueAsNumber = wanted;
     const index = position.valueAsNumber;
     const current = steps[index];
-    byId('stepper').hidden = current === undefined;
-    if (current === undefined) return undefined;
+    if (current === undefined) {
+      refill(byId('steps'), []);
+      refill(byId('step'), [html('small', {}, 'This run has no events to step through.')]);
+      return undefined;
+    }
     position.ariaValueText = `${current.when}: ${current.text}`;
     const near = steps.slice(Math.max(0, index - AROUND), index + AROUND + 1);
     refill(

@@ -1,27 +1,37 @@
-/** Shows the main metrics of a result in large type, with their intervals and the values kept for comparison. */
+/** Shows metrics in large type, with their intervals and the values kept for comparison. */
 
+import { capital } from '../../../../reports/charts/text.js';
 import { measuredCell } from '../../../../reports/pages/metric-cells.js';
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
+import { groupedBy } from '../../../kernel/collect.js';
 import { html } from '../dom.js';
 
-const TILES_MAX = 8;
+const TILES_MAX = 12;
 const OF_CLIENTS = ['throughput', 'availability', 'latency'];
 
+/** The main metrics of a result, under the names of their groups if there are several. */
 export function tiles(rows: readonly Row[], kept: readonly Row[]): readonly HTMLElement[] {
-  const before = new Map(mainRows(kept).map((row) => [titleOf(row), row]));
-  return mainRows(rows).map((row) => {
-    const { text, interval = 'no interval' } = measuredCell(row);
-    const old = before.get(titleOf(row));
-    return html(
-      'div',
-      { class: 'tile' },
-      html('small', {}, titleOf(row)),
-      html('b', {}, text),
-      html('small', {}, interval),
-      old ? keptLine(old) : '',
-    );
-  });
+  const groups = [...groupedBy(mainRows(rows), ({ of }) => of)];
+  const before = (row: Row) =>
+    mainRows(kept).find((old) => old.of === row.of && titleOf(old) === titleOf(row));
+  return groups.flatMap(([name, own]) => [
+    ...(groups.length > 1 ? [html('h2', {}, name)] : []),
+    ...own.map((row) => rowTile(row, before(row))),
+  ]);
+}
+
+export const tile = (title: string, value: string, ...more: readonly HTMLElement[]): HTMLElement =>
+  html('div', { class: 'tile' }, html('small', {}, title), html('b', {}, value), ...more);
+
+export function rowTile(row: Row, kept?: Row): HTMLElement {
+  const { text, interval } = measuredCell(row);
+  return tile(
+    titleOf(row),
+    row.unit === '1/s' && row.value !== null ? `${text}/s` : text,
+    ...(interval === undefined ? [] : [html('small', {}, interval)]),
+    ...(kept ? [keptLine(kept)] : []),
+  );
 }
 
 function keptLine(row: Row): HTMLElement {
@@ -40,5 +50,5 @@ function mainRows(rows: readonly Row[]): readonly Row[] {
     .slice(0, TILES_MAX);
 }
 
-const titleOf = ({ of, metric, quantile, unit }: Row): string =>
-  `${of}: ${metric}${quantile === undefined ? '' : ` ${formatQuantile(quantile)}`}${unit === '1/s' ? ' per s' : ''}`;
+const titleOf = ({ metric, quantile }: Row): string =>
+  `${metric.includes('(') ? metric : capital(metric)}${quantile === undefined ? '' : ` ${formatQuantile(quantile)}`}`;

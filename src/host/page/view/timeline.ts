@@ -1,17 +1,54 @@
-/** A slider that selects a time in the run, drawn over a sketch of throughput and faults. */
+/** The timeline: a slider that selects a moment of the run, drawn over a sketch of throughput and faults. */
+import { seconds } from '../../../../reports/charts/text.js';
 import type { ReportData } from '../../../analysis/results/result.js';
-import { byId, refill, svg } from '../dom.js';
+import { byId, html, refill, svg } from '../dom.js';
 
-export function createTimeline() {
+/** Playback shows this many moments, one per `FRAME_MS`. */
+const FRAMES = 100;
+const FRAME_MS = 100;
+const TICKS_MAX = 6;
+
+/** @param moved called with the selected time in seconds, or with `undefined` for the whole run */
+export function createTimeline(moved: (time_s: number | undefined) => void) {
   const input = byId<HTMLInputElement>('time');
   const now = () => Number(input.valueAsNumber.toPrecision(3));
-  const pointAt = (time_s: number) => {
-    input.valueAsNumber = time_s;
-    input.ariaValueText = byId('now').textContent = `${now()} s`;
-  };
+  let player: number | undefined;
+
+  function select(time_s: number | undefined): void {
+    input.valueAsNumber = time_s ?? Number(input.max) / 2;
+    input.ariaValueText = time_s === undefined ? 'whole run' : seconds(now());
+    byId('now').textContent = time_s === undefined ? '' : seconds(now());
+    byId('fault-start').textContent = seconds(now());
+    byId('whole').ariaPressed = String(time_s === undefined);
+    moved(time_s);
+  }
+
+  function pause(): void {
+    clearInterval(player);
+    player = undefined;
+    byId('play').textContent = 'Play';
+  }
+
+  function pointAt(time_s: number | undefined): void {
+    pause();
+    select(time_s);
+  }
+
+  function play(): void {
+    const end = Number(input.max);
+    if (byId('whole').ariaPressed === 'true' || input.valueAsNumber >= end) select(0);
+    byId('play').textContent = 'Pause';
+    player = setInterval(() => {
+      select(Math.min(end, input.valueAsNumber + end / FRAMES));
+      if (input.valueAsNumber >= end) pause();
+    }, FRAME_MS);
+  }
+
   input.oninput = () => pointAt(now());
+  byId('whole').onclick = () => pointAt(undefined);
+  byId('play').onclick = () => (player === undefined ? play() : pause());
   return {
-    /** The selected time, in seconds. */
+    /** The selected time in seconds. While the whole run is selected, it is the middle of the run. */
     now,
     pointAt,
     show(report: ReportData): void {
@@ -19,9 +56,20 @@ export function createTimeline() {
       refill(byId('rates'), [sketch(report)]);
       if (input.max === String(duration_s)) return;
       input.max = String(duration_s);
-      pointAt(duration_s / 2);
+      refill(byId('ticks'), ticks(duration_s));
+      pointAt(undefined);
     },
   };
+}
+
+function ticks(duration_s: number): readonly HTMLElement[] {
+  const decade = 10 ** Math.floor(Math.log10(duration_s / TICKS_MAX));
+  const step = [1, 2, 5, 10].map((digit) => digit * decade).find((each) => duration_s / each <= TICKS_MAX)!;
+  return Array.from({ length: Math.floor(duration_s / step) + 1 }, (_, i) => {
+    const share = (100 * i * step) / duration_s;
+    const shift = i === 0 ? 0 : share > 95 ? 100 : 50;
+    return html('small', { style: `left: ${share}%; translate: -${shift}%` }, seconds(i * step, 6));
+  });
 }
 
 function sketch({ throughputOverTime, detail: { duration_s, faults } }: ReportData): SVGElement {

@@ -1,0 +1,189 @@
+/** Lists the parts of a scenario with their parameters, including the parameters that the file leaves at their defaults. */
+import { capital } from '../../../../reports/charts/text.js';
+import { edgeName } from '../../../analysis/format.js';
+import { printDistribution } from '../../../language/distributions/index.js';
+import type { AnyModel } from '../../../model/model.js';
+import type { ParamsSpec } from '../../../model/params.js';
+import type { Policy } from '../../../model/policy.js';
+import { unusedParams } from '../../../scenario/applies-when.js';
+import { calleesOf, usageByNodes } from '../../../scenario/policy-usage.js';
+import { paramTree } from '../../../scenario/print.js';
+import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { valuesIn } from '../../../scenario/settings.js';
+import type { Models } from '../../../scenario/source.js';
+import { numbersIn, scaled } from '../../../scenario/vary.js';
+import { POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
+import { POLICY } from '../../../sim/calls/policy.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import type { Outline, Parameter, ParameterGroup, Part } from '../messages.js';
+
+/** The scalar values that the file contains, by path. */
+type Written = ReadonlyMap<string, string>;
+
+/** A model's first few counts, such as threads and queue limit, are shown even if the file omits them. */
+const DEFAULT_COUNTS_MAX = 3;
+const MAIN_POLICY: readonly string[] = ['timeout', 'attempts'];
+/** Labels for keys that are not clear on their own. */
+const LABELS = new Map([
+  ['at', 'Start'],
+  ['for', 'Duration'],
+  ['by', 'Factor'],
+  ['like', 'Behaves like'],
+  ['ttl', 'Time to live'],
+  ['limit', 'Concurrency limit'],
+  ['budget', 'Retry budget'],
+  ['breaker', 'Circuit breaker'],
+  ['balance', 'Load balancing'],
+]);
+
+export function outlineOf(scenario: Scenario, text: string, models: Models): Outline {
+  const { name, question, clients, nodes, network } = scenario;
+  const written: Written = new Map(valuesIn(text, []).map(({ path, value }) => [path, value]));
+  const links = withDefaults(written, 'network', { latency: printDistribution(network.latency), loss: '0%' });
+  const rates = [...written]
+    .filter(
+      ([path, value]) => /^(clients|nodes)\..*\.arrivals\b/.test(path) && scaled(value, 'rate', 2) !== value,
+    )
+    .map(([path, value]) => ({ path, value }));
+  const counts = clients
+    .filter(({ arrivals, script }) => arrivals.kind === 'closed' && script === undefined)
+    .map((group) => ({ path: `clients.${group.name}.count`, value: String(group.count) }));
+  const faults = new Set([...written.keys()].flatMap((path) => /^faults\.\d+/.exec(path) ?? []));
+  return {
+    name,
+    question,
+    expectations: scenario.expect.map((each) => each.text),
+    parts: [
+      ...clients.flatMap((group) => clientParts(group, written)),
+      ...nodes.flatMap((group) => nodeParts(group, models.get(group.model)!, written)),
+      { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
+    ],
+    faults: [...faults].map((path, i) => ({ title: `Fault ${i + 1}`, parameters: below(written, path) })),
+    load: rates.length > 0 ? rates : counts,
+  };
+}
+
+function clientParts(group: ClientGroup, written: Written): readonly Part[] {
+  const path = `clients.${group.name}`;
+  const own = withDefaults(written, path, { count: String(group.count) }).filter(
+    (each) => !Object.hasOwn(POLICY, each.path.slice(path.length + 1)) && each.path !== `${path}.target`,
+  );
+  const isShare = (each: Parameter) => each.path.startsWith(`${path}.operations.`);
+  const mix = below(written, `${path}.operations`);
+  const policy = policyGroups(written, path, group);
+  const groups = [
+    { title: 'Workload', parameters: own.filter((each) => !isShare(each)) },
+    { title: 'Operation mix', parameters: mix.length > 1 ? mix : [] },
+  ];
+  return [
+    { name: group.name, about: 'clients', groups: [...groups, ...policy] },
+    { name: edgeName({ from: group.name, to: group.target }), about: 'calls', groups: policy },
+  ];
+}
+
+function nodeParts(group: NodeGroup, model: AnyModel, written: Written): readonly Part[] {
+  const path = `nodes.${group.name}`;
+  const specs: ParamsSpec = model.params;
+  const unused = unusedParams(model, group.params).map(({ param }) => param);
+  const params = Object.entries(specs).flatMap(([key, spec]): Parameter[] => {
+    const at = `${path}.params.${key}`;
+    const value = paramTree(group.params[key]!, spec);
+    if (spec.kind === 'steps') return [];
+    if (typeof value === 'object' || value === undefined)
+      return below(written, at, `${path}.params`).filter(hasNumber);
+    if (unused.includes(key) && !written.has(at)) return [];
+    const options =
+      spec.kind === 'choice' ? spec.options : spec.kind === 'flag' ? ['true', 'false'] : undefined;
+    return [{ ...parameter(written, at, key, String(value)), about: spec.doc, options }];
+  });
+  const counts = params.filter((each) => specs[each.path.split('.').at(-1)!]?.kind === 'count');
+  const isMain = (each: Parameter) => !each.isDefault || counts.slice(0, DEFAULT_COUNTS_MAX).includes(each);
+  const replicas = {
+    ...parameter(written, `${path}.count`, 'replicas', '1'),
+    about: 'Number of nodes in the group',
+  };
+  const devices = ['clock', 'disk'].flatMap((key) => below(written, `${path}.${key}`, path));
+  const groups = [
+    { title: 'Parameters', parameters: [replicas, ...params.filter(isMain), ...devices] },
+    ...Object.keys(specs)
+      .filter((key) => specs[key]!.kind === 'steps')
+      .flatMap((key) => stepGroups(written, `${path}.params.${key}`)),
+    { title: 'More parameters', parameters: params.filter((each) => !isMain(each)), isFolded: true },
+  ];
+  const calls = [...(calleesOf(group, model) ?? Object.keys(group.calls))].map((to): Part => {
+    // If the model's code makes the call, it may use other defaults than steps do.
+    const hasDefaults = usageByNodes(group, to, () => undefined).timeout < Infinity;
+    const policy = { ...(hasDefaults && POLICY_DEFAULTS), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
+    const name = edgeName({ from: group.name, to });
+    return { name, about: 'calls', groups: policyGroups(written, `${path}.calls.${to}`, policy) };
+  });
+  return [{ name: group.name, about: group.model, groups }, ...calls];
+}
+
+/** Lists the steps that contain a number, in one group per operation. Each step is labelled with its keyword. */
+function stepGroups(written: Written, path: string): readonly ParameterGroup[] {
+  const steps = below(written, path).filter(hasNumber);
+  const operationOf = (step: Parameter) => /^\.([^.\d][^.]*)/.exec(step.path.slice(path.length))?.[1];
+  return [...new Set(steps.map(operationOf))].map((operation) => ({
+    title: operation === undefined ? 'Steps' : `Steps of ${operation}`,
+    parameters: steps
+      .filter((step) => operationOf(step) === operation)
+      .map((step) => ({
+        ...step,
+        label: labelOf(
+          /\.([^.\d][^.]*)$/.exec(step.path.slice(path.length + 1))?.[1] ?? step.value.split(' ')[0]!,
+        ),
+      })),
+  }));
+}
+
+function policyGroups(written: Written, path: string, policy: Partial<Policy>): readonly ParameterGroup[] {
+  const property = <K extends keyof Policy>(key: K): Parameter => {
+    const { field, print } = POLICY[key];
+    const { description = '', examples } = field.meta() ?? {};
+    const value = policy[key] === undefined ? '' : String(print(policy[key]));
+    return {
+      ...parameter(written, `${path}.${key}`, key, value),
+      about: description,
+      examples: Array.isArray(examples) ? examples.map(String) : undefined,
+    };
+  };
+  const all = (Object.keys(POLICY) as (keyof Policy)[]).map(property);
+  const isMain = (each: Parameter) =>
+    !each.isDefault || MAIN_POLICY.includes(each.path.slice(path.length + 1));
+  return [
+    { title: 'Call policy', parameters: all.filter(isMain) },
+    { title: 'More call settings', parameters: all.filter((each) => !isMain(each)), isFolded: true },
+  ];
+}
+
+const parameter = (written: Written, path: string, key: string, byDefault = ''): Parameter => ({
+  path,
+  label: labelOf(key),
+  about: '',
+  value: written.get(path) ?? byDefault,
+  isDefault: !written.has(path),
+});
+
+/** Lists the values that the file contains at or below `path`. Each label consists of the keys that follow `from`. */
+const below = (written: Written, path: string, from = path): readonly Parameter[] =>
+  [...written.keys()]
+    .filter((each) => `${each}.`.startsWith(`${path}.`))
+    .map((each) => parameter(written, each, each.slice(from.length + 1)));
+
+const withDefaults = (written: Written, path: string, defaults: Readonly<Record<string, string>>) => [
+  ...Object.entries(defaults).map(([key, value]) => parameter(written, `${path}.${key}`, key, value)),
+  ...below(written, path).filter((each) => !Object.hasOwn(defaults, each.path.slice(path.length + 1))),
+];
+
+const hasNumber = ({ value }: Parameter): boolean => numbersIn(value).length > 0;
+
+/** Turns keys into words: `Queue limit` for `queueLimit`, and `Links 1 latency` for `links.0.latency`. */
+const labelOf = (keys: string): string =>
+  LABELS.get(keys) ??
+  capital(
+    keys
+      .replace(/\b\d+\b/g, (index) => String(Number(index) + 1))
+      .replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+      .replaceAll('.', ' '),
+  );

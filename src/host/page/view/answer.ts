@@ -1,0 +1,63 @@
+/** The question, the verdict with its sentence, and the list of expectations. */
+import { formatCount } from '../../../analysis/format.js';
+import type { Verdict } from '../../../analysis/verdict.js';
+import { byId, html, refill } from '../dom.js';
+import type { Metrics, Outline } from '../messages.js';
+
+const LABELS: Readonly<Record<Verdict, string>> = {
+  pass: 'Pass',
+  fail: 'Fail',
+  inconclusive: 'Inconclusive',
+};
+const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
+
+export function showQuestion({ name, question }: Outline): void {
+  byId('question').textContent = question || name;
+}
+
+/** Replaces the verdict while there is none for the current scenario. */
+export const showNoVerdict = (label: string, text: string): void => showLine('pending', label, text, true);
+
+export function showPendingChecks({ expectations }: Outline): void {
+  refill(
+    byId('checks'),
+    expectations.map((text) => check('pending', text, '')),
+  );
+}
+
+/** @param isRunning whether more runs follow, which may still decide an inconclusive result */
+export function showAnswer({ stage, report: { result }, overview }: Metrics, isRunning: boolean): void {
+  const { verdict, seeds } = result;
+  const shown = (each: Verdict) => (each === 'inconclusive' && isRunning ? 'pending' : each);
+  if (shown(verdict) === 'pending')
+    showNoVerdict(
+      'Running',
+      `There is no verdict after ${formatCount(seeds.length, 'run')}. More runs follow.`,
+    );
+  else if (stage === 'partial') showLine(verdict, `${LABELS[verdict]} so far`, overview.answer, true);
+  else showLine(verdict, LABELS[verdict], overview.answer, false);
+  refill(
+    byId('checks'),
+    overview.checks.map((each) => check(shown(each.verdict), each.text, each.observed)),
+  );
+}
+
+function showLine(verdict: Verdict | 'pending', label: string, text: string, isProvisional: boolean): void {
+  // Screen readers announce every change of this element.
+  if (byId('verdict').textContent === `${label} ${text}`) return;
+  const badge = html(
+    'b',
+    { class: isProvisional ? 'badge provisional' : 'badge', 'data-verdict': verdict },
+    label,
+  );
+  refill(byId('verdict'), [badge, ' ', html('span', {}, text)]);
+}
+
+const check = (verdict: Verdict | 'pending', text: string, observed: string) =>
+  html(
+    'li',
+    { 'data-verdict': verdict },
+    html('b', { role: 'img', 'aria-label': verdict }, verdict === 'pending' ? '…' : SIGNS[verdict]),
+    html('span', {}, text),
+    html('small', {}, observed),
+  );
