@@ -62,5 +62,5 @@ const edgeEntries = (edge: EdgeMetrics): readonly Entry[] => [
   edge.retriesPerCall > 0 && ['Retries per call', number(edge.retriesPerCall)],
   edge.hedgesPerCall > 0 && ['Hedges per call', number(edge.hedgesPerCall)],
   edge.pool !== undefined && ['Pool', `${percent(edge.pool.utilisation)} busy`],
-  edge.breakerOpen_s !== null && ['Breaker open', seconds(edge.breakerOpen_s, 1)],
+  (edge.breakerOpen_s ?? 0) > 0 && ['Breaker open', seconds(edge.breakerOpen_s!, 1)],
 ];

@@ -1,10 +1,11 @@
 /** The system: its diagram with the load slider and the timeline, and the tabs that act on the diagram. */
 import { seconds } from '../../../../reports/charts/text.js';
+import type { ReportData } from '../../../analysis/results/result.js';
 import { byId } from '../dom.js';
 import type { Metrics, Outline } from '../messages.js';
 import { type Change, createControls } from './controls.js';
 import { offerFaults } from './faults.js';
-import { highlight, showGraph } from './graph.js';
+import { createGraph } from './graph.js';
 import { createInspector } from './inspector.js';
 import { createLoad } from './load.js';
 import { showTab } from './panels.js';
@@ -13,19 +14,41 @@ import { createTimeline } from './timeline.js';
 
 /** @param add called with each new fault, in the notation of scenario files */
 export function createSystem(change: Change, add: (fault: string) => void) {
-  const timeline = createTimeline(() => {});
+  const graph = createGraph();
+  let latest: ReportData | undefined;
+  /** The run on the timeline. Faults are added to the file, so it keeps the file's duration if the runs are extended. */
+  let timed: ReportData | undefined;
+  let at_s: number | undefined;
+  let isPreview = true;
+  const timeline = createTimeline((time_s) => {
+    at_s = time_s;
+    draw();
+  });
   const inspector = createInspector(change, select);
   const showLoad = createLoad(change);
   const showFaults = createControls(byId('planned'), change);
   const stepper = createStepper(({ time_s, at }) => {
     timeline.pointAt(time_s);
-    highlight(at);
+    graph.highlight(at);
   });
+
+  function draw(): void {
+    const moment = isPreview ? undefined : at_s;
+    const report = moment === undefined ? latest : timed;
+    if (report === undefined) return;
+    const { seed, duration_s } = report.detail;
+    graph.show(report.diagram, moment);
+    byId('graph-about').textContent = isPreview
+      ? `Preview of the first ${seconds(duration_s, 2)}`
+      : moment === undefined
+        ? `Whole run of ${seconds(duration_s)}, seed ${seed}`
+        : `Load, queues and faults at ${seconds(timeline.now())}`;
+  }
 
   function select(name: string): void {
     showTab('inspector');
     inspector.select(name);
-    highlight([name]);
+    graph.highlight([name]);
   }
 
   offerFaults(timeline.now, add, (name) => {
@@ -38,15 +61,16 @@ export function createSystem(change: Change, add: (fault: string) => void) {
       showFaults(outline.faults);
       inspector.showOutline(outline);
     },
-    show({ stage, report, layout }: Metrics): void {
-      const { seed, duration_s } = report.detail;
-      byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}`;
-      showGraph(layout);
+    show({ stage, report }: Metrics): void {
+      latest = report;
+      isPreview = stage === 'preview';
+      if (!isPreview && report.result.settings === undefined) {
+        timed = report;
+        timeline.show(report);
+      }
+      if (!isPreview) stepper.show(report, report.result.seeds.length > 1);
       inspector.showResult(report.result);
-      if (stage === 'preview') return;
-      // Faults are added to the file, so the timeline keeps the file's duration even if the runs are extended.
-      if (report.result.settings === undefined) timeline.show(report);
-      stepper.show(report, report.result.seeds.length > 1);
+      draw();
     },
   };
 }

@@ -7,7 +7,8 @@ import type { Row } from '../../../analysis/results/result.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { html } from '../dom.js';
 
-const TILES_MAX = 12;
+const TILES_MAX = 8;
+const CLIENTS_MAX = 4;
 const OF_CLIENTS = ['throughput', 'availability', 'latency'];
 
 /** The main metrics of a result, under the names of their groups if there are several. */
@@ -45,9 +46,12 @@ function mainRows(rows: readonly Row[]): readonly Row[] {
     ({ operation, quantile }) => operation === 'all' && [undefined, 0.5, 0.99].includes(quantile),
   );
   const clients = whole.filter(({ metric }) => metric === 'availability').map(({ of }) => of);
-  return whole
-    .filter(({ of, metric }) => clients.length === 0 || (clients.includes(of) && OF_CLIENTS.includes(metric)))
-    .slice(0, TILES_MAX);
+  if (clients.length === 0) return whole.slice(0, TILES_MAX);
+  return clients
+    .slice(0, CLIENTS_MAX)
+    .flatMap((client) =>
+      OF_CLIENTS.flatMap((name) => whole.filter(({ of, metric }) => of === client && metric === name)),
+    );
 }
 
 const titleOf = ({ metric, quantile }: Row): string =>
