@@ -46,7 +46,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   beforeAll(async () => {
     browser = await chromium.launch({ executablePath: executablePath!, args: ARGUMENTS, timeout: 0 });
-    page = await browser.newPage({ offline: true, viewport: { width: 1400, height: 900 } });
+    page = await browser.newPage({ offline: true, viewport: { width: 1440, height: 900 } });
     page.setDefaultTimeout(effort(120_000, 1_200_000));
     page.on('console', (message) => problems.push(message.text()));
     page.on('pageerror', (error) => problems.push(error.message));
@@ -95,8 +95,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   test('a scenario is embedded as text, not as markup, and runs', async () => {
     expect(await resultOfPage()).toBe(resultOfCommand('shop.yaml'));
     expect(await saved('Save YAML')).toBe(SHOP);
-    await waitForText('#verdict', 'Is <i>this</i> text?');
-    await waitForText('[data-name="api → db"]', /\/s.*p50/);
+    await waitForText('#question', 'Is <i>this</i> text?');
+    await waitForText('[data-name="api → db"]', /\/s.*p\d\d/);
   });
 
   test('the first slider sets the load and updates the scenario text', async () => {
@@ -109,7 +109,43 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await waitForText('.tile', 'kept: ');
   });
 
+  test('the inspector shows metrics, and its controls edit the text, also for default values', async () => {
+    const before = await saved('Save YAML');
+    await named(/^node api/).click();
+    await waitForText('#part-metrics', /Threads[\d.]+ % busy/);
+    await page.getByRole('slider', { name: 'Threads' }).press('ArrowRight');
+    await page.getByRole('slider', { name: 'Threads' }).press('ArrowRight');
+    await page.getByRole('slider', { name: 'Replicas' }).press('ArrowRight');
+    await named(/^link api → db/).press('Enter');
+    await waitForText('#part-metrics', /Requests[\d.]+\/s/);
+    const timeout = page.getByRole('combobox', { name: 'Timeout' });
+    expect(await timeout.inputValue()).toBe('1s');
+    await timeout.fill('80ms');
+    await timeout.press('Enter');
+    const shown = await resultOfPage();
+    expect(await saved('Save YAML')).toBe(
+      before.replace(
+        'service, params: { threads: 4',
+        'service, count: 2, calls: { db: { timeout: 80ms } }, params: { threads: 6',
+      ),
+    );
+    expect(shown).toBe(resultOfCommand('saved.yaml'));
+    await named('Undo').click();
+    await expect.poll(() => timeout.inputValue(), { timeout: 60_000 }).toBe('1s');
+  });
+
+  test('an edit makes the results stale at once, and shows progress', async () => {
+    const state = `[...['graph', 'lead'].map((id) => getComputedStyle(document.getElementById(id)).opacity < 1),
+      !progress.hidden, verdict.querySelector('.provisional') !== null]`;
+    await resultOfPage();
+    expect(await page.evaluate(state)).toEqual([false, false, false, false]);
+    const edit = `document.querySelector('#load input').dispatchEvent(new Event('input'))`;
+    expect(await page.evaluate(`${edit}, ${state}`)).toEqual([true, true, true, true]);
+    await resultOfPage();
+  });
+
   test('faults are added at the selected time, by mouse and by keyboard', async () => {
+    await page.getByRole('tab', { name: 'Inspector' }).press('ArrowRight');
     await page.fill('#time', '1');
     await page.fill('#lasting', '1');
     await named('Crash').dragTo(named(/^node db/));
@@ -126,9 +162,23 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.locator('#notice').getByRole('button', { name: 'Close' }).click();
   });
 
+  test('the diagram shows the load and the faults of the selected moment', async () => {
+    const at = async (time_s: string) => {
+      await page.fill('#time', time_s);
+      return Promise.all(['db', 'api → db'].map((name) => page.textContent(`[data-name="${name}"]`)));
+    };
+    expect((await at('0.5')).join()).not.toMatch(/crashed|fail/);
+    expect(await at('1.5')).toEqual([
+      expect.stringContaining('crashed'),
+      expect.stringContaining('100 % fail'),
+    ]);
+    await named('Whole run').click();
+    expect(await page.textContent('[data-name="api → db"]')).toMatch(/\D\d\d(\.\d)? % fail/);
+  });
+
   test('steps go forwards and backwards, through the run and through an operation', async () => {
     const current = () => page.textContent('#steps [aria-current=true]');
-    await page.click('#stepper summary');
+    await page.getByRole('tab', { name: 'Steps' }).click();
     const first = await current();
     await named('Forward').press('Enter');
     expect(await current()).not.toBe(first);
@@ -149,7 +199,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect(await saved(/as SVG$/)).toMatch(/^<svg.*<text/s);
     expect(await saved(/as PNG$/)).toMatch(/^.PNG/);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-    await page.setViewportSize({ width: 1400, height: 900 });
+    await page.setViewportSize({ width: 1440, height: 900 });
   });
 
   test('another copy of the page opens a link', async () => {
@@ -162,6 +212,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   });
 
   test('the editor shows help, errors and completions', async () => {
+    await named('Edit YAML').click();
     await page.locator('.cm-content').getByText('threads', { exact: true }).hover();
     await waitForText('.help', 'processes concurrently');
     await page.press('.cm-content', 'Control+End');
@@ -202,8 +253,10 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
     );
     expect(foretell('run', 'short.yaml', '--no-report').stdout).toContain('too short');
     await open('short.yaml');
-    await waitForText('#verdict', 'Overrides: duration=');
-    await waitForText('#basis', /intervals\.\s*$/);
+    await page
+      .locator('#section-reproduce code', { hasText: 'duration=' })
+      .first()
+      .waitFor({ state: 'attached' });
     await stop();
     const command = (await page.textContent('#section-reproduce code'))!.split(' ').slice(2);
     expect(await page.textContent('#section-reproduce table')).toContain(
@@ -211,6 +264,20 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
         .split(' ')
         .at(-1),
     );
+  });
+
+  test('the page shows no inconclusive verdict while more runs can decide it', async () => {
+    writeFileSync(
+      join(folder, 'rare.yaml'),
+      SHOP.replace('4s', '1s').replace(/availability.*/, 'p99(users) < 90ms'),
+    );
+    expect(resultOfCommand('rare.yaml')).toMatch(/^INCONCLUSIVE/);
+    await page.addInitScript(`window.seen = new Set();
+      new MutationObserver(() => seen.add(document.querySelector('.badge')?.textContent))
+        .observe(document, { childList: true, subtree: true })`);
+    await open('rare.yaml');
+    await waitForText('.badge', /^Pass$/);
+    expect(await page.evaluate('[...seen].filter(Boolean)')).toEqual(['Running', 'Pass']);
   });
 
   test('control: the content security policy blocks other scripts, and the violation is recorded', async () => {
