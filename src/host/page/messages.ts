@@ -1,6 +1,5 @@
 /** The messages between the page and its web workers. */
 
-import type { Layout } from '../../../reports/charts/system/layout.js';
 import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData } from '../../analysis/results/result.js';
@@ -85,7 +84,6 @@ export interface Metrics {
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
-  readonly layout: Layout;
   readonly overview: { readonly answer: string; readonly checks: ReportData['result']['expectations'] };
   /** The report's page, without charts. */
   readonly blocks: readonly Block[];

@@ -1,6 +1,5 @@
-/** Prepares a result for the page: the graph's layout, the report's blocks and the charts' specifications. */
+/** Prepares a result for the page: the graph's the report's blocks and the charts' specifications. */
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
-import { arranged } from '../../../../reports/charts/system/layout.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
@@ -9,17 +8,14 @@ import type { ReportData } from '../../../analysis/results/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Metrics, Picture } from '../messages.js';
 
-const NO_CALLS = { nodes: [], edges: [], timeline: [], paths: [] };
-
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
   if (stage === 'preview')
     return {
       kind: 'metrics',
       stage,
       report: brief(report),
-      layout,
+
       overview: { answer: '', checks: [] },
       blocks: [],
       charts: [],
@@ -31,7 +27,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       report,
     ),
     ...(result.system
-      ? pictures(choose(systemCharts(variantsOfRun(report)), source, undefined), source)
+      ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
   const { blocks } = composePage(report, { charts: [], missing: [] });
@@ -39,7 +35,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
     kind: 'metrics',
     stage,
     report,
-    layout,
+
     overview: { answer: result.reasons[0] ?? 'All expectations passed.', checks: result.expectations },
     blocks,
     charts,

@@ -1,50 +1,115 @@
-/** Draws the call graph. Each node and link is a button whose `data-name` attribute holds its name. */
-import { arrowhead } from '../../../../reports/charts/system/graph.js';
-import { type Box, type Layout, LINE_HEIGHT, type Point } from '../../../../reports/charts/system/layout.js';
+/**
+ * Draws the system diagram so that it fills its area without scrolling. Each node and link is a button whose `data-name`
+ * attribute holds its name.
+ */
+import { KINDS } from '../../../../reports/charts/system/kinds.js';
+import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/charts/system/scene.js';
+import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
-/** The smallest scale of the graph. A graph that is still too wide scrolls, so that its texts stay readable. */
-const SCALE_MIN = 0.7;
+/** A small diagram is enlarged by at most this factor. */
+const SCALE_MAX = 1.6;
 
-export function showGraph({ width, height, nodes, edges }: Layout): void {
-  const style = `max-width: ${width}px; min-width: ${SCALE_MIN * width}px; max-height: max(100%, ${SCALE_MIN * height}px)`;
-  const parts = [
-    ...edges.map((edge) => part('link', edge, [line(edge.points), line(arrowhead(edge.points))])),
-    ...nodes.map((node) => part('node', node, [])),
-  ];
-  refill(byId('graph'), [
-    svg(
-      'svg',
-      { viewBox: `0 0 ${width} ${height}`, style, role: 'group', 'aria-label': 'Call graph' },
-      ...parts,
-    ),
+export function createGraph() {
+  const area = byId('graph');
+  let diagram: Diagram | undefined;
+  let at_s: number | undefined;
+  let highlighted: readonly string[] = [];
+
+  function draw(): void {
+    if (diagram === undefined || area.clientHeight === 0) return;
+    // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
+    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / area.clientHeight)) / 2);
+    const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
+    const attributes = {
+      viewBox: `0 0 ${width} ${height}`,
+      style: `max-width: ${SCALE_MAX * width}px`,
+      role: 'group',
+      'aria-label': `System diagram. ${title}`,
+    };
+    refill(area, [svg('svg', attributes, ...nodes.map(node), ...edges.map(link))]);
+    highlight(highlighted);
+  }
+
+  /** Highlights the named groups and links, and clears any previous highlight. */
+  function highlight(names: readonly string[]): void {
+    highlighted = names;
+    for (const each of area.querySelectorAll<SVGElement>('.part'))
+      each.classList.toggle('current', names.includes(each.dataset.name!));
+  }
+
+  new ResizeObserver(draw).observe(area);
+  return {
+    highlight,
+    /** @param time_s the moment to show, or `undefined` for the whole run */
+    show(next: Diagram | undefined, time_s: number | undefined): void {
+      [diagram, at_s] = [next, time_s];
+      draw();
+    },
+  };
+}
+
+const link = (edge: SceneEdge) =>
+  part('link', edge, [
+    svg('path', { d: edge.path, class: 'reach' }),
+    svg('path', {
+      d: edge.path,
+      class: 'line',
+      'stroke-width': edge.thickness,
+      'stroke-dasharray': edge.isOneWay ? '5 4' : 'none',
+    }),
+    svg('path', { d: edge.arrowhead, class: 'solid' }),
+    svg('rect', { ...edge.label, class: 'label' }),
   ]);
-}
 
-/** Highlights the named node groups and links, and clears any previous highlight. */
-export function highlight(names: readonly string[]): void {
-  for (const each of byId('graph').querySelectorAll<SVGElement>('.part'))
-    each.classList.toggle('current', names.includes(each.dataset.name!));
+function node(each: SceneNode): SVGElement {
+  const { box, stack, icon, bar, kind } = each;
+  const drawn = part('node', each, [
+    ...stack.map((card) => svg('rect', { ...card, rx: 8, class: 'replica' })),
+    svg('rect', { ...box, rx: 8, class: 'box' }),
+    svg('path', { d: icon.path, transform: `translate(${icon.x} ${icon.y})`, class: 'icon' }),
+    ...(bar
+      ? [
+          svg('rect', { ...bar.track, rx: 2.5, class: 'track' }),
+          svg('rect', { ...bar.track, width: bar.track.width * bar.utilisation, rx: 2.5, class: 'solid' }),
+        ]
+      : []),
+  ]);
+  drawn.style.setProperty('--kind', KINDS[kind].ink);
+  return drawn;
 }
-
-const line = (points: readonly Point[]) =>
-  svg('polyline', { points: points.map(({ x, y }) => `${x},${y}`).join(' ') });
 
 const part = (
-  kind: 'node' | 'link',
-  { name, x, y, width, height, lines, state }: Box,
-  arrow: readonly Node[],
+  role: 'node' | 'link',
+  { name, texts, state }: SceneNode | SceneEdge,
+  shapes: readonly Node[],
 ) =>
   svg(
     'g',
     {
-      class: `part ${kind} ${state}`,
+      class: `part ${role}`,
       role: 'button',
       tabindex: 0,
       'data-name': name,
-      'aria-label': `${kind} ${name}: ${lines.join(', ')}`,
+      'data-state': state,
+      'aria-label': `${role} ${name}: ${texts
+        .map(({ text }) => text)
+        .filter((text) => text !== name)
+        .join(', ')}`,
     },
-    ...arrow,
-    svg('rect', { x: x - width / 2, y: y - height / 2, width, height, rx: 8 }),
-    ...lines.map((text, i) => svg('text', { x, y: y + (i - (lines.length - 1) / 2) * LINE_HEIGHT }, text)),
+    ...shapes,
+    ...texts.map(({ x, y, text, size, isBold, anchor, tone }) =>
+      svg(
+        'text',
+        {
+          x,
+          y,
+          'font-size': size,
+          'font-weight': isBold ? 600 : 400,
+          'text-anchor': anchor,
+          'data-tone': tone,
+        },
+        text,
+      ),
+    ),
   );
