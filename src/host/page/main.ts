@@ -83,7 +83,7 @@ function outdate(): void {
   latest = undefined;
   document.body.dataset.stage = 'stale';
   results.outdate();
-  showNoVerdict('Running', 'The results in grey are from before your change.');
+  showNoVerdict('Running', 'The scenario has changed. Results in grey are outdated.');
   status.running('Running…');
 }
 

@@ -122,6 +122,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect(await timeout.inputValue()).toBe('1s');
     await timeout.fill('80ms');
     await timeout.press('Enter');
+    await timeout.press('Escape');
+    expect(await page.getAttribute(':focus', 'data-name')).toBe('api → db');
+    await page.keyboard.press('Enter');
     const shown = await resultOfPage();
     expect(await saved('Save YAML')).toBe(
       before.replace(

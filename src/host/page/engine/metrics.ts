@@ -1,4 +1,4 @@
-/** Prepares a result for the page: the graph's the report's blocks and the charts' specifications. */
+/** Prepares a result for the page: the answer, the report's blocks and the charts' specifications. */
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';

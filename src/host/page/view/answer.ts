@@ -45,6 +45,8 @@ export function showAnswer({ stage, report: { result }, overview }: Metrics, isR
 function showLine(verdict: Verdict | 'pending', label: string, text: string, isProvisional: boolean): void {
   // Screen readers announce every change of this element.
   if (byId('verdict').textContent === `${label} ${text}`) return;
+  // The line does not shrink between results, so that the controls below it stay in place while they are dragged.
+  byId('verdict').style.minHeight = verdict === 'pending' ? `${byId('verdict').offsetHeight}px` : '';
   const badge = html(
     'b',
     { class: isProvisional ? 'badge provisional' : 'badge', 'data-verdict': verdict },

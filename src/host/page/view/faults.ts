@@ -35,12 +35,12 @@ const FAULT_OPTIONS: readonly FaultOption[] = [
 
 /**
  * @param now returns the selected time, in seconds
- * @param select called with the name of a part that the user presses while no fault is chosen
+ * @param select called with the part that the user presses while no fault is chosen, or `undefined` for the background
  */
 export function offerFaults(
   now: () => number,
   add: (fault: string) => void,
-  select: (name: string) => void,
+  select: (name: string | undefined) => void,
 ): void {
   const graph = byId('graph');
   let chosen: FaultOption | undefined;
@@ -71,7 +71,7 @@ export function offerFaults(
     if (chosen && target) addAt(chosen, target.split(' → '));
     else if (chosen)
       notify(`To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`);
-    else if (pressed) select(pressed);
+    else select(pressed);
   }
 
   function addAt({ action }: FaultOption, ends: readonly string[]): void {

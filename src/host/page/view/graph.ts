@@ -17,9 +17,11 @@ export function createGraph() {
   let highlighted: readonly string[] = [];
 
   function draw(): void {
-    if (diagram === undefined || area.clientHeight === 0) return;
+    if (diagram === undefined) return;
+    // On a narrow screen, the area grows with the diagram up to a maximum height.
+    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.clientHeight || 1;
     // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
-    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / area.clientHeight)) / 2);
+    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
     const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
     const attributes = {
       viewBox: `0 0 ${width} ${height}`,
@@ -38,7 +40,7 @@ export function createGraph() {
       each.classList.toggle('current', names.includes(each.dataset.name!));
   }
 
-  new ResizeObserver(draw).observe(area);
+  new ResizeObserver(() => requestAnimationFrame(draw)).observe(area);
   return {
     highlight,
     /** @param time_s the moment to show, or `undefined` for the whole run */

@@ -15,6 +15,8 @@ const FINDINGS = ['failure', 'glance', 'story'];
 export function createResults() {
   const figures = createCharts();
   let rows: readonly Row[] = [];
+  /** The verdict of the file's own runs, which further runs may change. */
+  let ofFile = '';
   let kept: readonly Row[] = [];
   byId('keep').onclick = () => {
     kept = kept.length === 0 ? rows : [];
@@ -25,14 +27,16 @@ export function createResults() {
     outdate: figures.outdate,
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
-      const length = seconds(detail.duration_s);
+      const length = seconds(detail.duration_s, 2);
       // A preview is too short for most percentiles. It shows only the metrics that have a value.
       rows = result.rows.filter(({ value }) => stage !== 'preview' || value !== null);
       refill(byId('tiles'), tiles(rows, kept));
+      if (stage === 'complete') ofFile = result.verdict;
+      const differs = stage === 'refined' && result.verdict !== ofFile;
       byId('basis').textContent =
         stage === 'preview'
           ? `Preview of the first ${length}, warm-up included.`
-          : `${runs} of ${length}${result.seeds.length > 1 ? ', with 95 % confidence intervals' : ''}.`;
+          : `${runs} of ${length}. Ranges are 95 % confidence intervals.${differs ? ` With only the file’s runs, the verdict is “${ofFile}”.` : ''}`;
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'

@@ -41,7 +41,7 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     byId('graph-about').textContent = isPreview
       ? `Preview of the first ${seconds(duration_s, 2)}`
       : moment === undefined
-        ? `Whole run of ${seconds(duration_s)}, seed ${seed}`
+        ? `Seed ${seed}. Select a node or link to edit it.`
         : `Load, queues and faults at ${seconds(timeline.now())}`;
   }
 
@@ -51,10 +51,21 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     graph.highlight([name]);
   }
 
+  function deselect(): void {
+    showTab('results');
+    graph.highlight([]);
+  }
+
   offerFaults(timeline.now, add, (name) => {
+    if (name === undefined) return deselect();
     select(name);
     byId('inspector').focus();
   });
+  byId('inspector').onkeydown = ({ key }) => {
+    if (key !== 'Escape') return;
+    (byId('graph').querySelector<SVGElement>('.current') ?? byId('tab-results')).focus();
+    deselect();
+  };
   return {
     showOutline(outline: Outline): void {
       showLoad(outline.load);
