@@ -155,7 +155,7 @@ describe('the README', () => {
     const start = spawnSync('bash', ['-c', `${run} --jobs 1`], { cwd: ROOT, encoding: 'utf8' });
     expect(start.status).toBe(0);
     expect(start.stdout).toMatch(/^PASS {2}Raft loses its leader to a partition$/m);
-    const report = start.stdout.match(/^report\s+(\S+)$/m)![1]!;
+    const report = start.stdout.match(/^ *Report: (\S+)$/m)![1]!;
     expect(readFileSync(join(ROOT, report), 'utf8')).toContain('Raft loses its leader to a partition');
   });
 

@@ -1,13 +1,14 @@
 /** Lists all charts for each kind of result, in the order in which reports show them. */
 
 import type { Chart } from '../../src/analysis/results/chart.js';
+import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
 import { comparison } from './comparison.js';
-import { expectation, expectationByValue, failedBound, sweptBound } from './expectation.js';
+import { expectation, expectationByValue, leadBound, sweptBound } from './expectation.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -70,6 +71,8 @@ export function sweepChartsFor(result: SweepResult, families: FamilyCharts): rea
   const all = sweepCharts(families);
   const { row } = sweptBound(result)?.metric ?? {};
   if (row === undefined) return all;
+  // A bound on availability that holds everywhere only guards the sweep; it is not what the sweep asks.
+  if (row.metric === 'availability' && result.verdict === 'pass') return [...all, expectationByValue];
   const [times] = subjectsOf(result);
   const isOfTimes =
     row.metric === times?.metric && row.of === times.of && row.operation === 'all' && row.quantile === 0.99;
@@ -124,24 +127,52 @@ export interface Choice<Data = ReportData> {
 }
 
 /**
- * Chooses the charts of a run: the `selected` ones, or all. If a bound has failed, the chart of its metric comes first.
- * The operation and message diagrams come next if the run failed, and last otherwise.
+ * Chooses the charts of a run: the `selected` ones, or all. The chart that proves the answer comes first, and is drawn
+ * even if it is not selected. The operation and message diagrams come next if the run failed, and last otherwise.
  */
 export function chooseCharts(
   data: ReportData,
   selected: readonly string[] | undefined,
   families: FamilyCharts,
 ): Choice {
-  const failed = data.detail.failure !== undefined;
-  const rank = ({ name }: Chart) => Number(!failed && OF_A_FAILURE.includes(name));
+  const { failure } = data.detail;
+  const isExplained = failure !== undefined && (failure.operations.length > 0 || failure.context !== '');
+  const rank = ({ name }: Chart) => Number(!isExplained && OF_A_FAILURE.includes(name));
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
-  const { metric } = failedBound(data) ?? {};
-  const own = ordered.filter(({ name }) => name === metric?.chart);
-  // If specific operations show the failure, they are better evidence than a chart of the failing metric.
-  const hasWitness = (data.detail.failure?.operations.length ?? 0) > 0;
-  const lead = hasWitness ? [] : [...own, expectation].filter((chart) => chart.applies(data)).slice(0, 1);
-  const always = [...lead.map(({ name }) => name), ...(failed ? OF_A_FAILURE : [])];
-  return choose([...new Set([...lead, ...ordered])], data, selected, families, always);
+  const lead = proofsOf(data, ordered, selected)
+    .filter((chart) => chart.applies(data))
+    .slice(0, 1);
+  const isSaturated = firstOf(data.result.system?.timeline ?? [], ['full']) !== undefined;
+  const cause = isSaturated && !isExplained && lead.length > 0 ? [stationsOverTime] : [];
+  const isBounded = leadBound(data) !== undefined;
+  const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
+  return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
+}
+
+/** The charts that can prove the answer of a run, best first. */
+function proofsOf(
+  data: ReportData,
+  all: readonly Chart[],
+  selected: readonly string[] = [],
+): readonly Chart[] {
+  const { result, detail } = data;
+  if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
+  const { metric } = leadBound(data) ?? {};
+  const { kind } = result.steadiness;
+  if (metric === undefined) {
+    // Without a bound, the scenario's own choice of charts says best what it is about.
+    const chosen = selected.flatMap((name) => all.filter((chart) => chart.name === name));
+    if (result.verdict === 'fail' && detail.failure?.context) return [...chosen, spaceTime];
+    if (result.faults.length > 0) return [...chosen, throughput];
+    return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
+  }
+  const { row, unit, chart } = metric;
+  const own = all.filter(({ name }) => name === chart);
+  const isOfClients = data.throughputOverTime.some(({ client }) => client === row.of);
+  const isOfStation = data.stationsOverTime.some(({ station }) => station === row.of);
+  if (!isOfClients) return [...own, ...(isOfStation && unit !== 'ms' ? [stationsOverTime] : []), expectation];
+  const ofLatency = kind === 'steady' ? [latencyPercentiles, latencyOverTime] : [latencyOverTime];
+  return [...own, ...(unit === 'ms' ? ofLatency : [throughput]), expectation];
 }
 
 /**

@@ -40,6 +40,15 @@ export function foretellIn(folder: string): (...args: readonly string[]) => Done
   };
 }
 
+const SUMMARISING = ['run', 'replay', 'sweep', 'compare', 'size', 'limit', 'hunt', 'merge'];
+
+/** Like {@link foretellIn}, but commands print their complete result instead of a summary. */
+export function verboseForetellIn(folder: string): ReturnType<typeof foretellIn> {
+  const foretell = foretellIn(folder);
+  return (command = '', ...args) =>
+    foretell(command, ...(SUMMARISING.includes(command) ? ['--verbose'] : []), ...args);
+}
+
 /** Starts the shared process. It exits when its pipes close, so it also exits if the test process is killed. */
 function start(folder: string) {
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));

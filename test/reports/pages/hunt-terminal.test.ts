@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import { cleanHunt, crowdedHunt, failingHunt, partialHunt, staleHunt } from './fixture-hunts.js';
 
-const plain = { width: 80, color: false };
+const plain = { width: 80, color: false, verbose: true };
 const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
 /** Text that a golden file covers is not checked again. */
 const golden = [
@@ -28,13 +28,13 @@ for (const [name, hunt] of [
 ] as const) {
   test(`${name}: fits the width, has no trailing spaces, and has the same text in colour`, () => {
     for (let width = 40; width <= 120; width += 8) {
-      const text = huntSummary(hunt(), { width, color: false });
+      const text = huntSummary(hunt(), { width, color: false, verbose: true });
       for (const line of text.split('\n'))
         if (!/^(report|result| {2}(Repeat the hunt|Replay): )/.test(line))
           expect(line.length, line).toBeLessThanOrEqual(width);
       expect(text).not.toMatch(/ \n|NaN|Infinity|undefined|null/);
       expect(text.endsWith('\n')).toBe(true);
-      expect(huntSummary(hunt(), { width, color: true }).replace(escapes, '')).toBe(text);
+      expect(huntSummary(hunt(), { width, color: true, verbose: true }).replace(escapes, '')).toBe(text);
     }
   });
 }
