@@ -1,5 +1,6 @@
 /** The messages between the page and its web workers. */
 
+import type { Overview } from '../../../reports/pages/overview.js';
 import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData } from '../../analysis/results/result.js';
@@ -84,7 +85,8 @@ export interface Metrics {
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
-  readonly overview: { readonly answer: string; readonly checks: ReportData['result']['expectations'] };
+  /** The answer. A preview has none. */
+  readonly overview: Overview | undefined;
   /** The report's page, without charts. */
   readonly blocks: readonly Block[];
   readonly charts: readonly Picture[];

@@ -11,15 +11,7 @@ import type { Metrics, Picture } from '../messages.js';
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
   if (stage === 'preview')
-    return {
-      kind: 'metrics',
-      stage,
-      report: brief(report),
-
-      overview: { answer: '', checks: [] },
-      blocks: [],
-      charts: [],
-    };
+    return { kind: 'metrics', stage, report: brief(report), overview: undefined, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -30,16 +22,8 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
-  const { blocks } = composePage(report, { charts: [], missing: [] });
-  return {
-    kind: 'metrics',
-    stage,
-    report,
-
-    overview: { answer: result.reasons[0] ?? 'All expectations passed.', checks: result.expectations },
-    blocks,
-    charts,
-  };
+  const { overview, blocks } = composePage(report, { charts: [], missing: [] });
+  return { kind: 'metrics', stage, report, overview, blocks, charts };
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */

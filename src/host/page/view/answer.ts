@@ -1,4 +1,5 @@
-/** The question, the verdict with its sentence, and the list of expectations. */
+/** The question, the verdict with its sentence, and the expectations and findings. */
+import { checkText, distinctLabels, SIGNS } from '../../../../reports/pages/overview.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { Verdict } from '../../../analysis/verdict.js';
 import { byId, html, refill } from '../dom.js';
@@ -9,7 +10,6 @@ const LABELS: Readonly<Record<Verdict, string>> = {
   fail: 'Fail',
   inconclusive: 'Inconclusive',
 };
-const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
 
 export function showQuestion({ name, question }: Outline): void {
   byId('question').textContent = question || name;
@@ -23,10 +23,12 @@ export function showPendingChecks({ expectations }: Outline): void {
     byId('checks'),
     expectations.map((text) => check('pending', text, '')),
   );
+  refill(byId('remarks'), []);
 }
 
 /** @param isRunning whether more runs follow, which may still decide an inconclusive result */
 export function showAnswer({ stage, report: { result }, overview }: Metrics, isRunning: boolean): void {
+  if (overview === undefined) return;
   const { verdict, seeds } = result;
   const shown = (each: Verdict) => (each === 'inconclusive' && isRunning ? 'pending' : each);
   if (shown(verdict) === 'pending')
@@ -38,7 +40,17 @@ export function showAnswer({ stage, report: { result }, overview }: Metrics, isR
   else showLine(verdict, LABELS[verdict], overview.answer, false);
   refill(
     byId('checks'),
-    overview.checks.map((each) => check(shown(each.verdict), each.text, each.observed)),
+    overview.checks.map((each) => check(shown(each.verdict), checkText(each), each.observed)),
+  );
+  // Warnings about short runs are premature while the page is still extending the runs.
+  const isDecided = shown(verdict) !== 'pending';
+  const warnings = overview.warnings.map((text) => ({ label: 'Warning', text }));
+  const advice = overview.steps.filter(({ isCommand }) => !isCommand);
+  refill(
+    byId('remarks'),
+    distinctLabels(isDecided ? [...warnings, ...overview.findings, ...advice] : []).flatMap(
+      ({ label, text }) => [...(label === '' ? [] : [html('dt', {}, label)]), html('dd', {}, text)],
+    ),
   );
 }
 

@@ -10,7 +10,7 @@ import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
 /** Sections that are open by default, and appear above the charts. */
-const FINDINGS = ['failure', 'glance', 'story'];
+const FINDINGS = ['failure'];
 
 export function createResults() {
   const figures = createCharts();
