@@ -50,8 +50,9 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
       .filter(({ group }) => group === name)
       .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics));
   const edges =
-    system?.edges.map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD)) ??
-    scenario.clients.map((client) => clientEdge(client, metrics));
+    system?.edges
+      .map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD))
+      .filter(isBetweenGroups(scenario)) ?? scenario.clients.map((client) => clientEdge(client, metrics));
   const failure = failureOf(scenario, run, edges);
   return {
     step_s: metrics.step / SECOND,
@@ -97,6 +98,12 @@ function resourceOf(resource: ResourceMetrics, metrics: Metrics) {
     queues: rounded(windows.map((each, i) => ratio(each.waiting, lengthOf(metrics, i)))),
   };
 }
+
+/** Excludes the requests of faults, whose sender is not a group of the scenario. */
+const isBetweenGroups =
+  ({ clients, nodes }: Scenario) =>
+  ({ from, to }: DiagramEdge) =>
+    [from, to].every((end) => [...clients, ...nodes].some(({ name }) => name === end));
 
 const tracedEdge = (edge: EdgeMetrics, load: Load): DiagramEdge => ({
   from: edge.from,
