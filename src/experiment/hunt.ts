@@ -10,7 +10,7 @@ import { sumDigests } from '../kernel/digest.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { type CaseOutcome, isExpectation } from './hunt/case.js';
+import { type CaseOutcome, isCorrectness } from './hunt/case.js';
 import type { OwnTime } from './hunt/own-times.js';
 import { type Counted, createTotals } from './hunt/totals.js';
 import { digestOfCase, huntResult, requiredOf } from './hunt/verdict.js';
@@ -160,4 +160,4 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
 
 /** Whether there is anything to check: an expectation in the file, or a model with a monitor. */
 export const hasChecks = ({ expect, nodes }: Scenario, models: Models): boolean =>
-  expect.some(isExpectation) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);
+  expect.some(isCorrectness) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);

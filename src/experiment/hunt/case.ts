@@ -57,7 +57,7 @@ export interface CaseOutcome {
 }
 
 /** Whether an expectation is about correctness, not performance. */
-export const isExpectation = (expectation: Expectation): boolean =>
+export const isCorrectness = (expectation: Expectation): boolean =>
   !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;
 
 /** Runs a scenario with its own seed, and checks it. */
@@ -87,7 +87,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
     disturbance,
   };
   for (const expectation of scenario.expect) {
-    if (!isExpectation(expectation) || expectation.kind === 'invariant') continue;
+    if (!isCorrectness(expectation) || expectation.kind === 'invariant') continue;
     const evaluation = evaluate(expectation, evidence);
     const { verdict, checked: count, reason, observed, idle } = evaluation;
     expectations.push({ expectation: expectation.text, checked: count });

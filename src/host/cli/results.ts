@@ -8,7 +8,7 @@ import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Experiment } from '../../experiment/experiment.js';
-import { isExpectation } from '../../experiment/hunt/case.js';
+import { isCorrectness } from '../../experiment/hunt/case.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { LoadedScenario } from '../../scenario/source.js';
@@ -135,7 +135,7 @@ export async function contentsOf(
   const contents: Contents = new Map();
   const hasFailed =
     record.violations.length > 0 ||
-    scenario.expect.some((each, i) => isExpectation(each) && data.result.expectations[i]!.verdict === 'fail');
+    scenario.expect.some((each, i) => isCorrectness(each) && data.result.expectations[i]!.verdict === 'fail');
   const withHistories = options.history === true || hasFailed;
   if (withHistories && clients.some(({ history }) => history)) {
     const events = recordEvents(record);

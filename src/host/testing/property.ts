@@ -6,7 +6,7 @@
  */
 
 import { formatCount } from '../../analysis/format.js';
-import { type CaseOutcome, type Failure, isExpectation, runCase } from '../../experiment/hunt/case.js';
+import { type CaseOutcome, type Failure, isCorrectness, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
 import { hasChecks } from '../../experiment/hunt.js';
@@ -99,11 +99,11 @@ function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefi
   const { scenario, models, file } = loaded;
   const expect =
     expectations === undefined
-      ? scenario.expect.filter(isExpectation)
+      ? scenario.expect.filter(isCorrectness)
       : expectations
           .flatMap((expectation) => textsOf(expectation, loaded))
           .map((text) => expectationOf(text, loaded));
-  const bound = expect.find((each) => !isExpectation(each));
+  const bound = expect.find((each) => !isCorrectness(each));
   if (bound !== undefined)
     throw new UsageError(
       `${bound.text}: bounds on metrics cannot be checked on random cases; use runScenarios(…) and toMeet(…)`,

@@ -4,8 +4,8 @@ mutants:
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.outgoingOf(node, edge, request, request, request)
-    replace: 'this.outgoingOf(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
+    find: this.outgoingOf(edge, request, request, request)
+    replace: 'this.outgoingOf(edge, request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service reports an unknown outcome as a failure
     source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
@@ -97,10 +97,8 @@ mutants:
     find: |2-
           operation.over = true;
           if (operation.last !== undefined) this.abandon(operation);
-          operation.onResponse(response, operation);
     replace: |2-
           operation.over = true;
-          operation.onResponse(response, operation);
     foundBy: ["an operation gets exactly one response"]
   - name: a timeout in the connection queue counts as a failure of the callee
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
