@@ -117,7 +117,10 @@ export function timelineLines(timeline: readonly TimelineEvent[]): TimelineLine[
   });
 }
 
-const tables = ({ seed, edges, nodes }: System): Block[] => [
+const SAMPLED =
+  'This run is long, so the breakdown of latency and the wasted work are estimated from a weighted sample of requests. All other values cover every request.';
+
+const tables = ({ seed, sampled, edges, nodes }: System): Block[] => [
   ...edgeTable(edges),
   ...only('pages', [
     ...nodeTable(nodes),
@@ -125,5 +128,6 @@ const tables = ({ seed, edges, nodes }: System): Block[] => [
     note(
       `These values are from the run with seed ${seed}, excluding warm-up. An edge counts calls as the caller sees them; a node counts every request that reaches it. Waiting, working, calling and network are means that add up to the latency. The waiting time of an edge includes pool waits and backoff. Failures count as slowest in percentiles.`,
     ),
+    ...(sampled ? [note(SAMPLED)] : []),
   ]),
 ];
