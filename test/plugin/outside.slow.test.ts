@@ -67,7 +67,7 @@ test('the minimal scenario of the hunt loads the plugin and fails again', () => 
     encoding: 'utf8',
   });
   const { code, output } = project.run(`npx foretell replay ${minimal.split('\n')[0]}`);
-  expect(output).toContain('granted a lease before the previous one had expired');
+  expect(output.replace(/\s+/g, ' ')).toContain('granted a lease before the previous one had expired');
   expect(code).toBe(1);
 });
 

@@ -122,6 +122,6 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
   expect(verdict).toBe('inconclusive');
   expect(reasons).toEqual([expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which passed$/)]);
   expect(readFileSync(join(folder, files.markdown), 'utf8')).toMatch(
-    /\*\*INCONCLUSIVE\*\*[\s\S]*interrupted after/,
+    /Answer \(INCONCLUSIVE\):\*\* Interrupted after/,
   );
 });

@@ -47,7 +47,7 @@ test('sweep and compare show each variant, independently of the thread that ran 
   const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1');
   expect([a.system.timeline.length, b.system.timeline.length]).toEqual([1, 0]);
   expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
-  expect(read(swept.files.markdown)).toContain('(charts/system-graph-2.svg)');
+  expect(read(swept.files.report)).toContain('<figure id="system-graph-2">');
 });
 
 const loops = {
