@@ -3,38 +3,7 @@ import { formatMissing } from '../../src/analysis/format.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
-import { latencyOf, raised } from './lower-bounds.js';
 import { joinedRange, namesGroup, quantileName, quantity, short } from './text.js';
-
-const PAIRS_MAX = 400;
-
-/** A metric that has a value in both designs. If too many operations failed to measure it, the value is a lower bound. */
-export type DrawableRow = ComparedRow & {
-  readonly a: number;
-  readonly b: number;
-  /** The thresholds that the expectations of either design set for this metric. Only the main metric has any. */
-  readonly bounds: readonly number[];
-};
-
-/** The rows that can be drawn, starting with the row of the expectation that the comparison is about. */
-export function drawable(result: ComparisonResult): DrawableRow[] {
-  const first = boundedRow(result);
-  const rows = first === undefined ? result.rows : [first, ...result.rows.filter((row) => row !== first)];
-  return rows.flatMap((row): DrawableRow[] => {
-    const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
-    const [a, b] = raised(sides);
-    return a === undefined || b === undefined
-      ? []
-      : [{ ...row, a: a.latency_ms, b: b.latency_ms, bounds: row === first ? boundsOn(row, result) : [] }];
-  });
-}
-
-function boundsOn(row: ComparedRow, { a, b }: ComparisonResult): number[] {
-  const metrics = [a, b].flatMap(({ expectations = [] }) =>
-    expectations.flatMap(({ metric }) => metric ?? []),
-  );
-  return [...new Set(metrics.filter((metric) => isRowOf(metric, row)).map(({ bound }) => bound))];
-}
 
 /** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
@@ -59,7 +28,8 @@ export const hasNoResponse = (row: ComparedRow): boolean =>
 const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
   metric && rows.find((row) => isRowOf(metric, row));
 
-const isShown = (row: ComparedRow | undefined): boolean =>
+/** Whether the runs show that the designs differ in this metric. */
+export const isShown = (row: ComparedRow | undefined): boolean =>
   row?.verdict === 'lower' || row?.verdict === 'higher';
 
 /** Finds the metric whose expectation fails or whose value differs between the designs. Both designs must record it. */
@@ -82,10 +52,6 @@ export function mainRow(result: ComparisonResult): ComparedRow | undefined {
   return (
     candidates.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? candidates[0]
   );
-}
-
-export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
-  return (mainRow(result)?.pairs ?? []).slice(0, PAIRS_MAX);
 }
 
 /** The name of a compared metric, such as `p99 latency of users` or `throughput of users`. */

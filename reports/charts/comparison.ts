@@ -1,75 +1,133 @@
-/**
- * Comparison chart: the metrics of two designs, their difference with its interval, and the pairs of runs.
- *
- * Differences are drawn in percent of A, so that all metrics can share an axis. The labels keep the original units.
- */
+/** Charts a comparison: the most relevant metrics of two designs as bars, each with the difference and its interval. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
-import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
-import { block, padded, pairsPanel, relative } from './comparison-panels.js';
-import { comparisonFinding, drawable, hasNoResponse, mainPairs } from './comparison-text.js';
-import { frame, sentences } from './frame.js';
-import { ARROWS_LEGEND } from './lower-bounds.js';
-import { listed, quantity, shortNames } from './text.js';
+import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
+import { type BarColumn, barTable } from './bar-table.js';
+import { comparedName, comparisonFinding, isShown, mainRow, sideOf, signed, signedRange } from './comparison-text.js';
+import { frame, notDrawn, stacked } from './frame.js';
+import { boundOn, cellOf, measuredText } from './sweep-values.js';
+import { capital, number, shortNames } from './text.js';
+import { isUnbounded } from './unmeasured.js';
 
-const ROWS_MAX = 12;
+const [COLUMNS, ROWS_MAX] = [3, 6];
+const SIDES = ['a', 'b'] as const;
 
 export const comparison: Chart<ComparisonResult> = {
   name: 'comparison',
   title: 'Comparison',
   question: 'Which design is better, and by how much?',
-  howToRead: (result) =>
-    sentences(
-      'Left: each metric of A and B. Right: the difference between B and A, in percent of A. The bar is its 95 % confidence interval over pairs of runs with the same seed. If the bar crosses the zero line, the difference is not significant.',
-      mainPairs(result).length > 0 &&
-        'Below: each thin line is one seed, run with both designs. If nearly all lines slope the same way, the difference is unlikely to be chance.',
-      drawable(result).some(hasNoResponse) && ARROWS_LEGEND,
-    ),
+  howToRead: () =>
+    'Each metric has its own scale. The range in brackets is the 95 % confidence interval of the difference, over pairs of runs with the same seed.',
   needs: 'metrics that both designs have',
-  applies: (result) => drawable(result).length > 0,
+  applies: (result) => result.rows.some(isDrawable),
   finding: comparisonFinding,
   spec,
 };
 
-function spec(result: ComparisonResult): Spec {
-  const all = drawable(result);
-  const rows = all.slice(0, ROWS_MAX);
-  const units = [...new Set(rows.map(({ unit }) => unit))];
-  const ends = rows.flatMap((row) => relative(row)).flatMap(({ low, high }) => [low, high]);
-  const domain = padded([0, ...ends]);
-  const blocks = units.map((unit, i) =>
-    block(
-      rows.filter((row) => row.unit === unit),
-      domain,
-      i === 0,
-      i === units.length - 1,
-    ),
+const isDrawable = (row: ComparedRow): boolean =>
+  SIDES.every((side) => row[side] !== null || isUnbounded(row[`${side}_missing`]));
+
+/**
+ * Chooses the metrics: the main one, those with a bound, and then the usual measures of the clients and the utilisation.
+ * Of these, the ones that differ come first.
+ */
+function rowsOf(result: ComparisonResult): ComparedRow[] {
+  const all = result.rows.filter(isDrawable);
+  const main = mainRow(result);
+  const isBounded = (row: ComparedRow) => SIDES.some((side) => boundOn(row, result[side].expectations));
+  const usual = all.filter(
+    ({ metric, operation, quantile, a, b }) =>
+      operation === 'all' &&
+      (a !== 0 || b !== 0) &&
+      (metric === 'latency' ? quantile === 0.5 || quantile === 0.99 : ['errors', 'utilisation'].includes(metric)),
   );
-  const [a, b] = shortNames([result.a.name, result.b.name], 50);
-  const bounds = rows.flatMap((row) => row.bounds.map((bound) => quantity(bound, row.unit)));
-  const left = result.rows.length - rows.length;
+  const clients = new Set(all.flatMap(({ metric, of }) => (metric === 'latency' ? [of] : [])));
+  const rates = all.filter((row) => row.metric === 'throughput' && row.operation === 'all' && clients.has(row.of));
+  const chosen = [
+    ...all.filter((row) => row === main),
+    ...all.filter(isBounded),
+    ...[...usual, ...rates].filter(isShown),
+    ...usual.filter(({ metric }) => metric !== 'utilisation'),
+  ];
+  // Availability is shown as the error rate, because bars near 100 % cannot be told apart.
+  const errorsFor = (row: ComparedRow) =>
+    all.find(({ metric, of, operation }) => metric === 'errors' && of === row.of && operation === row.operation);
+  const rows = chosen.map((row) => (row.metric === 'availability' ? (errorsFor(row) ?? row) : row));
+  return rows.length === 0 ? all : [...new Set(rows)];
+}
+
+const nameOf = (row: ComparedRow): string =>
+  comparedName(row.metric === 'errors' ? { ...row, metric: 'error rate' } : row);
+
+function cellsOf(result: ComparisonResult, row: ComparedRow) {
+  return SIDES.map((side) =>
+    cellOf({ ...row, ...sideOf(row, side), ciLow: null, ciHigh: null, runs: 0 }, result[side].expectations),
+  );
+}
+
+/** Describes the difference in two lines, such as `B is 77 % lower` and `(−178 to −169 ms)`. */
+function differenceOf(row: ComparedRow): string[] {
+  const { a, b, difference, ciLow, ciHigh, unit, verdict } = row;
+  const interval = ciLow === null || ciHigh === null ? [] : [`(${signedRange(ciLow, ciHigh, unit)})`];
+  if (!isShown(row)) {
+    if (a === null && b === null) return [];
+    return verdict === 'too few' ? ['too few runs to compare'] : ['no clear difference', ...interval];
+  }
+  if (a === null || b === null || difference === null) return [`B is ${verdict}`];
+  if (a <= 0 || unit === 'ratio') return [`B is ${verdict}: ${signed(difference, unit)}`, ...interval];
+  const size = b >= 2 * a ? `${number(Number((b / a).toPrecision(2)))} times A` : `${number(Number((100 * Math.abs(difference / a)).toPrecision(2)))} % ${verdict}`;
+  return [`B is ${size}`, ...interval];
+}
+
+/** States how the first metric differs, or how it stands to a bound that only one design meets. */
+function headline(result: ComparisonResult, row: ComparedRow): string {
+  const [a, b] = cellsOf(result, row);
+  const what = nameOf(row);
+  const [inA, inB] = SIDES.map((side) => boundOn(row, result[side].expectations));
+  if (inA !== undefined && inB !== undefined && inA.text === inB.text && inA.verdict !== inB.verdict) {
+    const verdicts = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
+    return `${inA.text} ${verdicts[inA.verdict]} in A and ${verdicts[inB.verdict]} in B`;
+  }
+  if (row.a === null || row.b === null) {
+    const where = row.a === row.b ? 'either design' : row.a === null ? 'A' : 'B';
+    return `The ${what} cannot be measured in ${where}: ${(row.a === null ? a : b)!.text}`;
+  }
+  const [from, to] = [row.a, row.b].map((value) => measuredText(value, row.unit));
+  if (isShown(row)) return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
+  return row.verdict === 'too few'
+    ? `The ${what} is ${from} in A and ${to} in B, with too few runs to determine whether they differ`
+    : `No significant difference in the ${what}: ${from} in A, ${to} in B`;
+}
+
+function spec(result: ComparisonResult): Spec {
+  const all = rowsOf(result);
+  const rows = all.slice(0, ROWS_MAX);
+  const names = shortNames([result.a.name, result.b.name], 42).map((name, i) => `${'AB'[i]}: ${name}`);
+  const columns = rows.map((row): BarColumn => {
+    const name = nameOf(row);
+    return { heading: /^p\d|\(/.test(name) ? name : capital(name), cells: cellsOf(result, row), footer: differenceOf(row) };
+  });
+  const slots = columns.length === 4 ? 2 : Math.min(COLUMNS, columns.length);
+  const tables = [columns.slice(0, slots), columns.slice(slots)]
+    .filter(({ length }) => length > 0)
+    .map((own) => barTable(names, own, slots));
+  const hasInterval = rows.some(({ ciLow }) => ciLow !== null);
   return frame(
     result,
     {
-      title: comparisonFinding(result),
-      subtitle: [
-        bounds.length > 0 && `The black tick marks the expected bound of ${listed(bounds)}.`,
-        rows.some(hasNoResponse) && ARROWS_LEGEND,
-        left > 0 && `${left} more metrics are in the table.`,
-      ],
-      notes: [`A: ${a}.  B: ${b}.`, ...slopes(result)],
+      title: headline(result, rows[0]!),
+      subtitle: [hasInterval && 'Brackets show the 95 % confidence interval of the difference B − A.'],
+      notes: [pairsText(result), notDrawn(all.length - rows.length, 'more metric')],
     },
-    { vconcat: [...blocks, ...pairsPanel(result)], spacing: 14, resolve: { scale: { color: 'shared' } } },
+    stacked(tables),
   );
 }
 
 /** Reports in how many pairs of runs B is lower than A, and in how many it is higher. */
-function slopes(result: ComparisonResult): string[] {
-  const pairs = mainPairs(result);
-  if (pairs.length === 0) return [];
-  const lower = pairs.filter(({ a, b }) => b < a).length;
-  const higher = pairs.filter(({ a, b }) => b > a).length;
-  return [
-    `Of ${pairs.length} pairs of runs with the same seed, B is lower in ${lower} and higher in ${higher}.`,
-  ];
+function pairsText(result: ComparisonResult): string | false {
+  const row = mainRow(result);
+  if (row === undefined || row.pairs.length < 2) return false;
+  const { pairs } = row;
+  const [lower, higher] = [pairs.filter(({ a, b }) => b < a), pairs.filter(({ a, b }) => b > a)];
+  return `Of ${pairs.length} pairs of runs with the same seed, B has the lower ${comparedName(row)} in ${lower.length} and the higher in ${higher.length}.`;
 }

@@ -1,87 +1,66 @@
 /**
  * Draws a heat map of latency over two swept parameters. Cells also show the number if it fits.
  *
- * Cells without a value show the reason, so that they are not mistaken for good values.
+ * If the latency has a bound, a line separates the cells that meet it from the others. Cells without a value show the
+ * error rate or another reason, so that they are not mistaken for good values.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { logTicks, nameAxis } from './axes.js';
-import { type CellRow, cells, lightToDark } from './cells.js';
+import { cells, lightToDark } from './cells.js';
 import { expectationGrid } from './expectation-grid.js';
-import { frame, type Remarks, sentences } from './frame.js';
+import { frame } from './frame.js';
 import { type Combination, type HeatView, heatView, ordinals } from './heat-view.js';
-import { group } from './marks.js';
-import { type Level, levelName, subjectName } from './sweep-times.js';
-import { parameterTitle, valueText } from './sweep-variants.js';
-import { counted, listed, number, quantity, short, shortNames } from './text.js';
-import { textWidth, WIDTH } from './theme.js';
+import { colorKey, atPixels } from './pixels.js';
+import { levelName, subjectName } from './sweep-times.js';
+import { parameterTitle } from './sweep-variants.js';
+import { counted, listed, number, quantity, shortNames } from './text.js';
+import { INK, LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
 
-const EMPTY = '#f1f1f1';
-const BUSY = '#3a3a3a';
+const FILLS = { within: '#d6ecf7', over: '#f8cdb4', overloaded: '#e8915c', empty: '#f1f1f1' };
 /** Values that span more than this factor get a logarithmic scale. */
 const LOG_FROM = 8;
-const [CELL_MAX, ROW_MAX, ROW_MIN, HEIGHT] = [110, 40, 12, 460];
+const [ROW_MAX, ROW_MIN, HEIGHT] = [40, 12, 280];
 
 export const heatMap: Chart<SweepResult> = {
   name: 'heat-map',
   title: 'Heat map',
   question: 'Which combinations are fast enough?',
-  howToRead: (result) => {
-    const { level, subject, all, marksSaturated } = heatView(result)!;
-    return sentences(
-      `Each cell is one combination. Darker cells have a higher ${levelName(level)} ${subjectName(subject)}.`,
-      marksSaturated &&
-        'Black cells with a dot have saturated servers. Unless the queue is bounded, their value depends on the run length.',
-      all.some(({ unmeasurable }) => unmeasurable) && `${noResponseText(level)}.`,
-      all.some(({ value, unmeasurable }) => value === null && !unmeasurable) &&
-        'Pale grey cells have no value and show the reason.',
-    );
-  },
+  howToRead: () =>
+    'Each cell is one combination. If its servers are saturated and the queue is not bounded, its value depends on the run length.',
   needs: 'latencies over two swept parameters',
   applies: (result) => expectationGrid(result) === undefined && heatView(result) !== undefined,
   finding,
   spec,
 };
 
-/**
- * States the main finding, for example `Without saturation, the p99 latency of users is 45.7 ms (…) to 246 ms (…); 26
- * of 72 combinations saturate`.
- */
-function finding(result: SweepResult): string {
-  const { subject, level, all, marksSaturated, across, up } = heatView(result)!;
-  const known = all
-    .filter(({ value, saturated }) => value !== null && !(marksSaturated && saturated))
-    .sort((a, b) => a.value! - b.value!);
-  const [least, most] = [known[0]!, known.findLast((each) => each.value === known.at(-1)!.value)!];
-  const nameOf = (parameter: number, place: number) => {
-    const text = valueText(result, parameter, ordinals(result, parameter)[place]);
-    return `${result.parameters[parameter]!.label} ${short(text, 30)}`;
-  };
-  const cellText = ({ x, y, value }: Combination) =>
-    `${quantity(value, 'ms')} (${nameOf(across, x)}, ${nameOf(up, y)})`;
-  const what = `${levelName(level)} ${subjectName(subject)} is ${
-    least.value === most.value ? quantity(least.value, 'ms') : `${cellText(least)} to ${cellText(most)}`
-  }`;
-  const open = all.filter(({ unmeasurable }) => unmeasurable).length;
-  const rest =
-    open === 0
-      ? ''
-      : `; at ${open} of ${all.length} combinations it cannot be measured, because too many operations fail`;
-  if (!marksSaturated) return `The ${what}${rest}`;
-  const busy = all.filter(({ value, saturated }) => value !== null && saturated).length;
-  return `Without saturation, the ${what}; ${busy} of ${all.length} combinations saturate${rest}`;
+/** The class of a cell. `scaled` cells are coloured by their value. */
+function kindOf({ value, saturated, unmeasurable }: Combination, { limit, marksSaturated }: HeatView) {
+  if (value === null) return unmeasurable ? 'overloaded' : 'empty';
+  if (limit !== undefined) return value < limit ? 'within' : 'over';
+  return marksSaturated && saturated ? 'overloaded' : 'scaled';
 }
 
-const noResponseText = (level: Level): string =>
-  `In black cells without a number, more than ${quantity(1 - (level ?? 1), 'ratio')} of the operations failed`;
+const nameOf = ({ level, subject }: HeatView): string => `${levelName(level)} ${subjectName(subject)}`;
 
-type Kind = 'plain' | 'busy' | 'empty' | 'unmeasurable';
-type Tile = CellRow & { readonly kind: Kind; readonly why: string };
+const scaledValues = (view: HeatView): number[] =>
+  view.all.flatMap((each) => (kindOf(each, view) === 'scaled' ? [each.value!] : [])).sort((a, b) => a - b);
+
+function finding(result: SweepResult): string {
+  const view = heatView(result)!;
+  const { all, limit } = view;
+  const count = (kind: string) => all.filter((each) => kindOf(each, view) === kind).length;
+  if (limit !== undefined)
+    return `The ${nameOf(view)} is below ${quantity(limit, 'ms')} in ${count('within')} of ${all.length} combinations`;
+  if (count('overloaded') > 0) return `${count('overloaded')} of ${all.length} combinations are overloaded`;
+  const values = scaledValues(view);
+  return `The ${nameOf(view)} ranges from ${quantity(values[0]!, 'ms')} to ${quantity(values.at(-1)!, 'ms')}`;
+}
 
 function spec(result: SweepResult): Spec {
   const view = heatView(result)!;
-  const { level, across, up } = view;
+  const { across, up, all, limit } = view;
   const [columns, rows] = [across, up].map((parameter) =>
     shortNames(
       ordinals(result, parameter).map((at) => {
@@ -91,91 +70,76 @@ function spec(result: SweepResult): Spec {
       24,
     ),
   ) as [string[], string[]];
-  const width = Math.min(WIDTH, CELL_MAX * columns.length);
+  const width = widthBeside(rows) - 20;
   const height = Math.max(ROW_MIN * rows.length, Math.min(HEIGHT, ROW_MAX * rows.length));
   const cell = { width: width / columns.length, height: height / rows.length };
-  const { tiles, fits, color } = tilesOf(view, columns, rows, cell);
-  const every = Math.ceil((Math.max(...columns.map((name) => textWidth(name, 12))) + 6) / cell.width);
+  const { color, dark } = colorScale(view);
+  const fits = (text: string) => cell.height >= 14 && textWidth(text, LABEL_SIZE) <= cell.width - 2;
+  const hasNumbers = all.every(({ value }) => value === null || fits(compact(value)));
+  const tiles = all.map((each) => {
+    const [{ value, why }, kind] = [each, kindOf(each, view)];
+    return {
+      ...{ x: columns[each.x]!, y: rows[each.y]!, value, kind },
+      text: value === null ? (fits(why) ? why : '×') : hasNumbers ? compact(value) : '',
+      ...(kind === 'scaled' ? value! >= dark && { ink: 'white' } : { fill: FILLS[kind] }),
+    };
+  });
+  const every = Math.ceil((widestOf(columns) + 6) / cell.width);
   const encoding = {
     x: nameAxis('x', columns, {
       title: parameterTitle(result.parameters[across]!),
       // Label only every n-th column if not all labels fit.
       ...(every > 1 && { values: columns.filter((_, i) => i % every === 0) }),
     }),
-    y: nameAxis('y', rows.toReversed(), {
-      title: parameterTitle(result.parameters[up]!),
-      labelOverlap: true,
-      grid: false,
-    }),
+    y: nameAxis('y', rows.toReversed(), { title: parameterTitle(result.parameters[up]!), labelOverlap: true, grid: false }),
   };
-  return frame(
-    result,
-    { title: finding(result), subtitle: remarks(tiles, fits, level) },
-    {
-      width,
-      height,
-      layer: [
-        ...cells(tiles, encoding, color, cell.width > 8 ? 1 : 0),
-        ...dotsOf(
-          tiles.filter(({ kind }) => kind === 'busy'),
-          encoding,
-          cell,
-        ),
-      ],
-    },
-  );
+  const bound = limit === undefined ? '' : quantity(limit, 'ms');
+  const labels = { within: `below ${bound}`, over: `${bound} or more`, overloaded: 'overloaded', empty: 'no value' };
+  const key = (['within', 'over', 'overloaded', 'empty'] as const)
+    .filter((kind) => tiles.some((tile) => tile.kind === kind))
+    .map((kind) => ({ text: labels[kind], color: FILLS[kind] }));
+  const layer = [
+    ...cells(tiles, encoding, color, cell.width > 8 ? 1 : 0),
+    ...atPixels(boundary(view, cell, height), { type: 'rule', color: INK.text, strokeWidth: 2, strokeCap: 'square' }),
+    ...colorKey(key, 0, -14),
+  ];
+  const subtitle = [hasNumbers && `Each cell shows the ${nameOf(view)} in ms.`];
+  return frame(result, { title: finding(result), subtitle, notes: [reasonsText(view)] }, { width, height, layer });
 }
 
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-function tilesOf(
-  { all, marksSaturated, level }: HeatView,
-  columns: readonly string[],
-  rows: readonly string[],
-  cell: Size,
-) {
-  const known = all.flatMap(({ value, saturated }) =>
-    value === null || (marksSaturated && saturated) ? [] : [value],
-  );
-  const [low, high] = [Math.min(...known), Math.max(...known)];
-  const log = low > 0 && high > LOG_FROM * low;
-  // Cells above this value, which is a little past the middle of the colour scale, are too dark for black text.
-  const dark = log
-    ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))
-    : low + 0.6 * (high - low);
-  const texts = all.map(({ value, why }) => (value === null ? why : compact(value)));
-  const fits = cell.height >= 14 && texts.every((text) => textWidth(text, 11) <= cell.width - 2);
-  const tiles = all.map(({ x, y, value, why, saturated, unmeasurable }, i): Tile => {
-    const kind = unmeasurable
-      ? 'unmeasurable'
-      : value === null
-        ? 'empty'
-        : marksSaturated && saturated
-          ? 'busy'
-          : 'plain';
-    const fill = { plain: undefined, empty: EMPTY, busy: BUSY, unmeasurable: BUSY }[kind];
-    const light = fill === BUSY || (value !== null && value >= dark);
-    return {
-      ...{ x: columns[x]!, y: rows[y]!, value, why, kind },
-      text: fits ? texts[i]! : value === null ? '×' : '',
-      ...(fill !== undefined && { fill }),
-      ...(light && { ink: 'white' }),
-    };
+/** The edges between the cells that meet the bound and their neighbours that exceed it. */
+function boundary(view: HeatView, { width, height }: { width: number; height: number }, total: number): Spec[] {
+  const kinds = new Map(view.all.map((each) => [`${each.x} ${each.y}`, kindOf(each, view)]));
+  const isOver = (x: number, y: number) => ['over', 'overloaded'].includes(kinds.get(`${x} ${y}`) ?? '');
+  const edge = (x: number, y: number, x2: number, y2: number) => ({
+    ...{ x: Math.round(x * width), x2: Math.round(x2 * width) },
+    ...{ y: Math.round(total - y * height), y2: Math.round(total - y2 * height) },
   });
+  return view.all
+    .filter((each) => kindOf(each, view) === 'within')
+    .flatMap(({ x, y }) => [
+      ...[0, 1].flatMap((side) => (isOver(x + 2 * side - 1, y) ? [edge(x + side, y, x + side, y + 1)] : [])),
+      ...[0, 1].flatMap((side) => (isOver(x, y + 2 * side - 1) ? [edge(x, y + side, x + 1, y + side)] : [])),
+    ]);
+}
+
+/** The colour scale, and the value from which cells are too dark for black text. */
+function colorScale(view: HeatView): { color: Spec; dark: number } {
+  const values = scaledValues(view);
+  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  const log = low > 0 && high > LOG_FROM * low;
+  const dark = log ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low))) : low + 0.6 * (high - low);
   const ticks = logTicks(low || 1, high || 1).filter((tick) => tick >= low && tick <= high);
   const color = lightToDark(
     'value',
     { ...(log && { type: 'log' }), domain: [low, low === high ? low + 1 : high] },
     {
-      title: `${levelName(level)} (ms)${log ? ', log scale' : ''}`,
+      title: `${levelName(view.level)} (ms)${log ? ', log scale' : ''}`,
       format: ',.12~g',
       ...(log ? { values: ticks } : { tickCount: 5 }),
     },
   );
-  return { tiles, fits, color };
+  return { color, dark: low === high ? Infinity : dark };
 }
 
 /** A short number with three significant digits: `46.3`, `987`, `12k`, `4.4M`. */
@@ -189,28 +153,8 @@ function compact(value: number): string {
   return size === undefined ? number(value) : `${Number((value / size).toPrecision(3))}${suffix}`;
 }
 
-/**
- * Marks saturated cells with a dot in the corner, away from the number. The dot is not black, as black could be
- * mistaken for a colour of the scale.
- */
-function dotsOf(busy: readonly Tile[], encoding: Spec, { width, height }: Size): Spec[] {
-  const small = width < 20 || height < 16;
-  const offset = small ? {} : { xOffset: width / 2 - 6, yOffset: 6 - height / 2 };
-  return group(busy, encoding, [
-    { mark: { type: 'point', color: 'white', size: small ? 6 : 16, ...offset } },
-  ]);
-}
-
-function remarks(tiles: readonly Tile[], fits: boolean, level: Level): Remarks {
-  const of = (kind: Kind) => tiles.filter((tile) => tile.kind === kind);
-  const [open, busy, empty] = [of('unmeasurable').length, of('busy').length, of('empty')];
-  const reasons = [...new Set(empty.map(({ why }) => why))].map(
-    (why) => `${why} (${counted(empty.filter((tile) => tile.why === why).length, 'cell')})`,
-  );
-  return [
-    open > 0 && `${noResponseText(level)} (${counted(open, 'cell')}).`,
-    busy > 0 && `In black cells with a dot, servers were saturated (${counted(busy, 'cell')}).`,
-    reasons.length > 0 &&
-      `Pale grey cells${fits ? '' : ' with ×'} have no value. Reasons: ${listed(reasons)}.`,
-  ];
+function reasonsText(view: HeatView): string | false {
+  const reasons = view.all.flatMap((each) => (kindOf(each, view) === 'empty' ? [each.why] : []));
+  const texts = [...new Set(reasons)].map((why) => `${why} (${counted(reasons.filter((each) => each === why).length, 'cell')})`);
+  return texts.length > 0 && `Grey cells have no value. Reasons: ${listed(texts)}.`;
 }

@@ -1,9 +1,10 @@
 /** Prepares the data of a heat map: the value of each combination of two parameters, or the reason why it is missing. */
-import { formatMissing } from '../../src/analysis/format.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { isSaturated, type Level, mainLevel, rowAt, type Subject, subjectsOf } from './sweep-times.js';
+import { boundOn, errorsOf, measuredText } from './sweep-values.js';
 import { varyingParameters } from './sweep-variants.js';
+import { isFailure, isUnbounded } from './unmeasured.js';
 
 /** Maximum number of values per axis, so that cells stay visible. */
 const VALUES_MAX = 100;
@@ -13,9 +14,9 @@ export interface Combination {
   readonly x: number;
   readonly y: number;
   readonly value: number | null;
-  /** Why there is no value; empty if there is one. */
+  /** The error rate or another reason why there is no value; empty if there is one. */
   readonly why: string;
-  /** Whether too many operations failed to measure the percentile. Such a cell is treated as the slowest. */
+  /** Whether the percentile cannot be measured because operations fail or a backlog grows. */
   readonly unmeasurable: boolean;
   readonly saturated: boolean;
 }
@@ -30,6 +31,8 @@ export interface HeatView {
   readonly all: readonly Combination[];
   /** Whether to mark the cells whose servers are saturated. They are not marked if every cell is saturated. */
   readonly marksSaturated: boolean;
+  /** The upper bound that an expectation sets on the percentile, in ms. */
+  readonly limit: number | undefined;
 }
 
 /**
@@ -51,8 +54,8 @@ export function heatView(result: SweepResult): HeatView | undefined {
       const metric = point && rowAt(point, subject, level);
       const value = metric?.value ?? null;
       return {
-        ...{ x, y, value, why: value === null ? whyNot(point, metric) : '' },
-        unmeasurable: metric?.at_least_ms !== undefined,
+        ...{ x, y, value, why: value === null ? whyNot(point, metric, subject) : '' },
+        unmeasurable: isUnbounded(metric?.missing),
         saturated: point !== undefined && isSaturated(point),
       };
     }),
@@ -60,12 +63,21 @@ export function heatView(result: SweepResult): HeatView | undefined {
   const known = all.filter(({ value }) => value !== null);
   const busy = known.filter(({ saturated }) => saturated).length;
   if (known.length === 0) return undefined;
-  return { across, up, subject, level, all, marksSaturated: busy > 0 && busy < known.length };
+  const stated = result.limits?.find(({ client }) => subject.metric === 'latency' && client === subject.of);
+  const limit =
+    stated !== undefined && level === 0.99
+      ? stated.limit_ms
+      : result.points
+          .map((point) => boundOn(rowAt(point, subject, level), point.expectations)?.metric)
+          .find((metric) => metric?.better === 'lower')?.bound;
+  return { across, up, subject, level, all, limit, marksSaturated: busy > 0 && busy < known.length };
 }
 
-function whyNot(point: SweepPoint | undefined, row: Row | undefined): string {
+function whyNot(point: SweepPoint | undefined, row: Row | undefined, { of }: Subject): string {
   if (point === undefined) return 'not run';
-  return formatMissing(row ?? {}, 'little room') ?? (point.lost.length > 0 ? 'lost' : 'none');
+  const errors = errorsOf(of)(point)?.value;
+  if (isFailure(row?.missing)) return errors == null ? 'failed' : `${measuredText(Number(errors.toPrecision(2)), 'ratio')} fail`;
+  return row?.missing ?? (point.lost.length > 0 ? 'lost' : 'none');
 }
 
 /** The indices of a parameter's values in display order: numbers ascending, and other values in their given order. */

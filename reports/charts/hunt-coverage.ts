@@ -9,11 +9,11 @@ import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
 import { frame, sentences } from './frame.js';
 import { counted, percent, short, shortNames } from './text.js';
-import { textWidth, WIDTH } from './theme.js';
+import { LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
-const [CELL_MAX, ROW, NAME_MAX] = [92, 26, 52];
+const [CELL_MAX, ROW, NAME_MAX] = [92, 24, 44];
 const ROWS_MAX = 60;
 /** Cells with at least this share are too dark for black text. */
 const DARK = 0.6;
@@ -27,7 +27,6 @@ export const huntCoverage: Chart<HuntResult> = {
       'Each row is a condition that some runs should reach. The first column is the share of all runs that reached it.',
       faults.length > 0 &&
         'Each other column covers the runs with one fault type and shows the share that reached the condition while such a fault was active.',
-      'Pale grey cells with ×: never reached.',
     ),
   needs: 'coverage conditions in the models',
   applies: ({ conditions, seeds }) => conditions.length > 0 && seeds.done > 0,
@@ -70,11 +69,11 @@ function spec(result: HuntResult): Spec {
   const texts = shown.map(({ group, condition }) => (several ? `${group}: ${condition}` : condition));
   const names = shortNames(texts, NAME_MAX);
   const kinds = [ANY, ...result.faults.map(({ kind }) => kind)];
-  const width = Math.min(WIDTH - 100, CELL_MAX * kinds.length);
+  const width = Math.min(widthBeside(names), CELL_MAX * kinds.length);
   const rows = rowsOf(shown, names, result);
-  const fits = rows.every(({ text }) => textWidth(text, 11) <= width / kinds.length - 2);
+  const fits = rows.every(({ text }) => textWidth(text, LABEL_SIZE) <= width / kinds.length - 2);
   const encoding = {
-    x: nameAxis('fault', kinds, { title: 'while a fault of this kind was active', orient: 'top' }),
+    x: nameAxis('fault', kinds, { title: 'while a fault of this kind was active', orient: 'top', ...(widestOf(kinds) > width / kinds.length - 2 && { labelAngle: -45, labelAlign: 'left' }) }),
     y: nameAxis('condition', names, { labelOverlap: false, grid: false }),
   };
   const color = lightToDark(
@@ -85,11 +84,11 @@ function spec(result: HuntResult): Spec {
   const rest = conditions.length - shown.length;
   return frame(
     { scenario, version, seeds: `${counted(seeds.done, 'run')} starting at seed ${short(seeds.first, 40)}` },
-    { title: finding(result), subtitle: [rest > 0 && `${rest} more conditions are in the table.`] },
+    { title: finding(result), subtitle: ['Each cell is the share of runs that reached the condition; × means that none did.'], notes: [rest > 0 && `${rest} more conditions are in the table.`] },
     {
       width,
       height: ROW * shown.length,
-      layer: cells(fits ? rows : rows.map((row) => ({ ...row, text: '' })), encoding, color),
+      layer: cells(fits ? rows : rows.map((row) => ({ ...row, text: '' })), encoding, fits ? { ...color, legend: null } : color),
     },
   );
 }

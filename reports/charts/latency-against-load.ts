@@ -1,43 +1,36 @@
 /**
- * Charts latency percentiles against a swept numeric parameter, with theoretical values and the knee of each curve.
+ * Charts latency percentiles against a swept numeric parameter, with their bounds, theoretical values and error rate.
  *
- * With a single design, all percentiles share a panel; otherwise each percentile has its own.
+ * A single design has one curve per percentile. Several designs have one curve each, of the main percentile.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { frame, notDrawn, sentences, stacked } from './frame.js';
-import { kneesOf, loadFinding, noResponseOf } from './load-text.js';
-import { kneeAt, type LoadView, loadView } from './load-view.js';
-import { latencyOf, raised } from './lower-bounds.js';
-import { marksLegend } from './marks.js';
-import {
-  isSaturated,
-  type Level,
-  levelName,
-  rowAt,
-  type Subject,
-  subjectName,
-  subjectsOf,
-} from './sweep-times.js';
-import {
-  about,
-  axisOf,
-  parameterTitle,
-  pointsDone,
-  type Variant,
-  variantsOf,
-  variantTitle,
-} from './sweep-variants.js';
-import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
-import { counted, listed, quantity } from './text.js';
-import { LEVELS, SERIES } from './theme.js';
+import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
+import { gapsText, loadFinding } from './load-text.js';
+import { kneeAt, type LoadView, limitsAt, loadView } from './load-view.js';
+import { has } from './marks.js';
+import { isSaturated, type Level, levelName, rowAt, type Subject, subjectName, subjectsOf } from './sweep-times.js';
+import { curveOf, errorsOf, limitsOf } from './sweep-values.js';
+import { axisOf, parameterTitle, pointsDone, type Variant, variantsOf, variantTitle } from './sweep-variants.js';
+import { curvePanel, curveWidth, type SweptPanel, type SweptRow } from './swept-panel.js';
+import { capital, counted } from './text.js';
+import { LEVELS, OKABE_ITO } from './theme.js';
+
+/** The height of all panels together, and of the panel with the error rate. */
+const [HEIGHT, ERRORS_HEIGHT] = [310, 85];
 
 export const latencyAgainstLoad: Chart<SweepResult> = {
   name: 'latency-against-load',
   title: 'Latency against load',
   question: 'At which load does latency begin to rise steeply?',
-  howToRead,
+  howToRead: (result) => {
+    const view = loadView(result);
+    return sentences(
+      `Each line is one ${view.variants.length > 1 ? 'variant' : 'percentile'}.`,
+      panelsOf(result, view).some(({ rows }) => has(rows, 'low')) && 'Its band is the 95 % confidence interval.',
+    );
+  },
   needs: 'latencies over a swept numeric parameter',
   applies: (result) => {
     const axis = axisOf(result);
@@ -52,114 +45,95 @@ export const latencyAgainstLoad: Chart<SweepResult> = {
 function spec(result: SweepResult): Spec {
   const view = loadView(result);
   const panels = panelsOf(result, view);
+  const rows = panels.flatMap((panel) => panel.rows);
+  const marks = [
+    view.variants.length > 1 && gapsText(view),
+    has(rows, 'theory') && 'Thin dashed curves show what theory predicts.',
+    rows.some((row) => row.hollow && row.value !== null) && 'Hollow points have saturated servers.',
+  ];
   return frame(
     result,
-    { title: loadFinding(result), subtitle: remarks(result, view, panels) },
-    stacked(panels.map(curvePanel), 'shared'),
+    { title: loadFinding(result), subtitle: [sentences(...marks)], notes: omissions(result, view) },
+    stacked(panels.map(curvePanel)),
   );
 }
 
+type Part = Pick<SweptPanel, 'rows' | 'title'> & Partial<SweptPanel>;
+
 function panelsOf(result: SweepResult, view: LoadView): SweptPanel[] {
-  const { axis, subject, others, variants, levels, main, log } = view;
-  const compared = variants.length > 1;
-  const [only] = variants;
-  const parts = compared
-    ? levels.map((level) => ({
-        heading: `${levelName(level)} ${subjectName(subject)}`,
-        title: `${levelName(level)} (ms)`,
-        rows: variants.flatMap((variant) => rowsOf(variant, subject, level, variant.name)),
-        knees: level === main ? variants.flatMap((variant) => kneeAt(view, variant) ?? []) : [],
-        limit: level === 0.99 ? view.limit : undefined,
-      }))
-    : [subject, ...others].map((each) => ({
-        heading: subjectName(each),
-        title: each.metric === 'latency' ? 'latency (ms)' : 'response time (ms)',
-        rows: levels.flatMap((level) => rowsOf(only!, each, level, levelName(level))),
-        knees: [kneeAt({ ...view, subject: each }, only!) ?? []].flat(),
-        limit: each === subject && levels.includes(0.99) ? view.limit : undefined,
-      }));
-  const alone = parts.length === 1 && !compared;
-  return parts.map(({ heading, title, rows, knees, limit }, i): SweptPanel => {
-    const knee = compared ? undefined : knees[0];
+  const { axis, variants, levels, hasErrors } = view;
+  const isCompared = variants.length > 1;
+  const names = isCompared ? variants.map(({ name }) => name) : levels.map(levelName);
+  const legend = isCompared ? variantTitle(result, axis) : null;
+  const parts = isCompared ? byVariant(view) : byLevel(view);
+  const height = Math.max(100, Math.round((HEIGHT - (hasErrors ? ERRORS_HEIGHT : 0)) / parts.length));
+  return [...parts, ...(hasErrors ? [errorRate(result, view)] : [])].map((part, i, all) => ({
+    ...{ names, legend, height, width: curveWidth(names, legend), log: view.log.y },
+    ...{ xs: axis.values, xUnit: axis.parameter.unit },
+    xTitle: i === all.length - 1 ? parameterTitle(axis.parameter) : null,
+    ...part,
+  }));
+}
+
+/** One panel for the main percentile, and one for each other statistic that has a bound or is the only one with a theory. */
+function byVariant(view: LoadView): Part[] {
+  const { subject, variants, levels, main } = view;
+  const isShown = (level: Level) => level === null || limitsAt(view, subject, level).length > 0;
+  return [main, ...levels.filter((level) => level !== main && isShown(level))].map((level, i) => ({
+    title: `${levelName(level)} (ms)`,
+    rows: variants.flatMap((variant) => rowsOf(variant, subject, level, variant.name)),
+    limits: limitsAt(view, subject, level),
+    isUnlabelled: i > 0,
+  }));
+}
+
+/** One panel for each client group or resource. */
+function byLevel(view: LoadView): Part[] {
+  const { subject, others, variants, levels, main } = view;
+  const only = variants[0]!;
+  return [subject, ...others].map((each) => {
+    const knee = kneeAt({ ...view, subject: each }, only);
+    const limits = levels.flatMap((level) => limitsAt(view, each, level));
+    const places = only.points.map(({ x, point }) => ({ x, missing: rowAt(point, each, main)?.missing }));
+    // The knee is marked only if it is the finding.
+    const isKnee = knee !== undefined && each === subject && !places.some(({ missing }) => missing === 'growing');
     return {
-      rows: raised(rows, 'value'),
-      names: compared ? variants.map(({ name }) => name) : levels.map(levelName),
-      colors: compared ? SERIES : levels.map((level) => LEVELS.find((each) => each.level === level)!.color),
-      legend: compared ? variantTitle(result, axis) : null,
-      title: alone ? `${subjectName(subject)} (ms)` : title,
-      log: log.y,
-      height: parts.length === 1 ? 360 : 190,
-      xs: axis.values,
-      xTitle: i === parts.length - 1 ? parameterTitle(axis.parameter) : null,
-      xUnit: axis.parameter.unit,
-      knees,
-      ...(limit !== undefined && { limit: { y: limit, label: `limit of p99: ${quantity(limit, 'ms')}` } }),
-      ...(!alone && { heading }),
-      ...(knee && {
-        kneeLabel: `knee: ${levelName(main)} is twice its minimum at ${about(axis.parameter, knee.x)}`,
-      }),
+      ...(others.length > 0 ? { heading: capital(subjectName(each)), title: 'ms' } : { title: `${subjectName(each)} (ms)` }),
+      rows: levels.flatMap((level) => rowsOf(only, each, level, levelName(level))),
+      colors: levels.map((level) => LEVELS.find((known) => known.level === level)!.color),
+      ...{ limits, places },
+      ...(isKnee && !view.hasErrors && knee.highest.y < (view.limit ?? Infinity) && { knee: { x: knee.x, y: knee.y, label: `${levelName(main)} doubles` } }),
     };
   });
 }
 
-function rowsOf({ points }: Variant, subject: Subject, level: Level, series: string): SweptRow[] {
-  return points.map(({ x, point }) => {
-    const row = rowAt(point, subject, level);
-    const { latency_ms: value = null, missing } = latencyOf(row) ?? {};
-    const interval = row?.value == null ? { low: null, high: null } : { low: row.ciLow, high: row.ciHigh };
-    const metrics = { value, ...interval, theory: row?.theory ?? null, ...(missing && { missing }) };
-    return { series, x, ...metrics, hollow: isSaturated(point) };
-  });
+function errorRate({ points }: SweepResult, { variants, subject }: LoadView): Part {
+  const errors = errorsOf(subject.of);
+  return {
+    title: 'error rate (%)',
+    rows: variants.flatMap((variant) => curveOf(variant, errors)),
+    limits: limitsOf(points, errors),
+    height: ERRORS_HEIGHT,
+    isUnlabelled: true,
+    ...(variants.length === 1 && { names: [variants[0]!.name], colors: [OKABE_ITO.vermillion] }),
+  };
 }
 
-/** Builds the subtitle, which explains the knees, the marks, and any omitted data. */
-function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPanel[]): (string | false)[] {
-  const { variants, variantsAll, subject, levels } = view;
-  const rows = panels.flatMap((panel) => panel.rows);
+const rowsOf = (variant: Variant, subject: Subject, level: Level, series: string): SweptRow[] =>
+  curveOf(variant, (point) => rowAt(point, subject, level), series).map((row, i) => ({
+    ...row,
+    hollow: isSaturated(variant.points[i]!.point),
+  }));
+
+function omissions(result: SweepResult, view: LoadView): Remarks {
+  const { variants, variantsAll } = view;
   const lost = result.points.reduce((sum, point) => sum + point.lost.length, 0);
   const undone = result.pointsAll - pointsDone(result);
-  const points = variants.flatMap((variant) => variant.points);
-  const few = levels.flatMap((level) => {
-    const { length } = points.filter(({ point }) => rowAt(point, subject, level)?.missing === 'too few');
-    return length === 0 ? [] : [`${levelName(level)} at ${length}`];
-  });
   return [
-    variants.length > 1 && kneesOf(view),
-    variants.length > 1 && noResponseOf(view),
+    variants.length === 1 && gapsText(view),
     variantsAll > variants.length && `${variants.length} of ${variantsAll} variants are drawn.`,
-    ...marksLegend(rows, theoryMark(view)),
     notDrawn(view.subjectsLeft, 'more client group or resource'),
-    rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were saturated.',
-    few.length > 0 &&
-      `There were too few operations to measure ${listed(few)} of ${result.points.length} points.`,
     lost > 0 && `${counted(lost, 'run')} produced no result.`,
     undone > 0 && `Not run: ${undone} of ${result.pointsAll} points.`,
   ];
-}
-
-/**
- * Describes how theoretical values are drawn. With only one swept value they are strokes, because a line would be
- * invisible.
- */
-const theoryMark = ({ axis }: LoadView): string =>
-  axis.values.length === 1 ? 'Horizontal strokes' : 'Dashed';
-
-function howToRead(result: SweepResult): string {
-  const view = loadView(result);
-  const panels = panelsOf(result, view);
-  const rows = panels.flatMap((panel) => panel.rows);
-  const line =
-    view.variants.length > 1
-      ? 'Each panel is one percentile, each line one variant'
-      : 'Each line is one percentile: at p99, one operation in a hundred is slower';
-  return sentences(
-    `${line}. The x axis shows ${view.axis.parameter.label}.`,
-    ...marksLegend(rows, theoryMark(view), 'Shaded around a line'),
-    panels.some(({ knees = [] }) => knees.length > 0) &&
-      `The circle marks the knee, the first point at which ${levelName(view.main)} is twice its minimum. Keep the load on the flat side of it.`,
-    panels.some(({ limit }) => limit !== undefined) &&
-      'The dashed horizontal line is the expected bound on p99.',
-    rows.some(({ hollow }) => hollow) &&
-      'Hollow points have saturated servers. Unless the queue is bounded, their value depends on the run length.',
-  );
 }

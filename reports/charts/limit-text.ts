@@ -52,7 +52,7 @@ export const resourceName = ({ group, resource }: Resource): string => `${group}
 /** Minimum utilisation at the limit for a resource to be reported as the bottleneck. */
 const BUSY_MIN = 0.5;
 
-function bottleneckText({
+export function bottleneckText({
   answer,
   nextCheaper,
   resources: [first, ...rest],

@@ -2,14 +2,17 @@
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import { highest, metricsUpTo, nameAxis, shareAxis, timeAxis } from './axes.js';
-import { byName, frame, sentences, stacked } from './frame.js';
-import { afterText, detailTexts, limitFinding, loadText, resourceName } from './limit-text.js';
+import { highest, metricsUpTo, timeAxis } from './axes.js';
+import { frame, sentences, stacked } from './frame.js';
+import { afterText, bottleneckText, detailTexts, limitFinding, resourceName } from './limit-text.js';
 import { group } from './marks.js';
-import { GROWING_REPORTED, isGrowing, searchPanel, sizing } from './sizing.js';
+import { atPixels, textsAt } from './pixels.js';
+import { searchPanel } from './search-panel.js';
+import { lastSteps, metricName, sizing, sizingHeadline } from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
-const RESOURCES_MAX = 5;
+const RESOURCES_MAX = 3;
+const [HEIGHT, RESOURCES_WIDTH, GAP, ROW] = [84, 170, 18, 30];
 
 export const limit: Chart<LimitResult> = {
   name: 'limit',
@@ -19,72 +22,70 @@ export const limit: Chart<LimitResult> = {
   howToRead: (result) =>
     sentences(
       sizing.howToRead(result),
-      result.resources.length > 0 && 'The bars show the utilisation of each resource at the chosen value.',
       result.overloads.length > 0 &&
-        'At the bottom, the gap between a dashed and a solid line is the operations that failed or exceeded the latency bound.',
+        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,
   finding: limitFinding,
-  spec: (result) =>
-    frame(
-      result,
-      {
-        title: limitFinding(result),
-        subtitle: [],
-        notes: [
-          ...detailTexts(result).map((text) => `${text}.`),
-          ...(result.steps.some(isGrowing) ? [GROWING_REPORTED] : []),
-        ],
-      },
-      stacked([searchPanel(result, 220), ...resourcePanel(result), ...overloadPanel(result)]),
-    ),
+  spec,
 };
 
-function resourcePanel({ resources }: LimitResult): Spec[] {
-  const rows = resources.slice(0, RESOURCES_MAX).map((each) => ({
-    name: `${resourceName(each)}: ${formatRatio(each.utilisation)}`,
-    utilisation: each.utilisation,
-  }));
-  if (rows.length === 0) return [];
-  const y = {
-    ...nameAxis(
-      'name',
-      rows.map(({ name }) => name),
-    ),
-    axis: null,
-  };
-  const layer = group(rows, { y }, [
+function spec(result: LimitResult): Spec {
+  const bottleneck = bottleneckText(result);
+  const below = [...overloadPanels(result), ...resourcePanel(result)];
+  const search = searchPanel(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
+  return frame(
+    result,
     {
-      mark: { type: 'bar', color: OKABE_ITO.blue, opacity: 0.3 },
-      encoding: { x: { ...shareAxis('utilisation'), field: 'utilisation' } },
+      title: result.parameter.path === 'load' ? limitFinding(result).replace(/ \([^()]* confidence\)$/, '') : sizingHeadline(result),
+      subtitle: [bottleneck !== undefined && `${bottleneck}.`],
+      notes: detailTexts(result).flatMap((text) => (text === bottleneck ? [] : [`${text}.`])),
     },
-    {
-      mark: { type: 'text', align: 'left', fontSize: 12, color: INK.text },
-      encoding: { x: { value: 6 }, text: { field: 'name' } },
-    },
-  ]);
-  return [{ title: 'Resources at the limit', width: WIDTH, height: 26 * rows.length, layer }];
+    stacked([search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
+  );
 }
 
-function overloadPanel(result: LimitResult): Spec[] {
-  const { overloads } = result;
-  if (overloads.length === 0) return [];
-  const names = overloads.map(
-    (each) => `${each.factor} × (${loadText(result, each.load)}): ${afterText(each)}`,
-  );
-  const rows = overloads.flatMap(({ windows }, i) =>
-    windows.map((window) => ({ ...window, peak: names[i]! })),
-  );
-  const encoding = {
-    x: timeAxis([0, rows.at(-1)!.time_s], 'time_s'),
-    y: metricsUpTo(highest(rows.map((row) => row.offered_per_s)), 'operations (per s)'),
-    color: byName('peak', names, null, [OKABE_ITO.blue, OKABE_ITO.vermillion]),
-  };
-  const line = { type: 'line', interpolate: 'step-after' };
-  const layer = group(rows, encoding, [
-    { mark: { ...line, strokeDash: [4, 3], strokeWidth: 1.2 }, encoding: { y: { field: 'offered_per_s' } } },
-    { mark: line, encoding: { y: { field: 'good_per_s' } } },
-  ]);
-  return [{ title: 'Overload: offered load (dashed) and goodput (solid)', width: WIDTH, height: 190, layer }];
+function resourcePanel({ resources, overloads }: LimitResult): Spec[] {
+  const rows = resources.slice(0, RESOURCES_MAX);
+  if (rows.length === 0) return [];
+  const width = overloads.length > 0 ? RESOURCES_WIDTH : WIDTH;
+  const bar = (i: number, share: number) => ({ x: 0, x2: Math.round(share * width), y: i * ROW + 16, y2: i * ROW + 24 });
+  const layer = [
+    ...atPixels(rows.map((_, i) => bar(i, 1)), { type: 'rect', color: INK.grid }),
+    ...atPixels(rows.map(({ utilisation }, i) => bar(i, utilisation)), { type: 'rect', color: OKABE_ITO.blue }),
+    ...textsAt(rows.map((each, i) => ({ text: resourceName(each), x: 0, y: i * ROW + 7 })), { limit: width - 48 }),
+    ...textsAt(rows.map((each, i) => ({ text: formatRatio(each.utilisation), x: width, y: i * ROW + 7 })), { align: 'right' }),
+  ];
+  const title = { text: 'Utilisation', subtitle: 'at the limit', subtitlePadding: 3 };
+  return [{ title, width, height: overloads.length > 0 ? HEIGHT : ROW * rows.length, view: { stroke: null }, layer }];
+}
+
+/** One panel for each overload, with the offered load and the goodput over time. */
+function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
+  const room = WIDTH - (resources.length > 0 ? RESOURCES_WIDTH + GAP : 0);
+  const width = Math.floor((room + GAP) / overloads.length) - GAP;
+  const top = highest(overloads.flatMap(({ windows }) => windows.map((each) => each.offered_per_s)));
+  return overloads.map((overload, i) => {
+    const { windows, factor } = overload;
+    const x = timeAxis([0, windows.at(-1)?.time_s || 1], 'time_s');
+    const encoding = {
+      x: { ...x, axis: { title: 'time (s)', tickCount: 4, grid: false } },
+      y: { ...metricsUpTo(top, null), axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 } },
+    };
+    const step = { interpolate: 'step-after' };
+    const key = [
+      { text: 'offered', x: width - 4, y: 9, color: INK.text },
+      { text: 'goodput', x: width - 4, y: 23, color: OKABE_ITO.blue },
+    ];
+    const layer = [
+      ...group(windows, encoding, [
+        { mark: { type: 'area', ...step, color: OKABE_ITO.blue, opacity: 0.5 }, encoding: { y: { field: 'good_per_s' } } },
+        { mark: { type: 'line', ...step, color: INK.text, strokeDash: [3, 2], strokeWidth: 1.2 }, encoding: { y: { field: 'offered_per_s' } } },
+      ]),
+      ...textsAt(i === 0 ? key : [], { align: 'right' }),
+    ];
+    const title = { text: `Peak of ${factor} × the limit`, subtitle: afterText(overload), subtitlePadding: 3 };
+    return { title, width, height: HEIGHT, layer };
+  });
 }

@@ -1,151 +1,101 @@
-/** Writes the findings of the latency-against-load chart: where latency doubles, and where operations begin to fail. */
-import type { SweepResult } from '../../src/analysis/results/sweep.js';
+/** Writes the finding of the latency-against-load chart: where the bound is exceeded, operations fail, or latency doubles. */
+import type { SweepParameter, SweepResult } from '../../src/analysis/results/sweep.js';
 import { kneeAt, type LoadView, loadView, metricsAt } from './load-view.js';
-import { latencyOf } from './lower-bounds.js';
-import { isSaturated, type Level, levelName, rowAt, subjectName } from './sweep-times.js';
+import { isSaturated, levelName, rowAt, subjectName } from './sweep-times.js';
+import { rangeText, valuesAt } from './sweep-values.js';
 import { about, setting, type Variant } from './sweep-variants.js';
-import { capital, listed, number, quantity } from './text.js';
+import { quantity, range } from './text.js';
+import { isFailure, isUnbounded } from './unmeasured.js';
 
-/** Maximum number of variants described individually. */
-const REPORTED_MAX = 4;
+/** Says at which of the ascending values a condition is true, as in `from arrivals = 700 per s on`. It must be true somewhere. */
+export function whereText(parameter: SweepParameter, places: readonly { x: number; is: boolean }[]): string {
+  const some = places.filter(({ is }) => is);
+  if (some.length === 1) return `at ${setting(parameter, some[0]!.x)}`;
+  if (some.length === places.length) return `at every tested value of ${parameter.label}`;
+  if (places.slice(-some.length).every(({ is }) => is)) return `from ${setting(parameter, some[0]!.x)} on`;
+  if (places.slice(0, some.length).every(({ is }) => is)) return `up to ${setting(parameter, some.at(-1)!.x)}`;
+  return `at ${some.length} of ${places.length} values of ${parameter.label}`;
+}
 
-/** Writes the headline of the chart, which describes how latency changes over the sweep. */
+const nameOf = ({ main, subject }: LoadView): string => `${levelName(main)} ${subjectName(subject)}`;
+
+/** The main percentile at each point of a variant. `is` tells whether it exceeds the bound, or every bound. */
+const placesOf = ({ points }: Variant, { subject, main, limit = Infinity }: LoadView) =>
+  points.map(({ x, point }) => {
+    const { value = null, missing } = rowAt(point, subject, main) ?? {};
+    return { x, value, missing, is: value === null ? isUnbounded(missing) : value >= limit };
+  });
+
 export function loadFinding(result: SweepResult): string {
   const view = loadView(result);
-  const { subject, variants, main } = view;
-  if (variants.length > 1) return comparison(view);
-  const noResponseNote = noResponseText(result, view);
-  const all = metricsAt(variants[0]!, subject, main);
-  if (all.length === 0) return capital(noResponseNote);
-  const description = `The ${levelName(main)} ${subjectName(subject)} ${rise(view, all)}`;
-  const against = limitText(view, all);
-  return [description, noResponseNote || against, unreportedText(view)]
-    .filter((text) => text !== '')
-    .join('; ');
+  if (view.variants.length > 1) return limitsByVariant(view) ?? comparison(view);
+  const { limit, axis } = view;
+  const places = placesOf(view.variants[0]!, view);
+  if (places.some(({ is }) => is)) {
+    const where = whereText(axis.parameter, places);
+    if (limit !== undefined) return `The ${nameOf(view)} exceeds its bound of ${quantity(limit, 'ms')} ${where}`;
+    return places.every(({ is, missing }) => !is || isFailure(missing)) && view.main !== null
+      ? `More than ${quantity(1 - view.main, 'ratio')} of the operations of ${view.subject.of} fail ${where}`
+      : `The ${nameOf(view)} grows without bound ${where}`;
+  }
+  return `The ${nameOf(view)} ${rise(view)}`;
 }
 
-/** Describes at which swept values the p99 exceeds its expected bound. */
-function limitText({ limit, main, axis }: LoadView, all: readonly { x: number; y: number }[]): string {
-  if (limit === undefined || main !== 0.99) return '';
-  const over = all.filter(({ y }) => y >= limit);
-  const text = `the limit of ${quantity(limit, 'ms')}`;
-  if (over.length === 0) return `it stays within ${text}`;
-  const places = over.map(({ x }) => quantity(x, axis.parameter.unit ?? 'count'));
-  return `it exceeds ${text} at ${places.length > REPORTED_MAX ? `${places.length} of ${all.length} values` : listed(places)}`;
-}
-
-/** Explains why the latency is missing at some swept values. */
-function unreportedText({ variants, subject, main }: LoadView): string {
-  const missing = variants[0]!.points.map(({ point }) => rowAt(point, subject, main)?.missing);
-  const count = (why: string) => missing.filter((each) => each === why).length;
-  const [short, growing] = [count('too short'), count('growing')];
-  if (short > 0) return `at ${short} of ${missing.length} values, the runs were too short to measure it`;
-  return growing > 0 ? `at ${growing} of ${missing.length} values, it keeps growing during the run` : '';
-}
-
-/**
- * Describes the swept values at which too many operations fail to measure the percentile, as in `from 700 per s on`.
- * Returns `undefined` if there are none.
- */
-function noResponseAt({ points }: Variant, { axis, subject, main }: LoadView): string | undefined {
-  const open = points.filter(({ point }) => latencyOf(rowAt(point, subject, main))?.missing !== undefined);
-  if (open.length === 0) return undefined;
-  const { label, unit } = axis.parameter;
-  const [first, last] = [points.indexOf(open[0]!), points.indexOf(open.at(-1)!)];
-  const text = (i: number) => quantity(points[i]!.x, unit ?? 'count');
-  if (open.length === points.length) return `at any ${label}`;
-  if (open.length === points.length - first) return `from ${text(first)} on`;
-  return open.length === last + 1 ? `up to ${text(last)}` : `at ${open.length} of ${points.length} values`;
-}
-
-/**
- * Describes where operations fail, for example `from 700 per s on, more than 1 % of operations fail; throughput never
- * exceeds 396 per s`.
- */
-function noResponseText(result: SweepResult, view: LoadView): string {
-  const where = noResponseAt(view.variants[0]!, view);
-  if (where === undefined || view.main === null) return '';
-  const rates = result.points
-    .flatMap(({ rows }) => rows)
-    .filter((row) => row.metric === 'throughput' && row.of === view.subject.of && row.operation === 'all');
-  const most = rates.reduce((max, { value }) => Math.max(max, value ?? 0), 0);
-  return `${where}, more than ${quantity(1 - view.main, 'ratio')} of operations fail; throughput never exceeds ${quantity(most, '1/s')}`;
-}
-
-/** Describes how the metric changes from the first swept value to the last. */
-function rise(view: LoadView, all: readonly { x: number; y: number }[]): string {
+/** Describes how the main percentile of the only variant changes over the sweep. */
+function rise(view: LoadView): string {
   const { parameter } = view.axis;
-  const unit = parameter.unit ?? 'count';
+  const all = metricsAt(view.variants[0]!, view.subject, view.main);
   const knee = kneeAt(view, view.variants[0]!);
   if (knee !== undefined) {
-    const { highest, lowest } = knee;
-    return `doubles at ${parameter.label} ${about(parameter, knee.x)} and reaches ${quantity(highest.y, 'ms')}, ${number(highest.y / lowest)} times its minimum, at ${quantity(highest.x, unit)}`;
+    const { x, y } = knee.highest;
+    return `doubles at ${parameter.label} ${about(parameter, knee.x)} and reaches ${quantity(y, 'ms')} at ${quantity(x, parameter.unit ?? 'count')}`;
   }
-  const [first, last] = [all[0]!, all.at(-1)!];
-  if (all.length === 1) return `is ${quantity(first.y, 'ms')} at ${setting(parameter, first.x)}`;
   const ys = all.map(({ y }) => y);
+  if (all.length === 0) return 'could not be measured';
+  if (all.length === 1) return `is ${quantity(ys[0]!, 'ms')} at ${setting(parameter, all[0]!.x)}`;
   const [low, high] = [Math.min(...ys), Math.max(...ys)];
-  const between =
-    number(low) === number(high) ? quantity(low, 'ms') : `between ${number(low)} and ${quantity(high, 'ms')}`;
-  return `stays ${between} over the whole sweep, from ${setting(parameter, first.x)} to ${quantity(last.x, unit)}`;
+  const isSame = quantity(low, 'ms') === quantity(high, 'ms');
+  return `stays ${isSame ? `at ${quantity(low, 'ms')}` : `within ${range(low, high, 'ms')}`} up to ${setting(parameter, all.at(-1)!.x)}`;
 }
 
-/** Compares the variants at the highest swept value at which all of them have a result. */
-function comparison({ axis: { parameter, values }, subject, variants, levels }: LoadView): string {
-  const at = (variant: Variant, x: number, level: Level) =>
-    metricsAt(variant, subject, level).find((point) => point.x === x)?.y;
-  const reportedAt = (level: Level) => (value: number) =>
-    variants.every((variant) => at(variant, value, level) !== undefined);
-  const isReported = reportedAt(levels.find((level) => values.some(reportedAt(level))) ?? levels[0]!);
-  const isUnsaturated = (value: number) =>
-    variants.every(({ points }) => !points.some((each) => each.x === value && isSaturated(each.point)));
+/** Compares how far the variants meet the bound, if each meets it up to some value and exceeds it afterwards. */
+function limitsByVariant(view: LoadView): string | undefined {
+  const { limit, variants, axis } = view;
+  if (limit === undefined) return undefined;
+  const reached = variants.flatMap((variant) => {
+    const places = placesOf(variant, view);
+    const last = places.findLastIndex(({ is, value }) => !is && value !== null);
+    const isSplit = last >= 0 && !places.slice(0, last).some(({ is }) => is);
+    return isSplit ? [{ name: variant.fullName, x: places[last]!.x }] : [];
+  });
+  const [least, most] = [reached.toSorted((a, b) => a.x - b.x)[0], reached.toSorted((a, b) => b.x - a.x)[0]];
+  if (reached.length < variants.length || least!.x === most!.x) return undefined;
+  const upTo = ({ x, name }: (typeof reached)[number]) =>
+    `up to ${quantity(x, axis.parameter.unit ?? 'count')} with ${name}`;
+  return `The ${nameOf(view)} stays below ${quantity(limit, 'ms')} ${upTo(most!)}, but only ${upTo(least!)}`;
+}
+
+/** Compares the variants at the highest swept value at which all have a result, if possible without saturation. */
+function comparison(view: LoadView): string {
+  const { axis, subject, variants, main } = view;
+  const at = (x: number) => valuesAt(variants, (point) => rowAt(point, subject, main), x);
+  const complete = axis.values.filter((x) => at(x).length === variants.length);
+  const isUnsaturated = (x: number) =>
+    variants.every(({ points }) => !points.some((each) => each.x === x && isSaturated(each.point)));
   const x =
-    values.findLast((value) => isReported(value) && isUnsaturated(value)) ?? values.findLast(isReported);
-  if (x === undefined)
-    return `The ${subjectName(subject)} by ${parameter.label}: ${variants.length} variants`;
-  // Uses the percentile at which the variants differ most.
-  const [widest] = levels
-    .filter((each) => reportedAt(each)(x))
-    .map((each) => {
-      const metrics = variants.map(({ fullName: name }, i) => ({ name, y: at(variants[i]!, x, each)! }));
-      return { level: each, sorted: metrics.sort((a, b) => a.y - b.y || (a.name < b.name ? -1 : 1)) };
-    })
-    .sort((a, b) => spreadOf(b.sorted) - spreadOf(a.sorted));
-  const { level, sorted } = widest!;
-  const [least, most] = [sorted[0]!, sorted.at(-1)!];
-  const text =
-    sorted.length > REPORTED_MAX
-      ? `between ${quantity(least.y, 'ms')} (${least.name}) and ${quantity(most.y, 'ms')} (${most.name})`
-      : listed(sorted.map(({ name, y }) => `${quantity(y, 'ms')} with ${name}`));
-  return `At ${setting(parameter, x)}, the ${levelName(level)} ${subjectName(subject)} is ${text}`;
+    complete.findLast(isUnsaturated) ?? complete.at(-1) ?? axis.values.findLast((each) => at(each).length > 0);
+  if (x === undefined) return `The ${nameOf(view)} could not be measured in any variant`;
+  return `At ${setting(axis.parameter, x)}, the ${nameOf(view)} ${rangeText(at(x), 'ms')}`;
 }
 
-const spreadOf = (sorted: readonly { y: number }[]): number => sorted.at(-1)!.y / sorted[0]!.y;
-
-/** Describes the knee of each variant. */
-export function kneesOf(view: LoadView): string {
-  const knees = view.variants.flatMap((variant) => {
-    const knee = kneeAt(view, variant);
-    return knee === undefined ? [] : [`${variant.fullName} at ${about(view.axis.parameter, knee.x)}`];
-  });
-  const level = levelName(view.main);
-  if (knees.length === 0) return `No curve has a knee: ${level} never reaches twice its minimum.`;
-  return `Circles mark the knee, where ${level} is twice its minimum: ${firstOf(knees)}.`;
-}
-
-/** Describes where variants begin to fail operations. */
-export function noResponseOf(view: LoadView): string | false {
-  const places = view.variants.flatMap((variant) => {
-    const where = noResponseAt(variant, view);
-    return where === undefined ? [] : [`${variant.fullName} ${where}`];
-  });
-  return (
-    places.length > 0 &&
-    `${levelName(view.main)} cannot be measured where too many operations fail: ${firstOf(places)}.`
-  );
-}
-
-function firstOf(texts: readonly string[]): string {
-  const more = texts.length > REPORTED_MAX ? [`and ${texts.length - REPORTED_MAX} more`] : [];
-  return [...texts.slice(0, REPORTED_MAX), ...more].join('; ');
+/** Explains why a curve of the main percentile has gaps. */
+export function gapsText(view: LoadView): string | false {
+  const missing = view.variants.flatMap((variant) => placesOf(variant, view).flatMap((each) => each.missing ?? []));
+  const reasons = [
+    missing.some(isFailure) && 'too many operations fail',
+    missing.includes('growing') && 'a backlog keeps growing',
+    missing.includes('too short') && 'the runs are too short',
+    missing.includes('too few') && 'there are too few operations',
+  ].filter((reason) => reason !== false);
+  return reasons.length > 0 && `The ${levelName(view.main)} cannot be measured where ${reasons.join(' or ')}.`;
 }

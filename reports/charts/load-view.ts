@@ -4,10 +4,11 @@
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, isLogAxis, spreadsWidely } from './axes.js';
 import { type Knee, kneeOf, type LogScales } from './knee.js';
-import { latencyOf } from './lower-bounds.js';
-import { type Level, mainLevel, meanAloneHasTheory, rowAt, type Subject, subjectsOf } from './sweep-times.js';
+import { isReported, type Level, levelsOf, mainLevel, rowAt, type Subject, subjectsOf } from './sweep-times.js';
 import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
-import { atMost } from './text.js';
+import { errorsOf, limitsOf } from './sweep-values.js';
+import type { Limit } from './swept-panel.js';
+import { atMost, quantity } from './text.js';
 import { SERIES } from './theme.js';
 
 /** Maximum number of panels for latencies other than the main one. */
@@ -27,6 +28,8 @@ export interface LoadView {
   readonly log: LogScales;
   /** The limit that an expectation sets for the p99 latency of the subject, in ms. */
   readonly limit: number | undefined;
+  /** Whether any operation of the subject failed. */
+  readonly hasErrors: boolean;
 }
 
 export function loadView(result: SweepResult): LoadView {
@@ -36,7 +39,7 @@ export function loadView(result: SweepResult): LoadView {
   const reported = variantsOf(result, axis).filter(({ points }) =>
     points.some(({ point }) =>
       point.rows.some(
-        (row) => row.metric === subject.metric && row.of === subject.of && latencyOf(row) !== undefined,
+        (row) => row.metric === subject.metric && row.of === subject.of && isReported(row),
       ),
     ),
   );
@@ -45,23 +48,29 @@ export function loadView(result: SweepResult): LoadView {
   const byQueue = further.toSorted((a, b) => longestQueue(result, b) - longestQueue(result, a));
   const others = variants.length > 1 ? [] : atMost(further, OTHERS_MAX, byQueue);
   const points = variants.flatMap((variant) => variant.points.map(({ point }) => point));
-  const has = (level: Level) => points.some((point) => latencyOf(rowAt(point, subject, level)) !== undefined);
-  const tail = [0.5, ...(has(0.99) ? [] : [0.9]), 0.99, 0.999].filter(has);
-  const mean = tail.length === 0 || meanAloneHasTheory(points, subject);
-  const main = mainLevel(points, subject);
-  // All panels use the same kind of scale, so that they are comparable. The scale is linear if the main percentile's
-  // values allow it, because a logarithmic scale hides the knee.
+  const stated = result.limits?.find(({ client }) => subject.metric === 'latency' && client === subject.of);
+  const limit = stated?.limit_ms;
+  const main = limit === undefined ? mainLevel(points, subject) : 0.99;
+  const hasErrors = points.some((point) => (errorsOf(subject.of)(point)?.value ?? 0) > 0);
+  // All panels use the same kind of scale. The scale is linear if the main percentile's values allow it, because a
+  // logarithmic scale hides the knee and cannot show an error rate of 0.
   const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
-    ...{ axis, subject, others, variants, main, variantsAll: reported.length },
+    ...{ axis, subject, others, variants, main, limit, hasErrors, variantsAll: reported.length },
     subjectsLeft: subjects.length - 1 - others.length,
-    levels: mean ? [null, ...tail] : tail,
-    limit:
-      subject.metric === 'latency'
-        ? result.limits?.find(({ client }) => client === subject.of)?.limit_ms
-        : undefined,
-    log: { x: isLogAxis(axis.values), y: spreadsWidely(mainMetrics) },
+    levels: levelsOf(points, subject, main),
+    log: { x: isLogAxis(axis.values), y: !hasErrors && spreadsWidely([...mainMetrics, limit ?? 0]) },
   };
+}
+
+/** The bounds on one percentile of a latency. */
+export function limitsAt({ variants, subject, limit }: LoadView, of: Subject, level: Level): Limit[] {
+  const points = variants.flatMap((variant) => variant.points.map(({ point }) => point));
+  const own = limitsOf(points, (point) => rowAt(point, of, level));
+  const isMain = limit !== undefined && of === subject && level === 0.99;
+  return isMain && !own.some(({ y }) => y === limit)
+    ? [{ y: limit, label: `bound on p99: ${quantity(limit, 'ms')}` }]
+    : own;
 }
 
 /** The longest mean queue of a station at any point. */

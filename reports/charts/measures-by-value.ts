@@ -6,44 +6,33 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { valueScale } from './axes.js';
-import { dotPanel } from './dot-panel.js';
-import { frame, notDrawn, sentences, stacked } from './frame.js';
-import { marksLegend, metricsIn } from './marks.js';
-import {
-  type Axis,
-  axisOf,
-  parameterTitle,
-  setting,
-  type Variant,
-  variantsOf,
-  variantTitle,
-} from './sweep-variants.js';
-import { curvePanel, type SweptRow, smallMultiples } from './swept-panel.js';
-import { capital, listed, quantity } from './text.js';
+import { spreadsWidely } from './axes.js';
+import { type BarColumn, barMarks, barTable, COLUMNS_MAX } from './bar-table.js';
+import { frame, notDrawn, stacked } from './frame.js';
+import { has, metricsIn } from './marks.js';
+import { smallMultiples } from './small-multiples.js';
+import { cellsOf, curveOf, failureText, limitsOf, measuredText, type RowAt, rangeText, valuesAt } from './sweep-values.js';
+import { type Axis, axisOf, parameterTitle, setting, type Variant, variantsOf, variantTitle } from './sweep-variants.js';
+import { curvePanel } from './swept-panel.js';
+import { capital, quantity } from './text.js';
 import { SERIES } from './theme.js';
 
-const PANELS_MAX = 5;
+const PANELS_MAX = 3;
 const VARIANTS_MAX = 30;
-const REPORTED_MAX = 3;
 
 export const measuresByValue: Chart<SweepResult> = {
   name: 'measures-by-value',
   title: 'Model metrics by swept parameter',
   question: 'How do the metrics of the models change with the swept parameter?',
   howToRead: (result) => {
-    const view = viewOf(result);
-    const curves = view.isMany
-      ? 'Each grid shows one metric. Each small panel highlights one variant and shows the others in grey'
+    const { axis, isMany } = viewOf(result);
+    if (axis === undefined) return 'Each column is one metric, with its own scale. Each row is one variant.';
+    const curves = isMany
+      ? 'Each small panel highlights one variant and shows the others in grey'
       : 'Each panel is one metric, each line one variant';
-    return sentences(
-      view.axis === undefined
-        ? 'Each panel is one metric, each row one variant.'
-        : `${curves}. The x axis shows ${view.axis.parameter.label}.`,
-      ...marksLegend(view.rows, view.theoryMark, 'Shaded, or the bar through a mark'),
-    );
+    return `${curves}. The x axis shows ${axis.parameter.label}.`;
   },
-  needs: 'metrics recorded by the models',
+  needs: 'metrics of the models that differ between the points',
   applies: (result) => viewOf(result).statistics.length > 0,
   finding: (result) => findingOf(viewOf(result)),
   spec,
@@ -60,14 +49,12 @@ interface View {
   readonly variants: readonly Variant[];
   readonly variantsAll: number;
   /**
-   * The variants whose metrics do not change along the axis. They are drawn as dots to save colours. The list is empty
+   * The variants whose metrics do not change along the axis. They are drawn as bars to save colours. The list is empty
    * if there are enough colours for all variants, or if no variant changes.
    */
   readonly flat: readonly Variant[];
   /** Whether there are more curves than colours. */
   readonly isMany: boolean;
-  readonly theoryMark: string;
-  readonly rows: readonly SweptRow[];
 }
 
 function viewOf(result: SweepResult): View {
@@ -83,14 +70,14 @@ function viewOf(result: SweepResult): View {
       if (row.quantile === quantile && row.value !== null)
         found.set(JSON.stringify([row.of, row.metric]), row);
   const all = [...found.values()];
-  // Omits metrics that are the same everywhere.
-  const relevant = all.filter((metric) => differs(drawn.map((point) => rowAt(point, metric))));
-  // The title reports the first metric, so metrics that are always 0 come last.
-  const isZero = (metric: Metric) => Number(drawn.every((point) => !rowAt(point, metric)?.value));
-  const metrics = (relevant.length === 0 ? all : relevant.toSorted((a, b) => isZero(a) - isZero(b))).slice(
-    0,
-    PANELS_MAX,
-  );
+  const isBounded = (metric: Metric) => limitsOf(drawn, at(metric)).length > 0;
+  const isZero = (metric: Metric) => drawn.every((point) => !rowAt(point, metric)?.value);
+  // The title reports the first metric, so bounded metrics come first, and those that are always 0 come last.
+  const rank = (metric: Metric) => 2 * Number(!isBounded(metric)) + Number(isZero(metric));
+  const metrics = all
+    .filter((metric) => isBounded(metric) || differs(drawn.map(at(metric))))
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, axis === undefined ? COLUMNS_MAX : PANELS_MAX);
   const isFlat = ({ points }: Variant) =>
     metrics.every((each) => new Set(points.map(({ point }) => rowAt(point, each)?.value ?? null)).size === 1);
   const same = axis !== undefined && variants.length > SERIES.length ? variants.filter(isFlat) : [];
@@ -105,9 +92,6 @@ function viewOf(result: SweepResult): View {
       variantsAll: everyVariant.length,
     },
     isMany: axis !== undefined && variants.length - flat.length > SERIES.length,
-    theoryMark:
-      axis === undefined ? 'Vertical strokes' : flat.length > 0 ? 'Dashed, or vertical strokes' : 'Dashed',
-    rows: metrics.flatMap((metric) => rowsOf(metric, variants)),
   };
 }
 
@@ -124,79 +108,51 @@ function differs(rows: readonly (Row | undefined)[]): boolean {
 const rowAt = ({ rows }: SweepPoint, { metric, of, quantile }: Metric): Row | undefined =>
   rows.find((row) => isMeasure(row) && row.quantile === quantile && row.metric === metric && row.of === of);
 
-/** Builds the chart rows of a metric, converting shares to percent. */
-function rowsOf(metric: Metric, variants: readonly Variant[]): readonly SweptRow[] {
-  const by = metric.unit === 'ratio' ? 100 : 1;
-  const shown = (value: number | null | undefined) => (value == null ? null : by * value);
-  return variants.flatMap(({ name, points }) =>
-    points.map(({ x, point }) => {
-      const { value, ciLow, ciHigh, theory } = rowAt(point, metric) ?? {};
-      const interval = { low: shown(ciLow), high: shown(ciHigh) };
-      return { series: name, x, value: shown(value), ...interval, theory: shown(theory) };
-    }),
-  );
-}
+const at =
+  (metric: Metric): RowAt =>
+  (point) =>
+    rowAt(point, metric);
 
 function spec(result: SweepResult): Spec {
   const view = viewOf(result);
   const { statistics: metrics, variants, flat, axis } = view;
-  const panels = metrics.flatMap((metric, i) => {
-    const heading = metrics.length === 1 ? undefined : nameOf(metric, metrics);
-    if (axis === undefined) return [dotsOf(result, view, metric, variants, heading)];
-    const flatHeading = `${nameOf(metric, metrics)}, independent of ${axis.parameter.label}`;
-    // One point is enough for variants that do not change along the axis.
-    const first = flat.map((variant) => ({ ...variant, points: variant.points.slice(0, 1) }));
-    const curves = curvesOf(result, view, i, heading);
-    return flat.length === 0 ? [curves] : [curves, dotsOf(result, view, metric, first, flatHeading)];
-  });
-  const left = variants.length < view.variantsAll;
-  return frame(
-    result,
-    {
-      title: findingOf(view),
-      subtitle: [
-        ...marksLegend(view.rows, view.theoryMark),
-        notDrawn(view.metricsAll - metrics.length, 'more metric'),
-        left && `${variants.length} of ${view.variantsAll} variants are drawn.`,
-      ],
-    },
-    stacked(panels, 'shared'),
-  );
+  const barred = axis === undefined ? variants : flat;
+  const columns = metrics.map((metric): BarColumn => ({
+    heading: `${nameOf(metric, metrics)}${axis === undefined ? '' : `, for any ${axis.parameter.label}`}`,
+    cells: cellsOf(barred, at(metric)),
+  }));
+  const hasTheory = metrics.some((metric) => variants.some((variant) => has(curveOf(variant, at(metric)), 'theory')));
+  const panels = [
+    ...(axis === undefined ? [] : curvesOf(result, view, axis)),
+    ...(barred.length === 0 ? [] : [barTable(barred.map(({ name }) => name), columns)]),
+  ];
+  const notes = [
+    flat.length > 0 && barMarks(columns),
+    notDrawn(view.metricsAll - metrics.length, 'more metric'),
+    variants.length < view.variantsAll && `${variants.length} of ${view.variantsAll} variants are drawn.`,
+  ];
+  const marks = axis === undefined ? barMarks(columns) : hasTheory && 'Thin dashed curves show what theory predicts.';
+  return frame(result, { title: findingOf(view), subtitle: [marks], notes }, stacked(panels, 'shared'));
 }
 
-function curvesOf(result: SweepResult, view: View, place: number, heading: string | undefined): Spec {
-  const { axis, statistics: metrics, flat } = view;
-  const { parameter, values } = axis!;
+function curvesOf(result: SweepResult, { statistics: metrics, flat, ...view }: View, axis: Axis): Spec[] {
   const variants = view.variants.filter((variant) => !flat.includes(variant));
-  return (view.isMany ? smallMultiples : curvePanel)({
-    rows: rowsOf(metrics[place]!, variants),
-    names: variants.map(({ name }) => name),
-    legend: variantTitle(result, axis),
-    title: axisTitle(metrics[place]!, metrics),
-    height: metrics.length === 1 ? 360 : 200,
-    xs: values,
-    xTitle: place === metrics.length - 1 ? parameterTitle(parameter) : null,
-    xUnit: parameter.unit,
-    ...(heading !== undefined && { heading }),
-  });
-}
-
-function dotsOf(
-  result: SweepResult,
-  { statistics: metrics }: View,
-  metric: Metric,
-  variants: readonly Variant[],
-  heading: string | undefined,
-): Spec {
-  // Omits variants without the metric.
-  const rows = rowsOf(metric, variants).filter(({ value }) => value !== null);
-  return dotPanel({
-    rows,
-    names: [...new Set(rows.map(({ series }) => series))],
-    x: valueScale(metricsIn(rows), axisTitle(metric, metrics)),
-    axis: { title: variantTitle(result, axisOf(result)), labelPadding: 8 },
-    ...(heading !== undefined && { heading }),
-  });
+  const rows = metrics.map((metric) => variants.flatMap((variant) => curveOf(variant, at(metric))));
+  // All panels have the same kind of scale.
+  const log = spreadsWidely(metricsIn(rows[0]!)) && rows.every((own) => own.every(({ value }) => value !== 0));
+  return metrics.map((metric, i) =>
+    (view.isMany ? smallMultiples : curvePanel)({
+      rows: rows[i]!,
+      limits: limitsOf(result.points, at(metric)),
+      names: variants.map(({ name }) => name),
+      legend: variantTitle(result, axis),
+      title: axisTitle(metric, metrics),
+      height: Math.round(280 / metrics.length),
+      ...{ log, xs: axis.values, xUnit: axis.parameter.unit },
+      xTitle: i === metrics.length - 1 ? parameterTitle(axis.parameter) : null,
+      ...(metrics.length > 1 && { heading: nameOf(metric, metrics) }),
+    }),
+  );
 }
 
 /** Returns the title of the value axis. With several panels it is only the unit, because each heading names the metric. */
@@ -215,26 +171,20 @@ function nameOf(metric: Metric, metrics: readonly Metric[]): string {
   return metrics.every((each) => each.of === of) ? name : `${name} (${of})`;
 }
 
-/**
- * Reports the first metric at the end of the axis: each variant's value if there are few variants, or else the minimum
- * and maximum.
- */
+/** Names a bound that fails, or else describes the first metric along the axis or across the variants. */
 function findingOf({ statistics: metrics, axis, variants }: View): string {
-  const [metric] = metrics;
-  if (metric === undefined) return 'Nothing was measured';
-  const x = axis?.values.at(-1);
-  const descriptions = variants
-    .flatMap(({ fullName: name, points }) => {
-      const at = x === undefined ? points[0] : points.find((each) => each.x === x);
-      const value = at && rowAt(at.point, metric)?.value;
-      return value == null ? [] : [{ name, value }];
-    })
-    .sort((a, b) => a.value - b.value || (a.name < b.name ? -1 : 1))
-    .map(({ name, value }) => `${quantity(value, metric.unit)}${name === '' ? '' : ` with ${name}`}`);
-  const what =
-    axis === undefined
-      ? nameOf(metric, [metric])
-      : `At ${setting(axis.parameter, x!)}, the ${labelOf(metric)}`;
-  if (descriptions.length === 0) return `${what}: no value`;
-  return `${what}: ${descriptions.length <= REPORTED_MAX ? listed(descriptions) : `between ${descriptions[0]} and ${descriptions.at(-1)}`}`;
+  const metric = metrics[0]!;
+  const name = capital(labelOf(metric));
+  if (axis === undefined)
+    return failureText(variants, at(metric)) ?? `${name} ${rangeText(valuesAt(variants, at(metric)), metric.unit)}`;
+  const { parameter, values } = axis;
+  const measured = values.flatMap((x) => {
+    const all = valuesAt(variants, at(metric), x);
+    return all.length === 0 ? [] : [{ x, all }];
+  });
+  const [first, last] = [measured[0]!, measured.at(-1)!];
+  if (variants.length > 1 || first === last)
+    return `At ${setting(parameter, last.x)}, the ${labelOf(metric)} ${rangeText(last.all, metric.unit)}`;
+  const [from, to] = [first, last].map(({ all }) => measuredText(all[0]!.value, metric.unit));
+  return `${name} goes from ${from} at ${setting(parameter, first.x)} to ${to} at ${quantity(last.x, parameter.unit ?? 'count')}`;
 }

@@ -3,11 +3,12 @@
 import { formatBytes, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
-import { highest, metricsUpTo, sweptAxis } from './axes.js';
-import { byName, frame, sentences, stacked } from './frame.js';
-import { curves, group, has, metricsIn } from './marks.js';
-import { SHAPES } from './swept-panel.js';
-import { SERIES, WIDTH } from './theme.js';
+import { sweptAxis } from './axes.js';
+import { frame, sentences } from './frame.js';
+import { has } from './marks.js';
+import { smallMultiples } from './small-multiples.js';
+import { curvePanel } from './swept-panel.js';
+import { SERIES } from './theme.js';
 
 /** The columns of a row that hold one metric. */
 export interface Metric {
@@ -80,52 +81,36 @@ export function findingOf(result: CacheResult, { value, high, low, of }: Metric)
 
 function specOf(result: CacheResult, metric: Metric): Spec {
   const sampled = result.rows.some(({ sample }) => sample < 1);
-  const rows = result.rows.map((row) => ({
-    series: row.policy,
-    x: row.size,
-    value: row[metric.value],
-    ...(sampled && {
-      low: row[metric.low] ?? row[metric.value],
-      high: row[metric.high] ?? row[metric.value],
-    }),
-  }));
+  const percent = (row: CacheRow, column: Metric['value' | 'low' | 'high']) => 100 * (row[column] ?? row[metric.value]!);
   const sizes = distinct(result.rows, 'size');
-  const theory = result.rows
-    .slice(0, metric.of === 'requests' ? sizes.length : 0)
-    .flatMap(({ size, che }) => (che === null ? [] : [{ x: size, theory: che }]));
-  const x = sweptAxis(sizes, result.unit === 'bytes' ? 'size of the cache' : 'entries in the cache', null);
+  const rows = result.rows.map((row, i) => ({
+    ...{ series: row.policy, x: row.size, value: percent(row, metric.value) },
+    ...(sampled && { low: percent(row, metric.low), high: percent(row, metric.high) }),
+    // The approximation does not depend on the policy, so only the first curve carries it.
+    ...(metric.of === 'requests' && i < sizes.length && row.che !== null && { theory: 100 * row.che }),
+  }));
+  const xTitle = result.unit === 'bytes' ? 'size of the cache' : 'entries in the cache';
+  const x = sweptAxis(sizes, xTitle, null);
   const labels = JSON.stringify(Object.fromEntries(sizes.map((size) => [size, sizeText(result, size)])));
-  const y = metricsUpTo(highest(metricsIn([...rows, ...theory])), null);
-  const axes = {
+  const names = distinct(result.rows, 'policy');
+  const body = (names.length > SERIES.length ? smallMultiples : curvePanel)({
+    ...{ rows, names, legend: null, title: `${metric.of} missed (%)`, log: false, height: 300 },
+    ...{ xs: sizes, xTitle, xUnit: null },
     x: { ...x, axis: { ...(x.axis as Spec), values: sizes, labelExpr: `${labels}[datum.value]` } },
-    y: { ...y, axis: { title: `${metric.of} missed`, format: '~%', tickCount: 6 } },
-  };
-  const policies = distinct(result.rows, 'policy');
-  const panels = Array.from({ length: Math.ceil(policies.length / SERIES.length) }, (_, i) => {
-    const names = policies.slice(i * SERIES.length, (i + 1) * SERIES.length);
-    const own = rows.filter(({ series }) => names.includes(series));
-    const encoding = {
-      ...axes,
-      color: byName('series', names, null),
-      shape: byName('series', names, null, SHAPES),
-    };
-    const mark = sizes.length > 1 ? { type: 'line' } : { type: 'tick', orient: 'horizontal', size: 60 };
-    const layer = [
-      ...curves(own, encoding, { mark: { point: true } }),
-      ...group(theory, axes, [{ mark: { ...mark, style: 'theory' }, encoding: { y: { field: 'theory' } } }]),
-    ];
-    return { ...(i > 0 && names.length === 1 && { title: names }), width: WIDTH, height: 340, layer };
   });
   const requests = formatCount(result.requests, 'request');
   const subtitle = [
     result.stopped !== null && `Incomplete: only the first ${requests}.`,
-    theory.length > 0 && `${sizes.length > 1 ? 'Dashed' : 'Stroke'}: ${CHE}.`,
+    has(rows, 'theory') && `The ${sizes.length > 1 ? 'dashed curve' : 'stroke'} is Che’s approximation of a warm LRU cache.`,
     has(rows, 'low') && 'Bands: the 95 % confidence interval of the sample.',
   ];
+  // With several policies, the values are left to the curves.
+  const finding = findingOf(result, metric);
+  const title = names.length > 1 ? finding.slice(0, finding.lastIndexOf(': ')) : finding;
   const source = {
     scenario: result.trace,
     seeds: `${requests}, seed ${result.seed}`,
     version: result.version,
   };
-  return frame(source, { title: findingOf(result, metric), subtitle }, stacked(panels));
+  return frame(source, { title, subtitle }, body);
 }

@@ -11,9 +11,9 @@ import { highest, metricsUpTo, sweptAxis } from './axes.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { dots, group, has, type Row } from './marks.js';
 import { parameterTitle } from './sweep-variants.js';
-import { ruleAt } from './swept-panel.js';
+import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { number, quantity, short } from './text.js';
-import { INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
+import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const PANELS_MAX = 4;
 
@@ -26,7 +26,7 @@ export const scalability: Chart<SweepResult> = {
       drawn(result).some(({ rows }) => has(rows, 'low'))
         ? 'The points are simulation results, with the 95 % confidence interval over the runs.'
         : 'The points are simulation results.',
-      'The line is the Universal Scalability Law fitted to them, and the dotted line is linear scaling. The gap is the cost of contention and, beyond the peak, of coherency.',
+      'The gap to linear scaling is the cost of contention and, beyond the peak, of coherency.',
     ),
   needs: 'throughput measured with at least three different numbers of clients',
   applies: (result) => drawn(result).length > 0,
@@ -56,23 +56,19 @@ function drawn(result: SweepResult): readonly Drawing[] {
   });
 }
 
-/**
- * States the main finding, for example `Throughput of workers peaks at workers ≈ 49, near 13,900 per s: 3.1 % of the
- * work is serial`.
- */
+/** States the main finding, for example `Throughput of workers peaks near 13,900 per s, at workers ≈ 49`. */
 function finding(result: SweepResult): string {
   const { fit, parameter, rows } = drawn(result)[0]!;
   const what = `Throughput of ${short(fit.of, 30)}`;
   const reached = highest(rows.map(({ x }) => x));
-  const serial = `${quantity(Math.max(0, fit.sigma), 'ratio')} of the work is serial`;
-  if (fit.peak === null) {
-    const limit = fit.sigma > 0 ? `, which limits it to ${number(fit.lambda_per_s / fit.sigma)} per s` : '';
-    return `${what} never falls as ${parameter.label} grows: ${serial}${limit}`;
-  }
+  if (fit.peak === null)
+    return fit.sigma > 0
+      ? `${what} levels off towards ${number(fit.lambda_per_s / fit.sigma)} per s as ${parameter.label} grows`
+      : `${what} grows linearly with ${parameter.label}`;
   const at = `${parameter.label} ≈ ${number(Math.round(fit.peak))}`;
   if (fit.peak > reached)
     return `${what} still grows at ${parameter.label} = ${number(reached)}; the fitted curve peaks at ${at}`;
-  return `${what} peaks at ${at}, near ${number(highest(rows.map(({ value }) => value)))} per s: ${serial}`;
+  return `${what} peaks near ${number(highest(rows.map(({ value }) => value)))} per s, at ${at}`;
 }
 
 function spec(result: SweepResult): Spec {
@@ -93,11 +89,8 @@ function spec(result: SweepResult): Spec {
 
 /** Explains the fitted coefficients and the quality of the fit. */
 function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, named: boolean): string {
-  const cost =
-    kappa > 0
-      ? `coherency adds ${number(100 * kappa)} % per pair of clients (kappa ${number(kappa)})`
-      : 'there is no coherency cost (kappa 0)';
-  return `${named ? `${of}: throughput` : 'Throughput'} at concurrency 1 is ${number(lambda_per_s)} per s; ${quantity(Math.max(0, sigma), 'ratio')} of the work is serial (sigma ${number(sigma)}); ${cost}. The fit explains ${quantity(Math.max(0, rSquared), 'ratio')} of the variance (R²).`;
+  const cost = kappa > 0 ? `coherency adds ${number(100 * kappa)} % per pair of clients` : 'there is no coherency cost';
+  return `${named ? `For ${of}, ` : 'In the fit, '}${quantity(Math.max(0, sigma), 'ratio')} of the work is serial, and ${cost}. The coefficients are lambda = ${number(lambda_per_s)} per s, sigma = ${number(sigma)} and kappa = ${number(kappa)}, with R² = ${number(Math.max(0, rSquared))}.`;
 }
 
 function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean): Spec {
@@ -115,17 +108,23 @@ function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean):
   const ideal = [low, reach].map((n) => ({ x: n, value: n * fit.lambda_per_s }));
   const peak = curve.find(({ value }) => value === highest(curve.map((each) => each.value)));
   const hasPeak = fit.peak !== null && fit.peak >= low && fit.peak <= high && peak !== undefined;
-  const label = `peak of the fit: ${number(Math.round(fit.peak ?? 0))}, ${number(peak?.value ?? 0)} per s`;
-  const room = ((fit.peak ?? 0) - low) / (high - low || 1) + textWidth(label, 11) / WIDTH;
+  const height = count > 1 ? 140 : 280;
+  const place = (text: string, at: { x: number; value: number }, dx: number, dy: number) => ({
+    text,
+    x: pixelOn(x, at.x, WIDTH) + dx,
+    y: height - pixelOn(y, at.value, height) + dy,
+  });
+  const isEarly = reach < (low + high) / 2;
   return {
     ...(count > 1 && { title: fit.of }),
     width: WIDTH,
-    height: count > 1 ? 220 : 340,
+    height,
     layer: [
       ...group(reach > low ? ideal : [], encoding, [
         { mark: { type: 'line', style: 'helper', color: INK.line } },
       ]),
-      ...(hasPeak ? ruleAt(fit.peak, label, x, room < 1 ? 'left' : 'right') : []),
+      ...outlinedTextsAt(reach > low ? [place('linear scaling', ideal[1]!, isEarly ? 4 : -24, 10)] : [], { align: isEarly ? 'left' : 'right', color: INK.soft }),
+      ...outlinedTextsAt(curve.slice(-1).map((end) => place('Universal Scalability Law, fitted', end, 0, 30)), { align: 'right', color: OKABE_ITO.vermillion }),
       ...group(curve, encoding, [{ mark: { type: 'line', color: OKABE_ITO.vermillion } }]),
       ...dots(rows, { x, y, color: { value: OKABE_ITO.blue } }, { along: 'y' }),
       ...group(hasPeak ? [{ x: fit.peak, value: peak.value }] : [], encoding, [

@@ -2,19 +2,10 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { highest, spreadsWidely, sweptAxis, valueScale } from './axes.js';
-import { byName, frame, sentences } from './frame.js';
-import { ARROWS_LEGEND, latencyOf, raised } from './lower-bounds.js';
-import { dots, group, metricsIn } from './marks.js';
-import { parameterTitle, setting } from './sweep-variants.js';
-import { counted, listed, MAXIMUM_REPORTED, quantity, range, short, withUnit } from './text.js';
-import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-
-const VERDICTS = {
-  pass: { label: 'PASS', color: OKABE_ITO.blue, shape: 'circle' },
-  fail: { label: 'FAIL', color: OKABE_ITO.vermillion, shape: 'cross' },
-  inconclusive: { label: 'INCONCLUSIVE', color: INK.line, shape: 'diamond' },
-};
+import { frame, sentences } from './frame.js';
+import { searchPanel } from './search-panel.js';
+import { setting } from './sweep-variants.js';
+import { counted, listed, MAXIMUM_REPORTED, quantity, range, short } from './text.js';
 
 export const sizing: Chart<Search> = {
   name: 'sizing',
@@ -25,21 +16,13 @@ export const sizing: Chart<Search> = {
       `Each mark is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
         result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
-      `The horizontal line is the bound. A value passes or fails only with at least ${quantity(result.confidence, 'ratio')} confidence.`,
-      result.answer !== null && 'The ring marks the chosen value.',
-      lastSteps(result).some(hasNoResponse) && ARROWS_LEGEND,
-      lastSteps(result).some(isGrowing) && GROWING_REPORTED,
+      `A value passes or fails only with at least ${quantity(result.confidence, 'ratio')} confidence.`,
     ),
   needs: 'values that were tried and measured',
   applies: (result) => lastSteps(result).some(({ value }) => value !== null),
   finding: sizingFinding,
   spec,
 };
-
-const hasNoResponse = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
-export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
-export const GROWING_REPORTED =
-  'An arrow at the top means that the backlog grows without bound, and so does the metric.';
 
 /** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. */
 export const sloText = ({ slo, expected = [], surviving }: Search): string =>
@@ -124,135 +107,23 @@ export function lastSteps({ steps }: Search): readonly SizingStep[] {
   return [...last.values()].sort((a, b) => a.number - b.number);
 }
 
+/** States the answer without its evidence, for example `servers = 4 is the smallest value that meets p99(users) < 90ms`. */
+export function sizingHeadline(result: Search): string {
+  const { answer, goal, parameter } = result;
+  if (answer === null) return `No tested value of ${parameter.label} is shown to meet ${sloText(result)}`;
+  return `${setting(parameter, answer.number)} is the ${goal} value that meets ${sloText(result)}`;
+}
+
 function spec(result: Search): Spec {
-  const { confidence } = result;
-  const all = lastSteps(result);
+  const { answer } = result;
   const next = nextCheaperText(result);
-  const unreported = all
-    .filter((step) => latencyOf(step) === undefined && !isGrowing(step))
-    .map(({ text, observed }) => `${text} (${observed})`);
   return frame(
     result,
     {
-      title: sizingFinding(result),
-      subtitle: [
-        next !== undefined && `${next}.`,
-        `Required confidence: ${quantity(confidence, 'ratio')}.`,
-        result.maximum === true && MAXIMUM_REPORTED,
-        all.some(hasNoResponse) && ARROWS_LEGEND,
-        all.some(isGrowing) && GROWING_REPORTED,
-        unreported.length > 0 && `Not shown: ${short(listed(unreported), 160)}.`,
-      ],
+      title: sizingHeadline(result),
+      subtitle: [answer !== null && `It meets the SLO with ${confidenceText(answer.confidenceReached)}.`],
+      notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],
     },
-    searchPanel(result, 340),
+    searchPanel(result, lastSteps(result), metricName(result), 270),
   );
-}
-
-/** The SLO's metric for every value tried. */
-export function searchPanel(result: Search, height: number): Spec {
-  const { parameter, slo, answer } = result;
-  const all = lastSteps(result);
-  // Ratios are drawn in percent.
-  const by = result.unit === 'ratio' ? 100 : 1;
-  const place = (value: number | null) => (value === null ? null : by * value);
-  const measured = raised(
-    all.flatMap((step) => {
-      const latency = latencyOf(step);
-      if (latency === undefined) return [];
-      const interval = { low: place(step.ciLow), high: place(step.ciHigh) };
-      const { latency_ms, ...missing } = latency;
-      const verdict = VERDICTS[step.verdict].label;
-      return [{ x: step.number, y: by * latency_ms, ...interval, verdict, ...missing }];
-    }),
-    'y',
-  );
-  const bound = { y: by * result.bound, label: `SLO: ${short(result.deciding ?? slo, 60)}` };
-  const metrics = [...metricsIn(measured, 'y'), bound.y];
-  const log = spreadsWidely(metrics);
-  // Place the arrows high enough that a label fits between them and the bound.
-  const top = (log ? 4 : 1.3) * highest(metrics);
-  const growing = all
-    .filter(isGrowing)
-    .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fail.label, missing: 'growing' as const }));
-  const rows = [...measured, ...growing].sort((a, b) => a.x - b.x);
-  // Leave room for labels above the highest point and below the lowest point.
-  const roomy = [...metrics, ...metricsIn(growing, 'y')].flatMap((value) =>
-    log ? [value / 1.6, 1.6 * value] : [1.12 * value],
-  );
-  const xs = rows.map((row) => row.x);
-  const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
-  const y = { ...valueScale(roomy, axisTitle(result), log), field: 'y' };
-  const kinds = Object.values(VERDICTS);
-  const byVerdict = (channel: 'color' | 'shape') =>
-    byName(
-      'verdict',
-      kinds.map(({ label }) => label),
-      null,
-      kinds.map((kind) => kind[channel]),
-    );
-  const layer = [
-    ...group([bound], { y }, [
-      { mark: { type: 'rule', strokeDash: [6, 4], strokeWidth: 1.5, color: INK.text } },
-      {
-        mark: { type: 'text', align: 'right', baseline: 'bottom', dy: -3, fontSize: 12 },
-        encoding: { x: { value: WIDTH - 4 }, text: { field: 'label' } },
-      },
-    ]),
-    ...group(measured, { x, y }, [{ mark: { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.7 } }]),
-    ...dots(
-      rows,
-      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
-      { along: 'y', statistic: 'y', mark: { size: 110 } },
-    ),
-    ...group(
-      rows.filter((row) => row.x === answer?.number),
-      { x, y },
-      [{ mark: { type: 'point', style: 'ring', size: 420 } }],
-    ),
-    ...labels(result, xs, { by, top }, { x, y }),
-  ];
-  return { width: WIDTH, height, layer };
-}
-
-/** Returns the name of the SLO's metric with its unit, such as `p99(users) (ms)`. */
-const axisTitle = (result: Search): string => withUnit(metricName(result), result.unit);
-
-/** Labels of the chosen value and the next cheaper one, on opposite sides of the bound so that they do not collide. */
-function labels(
-  result: Search,
-  xs: readonly number[],
-  { by, top }: { readonly by: number; readonly top: number },
-  encoding: Spec,
-): Spec[] {
-  const { answer, nextCheaper, parameter, unit, bound } = result;
-  const [low, high] = [xs[0]!, xs.at(-1)!];
-  const isOver = (answer?.value ?? 0) > bound;
-  const labelled = [
-    { step: answer, keyword: 'chosen', above: isOver },
-    {
-      step: nextCheaper,
-      keyword: nextCheaper?.verdict === 'fail' ? 'fails' : 'is inconclusive',
-      above: !isOver,
-    },
-  ];
-  return labelled.flatMap(({ step, keyword, above }): Spec[] => {
-    if (step === null || (step.value === null && !isGrowing(step))) return [];
-    const metric = step.value === null ? 'the backlog grows' : quantity(step.value, unit);
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${keyword}: ${metric}`;
-    const share = high === low ? 0.5 : (step.number - low) / (high - low);
-    const side =
-      step.value === null
-        ? { baseline: 'top', dy: 24 }
-        : above
-          ? { baseline: 'bottom', dy: -14 }
-          : { baseline: 'top', dy: 14 };
-    const align = alignAt(share, textWidth(text, 12) / 2 / WIDTH);
-    const y = step.value === null ? top : by * ((above ? step.ciHigh : step.ciLow) ?? step.value);
-    return group([{ x: step.number, y, text }], encoding, [
-      {
-        mark: { type: 'text', align, ...side, fontSize: 12, fontWeight: 'bold' },
-        encoding: { text: { field: 'text' } },
-      },
-    ]);
-  });
 }

@@ -1,8 +1,9 @@
 /** Chooses which latencies and which percentiles the charts of a sweep show. */
 import type { Row } from '../../src/analysis/results/result.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { latencyOf } from './lower-bounds.js';
 import { quantileName, short } from './text.js';
+import { isFailure } from './unmeasured.js';
 
 /** Servers count as saturated at this utilisation or above. */
 const SATURATED = 0.995;
@@ -29,7 +30,7 @@ export function subjectsOf({ points }: SweepResult): readonly Subject[] {
     if (
       (metric === 'latency' || (metric === 'sojourn' && (!of.includes(' ') || limited.has(of)))) &&
       quantile !== undefined &&
-      latencyOf(row) !== undefined
+      isReported(row)
     )
       found.set(JSON.stringify([metric, of]), { metric, of });
   }
@@ -49,6 +50,9 @@ export function subjectsOf({ points }: SweepResult): readonly Subject[] {
   // In a network of stations, the clients' latency comes first.
   return known.length > 1 ? [...clients, ...known] : known;
 }
+
+/** Whether a latency was measured, or is missing because operations failed. */
+export const isReported = (row: Row | undefined): boolean => row?.value != null || isFailure(row?.missing);
 
 /** The row of one metric, if the point has it. */
 export function rowAt(point: SweepPoint, { metric, of }: Subject, level: Level): Row | undefined {
@@ -71,13 +75,25 @@ export const levelName = (level: Level): string => (level === null ? 'mean' : qu
 
 /** The highest of p99, p90 and p50 that has a numeric value at some point of the sweep. The default is p50. */
 export function mainLevel(points: readonly SweepPoint[], subject: Subject): Level {
-  const isReported = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
-  const hasNoResponse = points.some((point) => latencyOf(rowAt(point, subject, 0.5)) !== undefined);
-  return [0.99, 0.9, 0.5].find(isReported) ?? (hasNoResponse ? 0.5 : null);
+  const isMeasured = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
+  const hasNoResponse = points.some((point) => isReported(rowAt(point, subject, 0.5)));
+  return [0.99, 0.9, 0.5].find(isMeasured) ?? (hasNoResponse ? 0.5 : null);
+}
+
+/** The statistics to draw: the median, the main percentile, the measured tail, and those that have a bound or a theory. */
+export function levelsOf(points: readonly SweepPoint[], subject: Subject, main: Level): Level[] {
+  const some = (level: Level, test: (row: Row, point: SweepPoint) => boolean) =>
+    points.some((point) => [rowAt(point, subject, level) ?? []].flat().some((row) => test(row, point)));
+  const isBounded = (level: Level) =>
+    some(level, (row, { expectations = [] }) => expectations.some(({ metric }) => metric && isRowOf(metric, row)));
+  const isUsual = (level: Level) => (level === null ? meanAloneHasTheory(points, subject) : level !== 0.9);
+  return [null, 0.5, 0.9, 0.99, 0.999].filter(
+    (level) => level === main || isBounded(level) || (isUsual(level) && some(level, ({ value }) => value !== null)),
+  );
 }
 
 /** Whether theory predicts the mean but no percentile at some point. If so, the charts also draw the mean. */
-export const meanAloneHasTheory = (points: readonly SweepPoint[], subject: Subject): boolean =>
+const meanAloneHasTheory = (points: readonly SweepPoint[], subject: Subject): boolean =>
   points.some((point) => {
     const mean = rowAt(point, subject, null);
     const quantiles = point.rows.filter(

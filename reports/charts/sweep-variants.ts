@@ -5,9 +5,7 @@
 import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { quantity, shortNames } from './text.js';
 
-const NAME_LENGTH = 36;
-/** Maximum length of a variant's name in a title. Titles wrap, so only very long values are cut. */
-const REPORTED_LENGTH = 100;
+const NAME_LENGTH = 44;
 
 /** The text of a parameter's value, such as `fifo`. The parameter and the value are given by their indices. */
 export const valueText = ({ parameters }: SweepResult, parameter: number, at: number | undefined): string =>
@@ -25,6 +23,15 @@ export const settingsText = (
 ): string =>
   parameters
     .map((i) => `${labelled ? `${result.parameters[i]!.label} ` : ''}${valueText(result, i, at[i])}`)
+    .join(', ');
+
+/** Formats parameter values for a sentence. A value of several words describes itself, so it is only quoted. */
+export const settingsInSentence = (result: SweepResult, parameters: readonly number[], at: readonly number[]): string =>
+  parameters
+    .map((i) => {
+      const [text] = shortNames([valueText(result, i, at[i])], NAME_LENGTH);
+      return /^[a-z].* /i.test(text!) ? `“${text}”` : `${result.parameters[i]!.label} = ${text}`;
+    })
     .join(', ');
 
 /** Indices of the parameters that differ between completed points. */
@@ -55,7 +62,7 @@ export function axisOf(result: SweepResult): Axis | undefined {
 export interface Variant {
   /** The values of the other parameters, or empty if there are none. Legends show it under {@link variantTitle}. */
   readonly name: string;
-  /** The name with its parameter labels, for use in a sentence: `discipline fifo`, `servers 4`. */
+  /** The name with its parameter labels, for use in a sentence: `discipline = fifo`, `“no remedy”`. */
   readonly fullName: string;
   /** The points, sorted by their position on the axis. */
   readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
@@ -75,15 +82,10 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
     group.points.push({ x, point });
   }
   const all = [...groups.values()];
-  const [names, reported] = [undefined, true].map((labelled) =>
-    shortNames(
-      all.map(({ at }) => settingsText(result, others, at, labelled)),
-      labelled ? REPORTED_LENGTH : NAME_LENGTH,
-    ),
-  );
-  return all.map(({ points }, i) => ({
-    name: names![i]!,
-    fullName: reported![i]!,
+  const names = shortNames(all.map(({ at }) => settingsText(result, others, at)), NAME_LENGTH);
+  return all.map(({ points, at }, i) => ({
+    name: names[i]!,
+    fullName: settingsInSentence(result, others, at),
     points: points.toSorted((a, b) => a.x - b.x),
   }));
 }

@@ -1,14 +1,16 @@
 /**
  * Draws a panel of curves over a swept numeric parameter: simulated points with their intervals, dashed theoretical
- * curves, and knees. If there are more curves than colours, it draws a grid of small panels instead.
+ * curves, and bounds. Each curve is labelled at its end, unless the names are so long that they need a legend.
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import { highest, metricsUpTo, spreadsWidely, sweptAxis, valueScale } from './axes.js';
+import { groupedBy } from '../../src/kernel/collect.js';
+import { highest, metricsUpTo, spreadsWidely, sweptAxis, tidy, valueScale } from './axes.js';
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
-import { capital } from './text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
+import { INK, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
+import { type Place, unmeasuredBands } from './unmeasured.js';
 
 export interface SweptRow extends Row {
   readonly series: string;
@@ -18,12 +20,18 @@ export interface SweptRow extends Row {
   readonly hollow?: boolean;
 }
 
+/** A bound on the metric of a panel. */
+export interface Limit extends Spec {
+  readonly y: number;
+  readonly label: string;
+}
+
 export interface SweptPanel {
   readonly rows: readonly SweptRow[];
   /** Names of the series, in the order of colours. */
   readonly names: readonly string[];
   readonly colors?: readonly string[];
-  /** Title of the legend. */
+  /** The parameter whose values the names are. */
   readonly legend: string | null;
   /** Title of the vertical axis, with the unit. */
   readonly title: string;
@@ -31,52 +39,54 @@ export interface SweptPanel {
   /** Heading of the panel, if there are several. */
   readonly heading?: string;
   readonly height: number;
+  /** The default leaves room for the labels of the curves. */
+  readonly width?: number;
+  /** Set for further panels with the same curves, which need no labels of their own. */
+  readonly isUnlabelled?: boolean;
   /** The swept values of all panels, in ascending order. */
   readonly xs: readonly number[];
   readonly xTitle: string | null;
   readonly xUnit: string | null;
-  readonly knees?: readonly { readonly x: number; readonly y: number }[];
-  /** A limit to draw as a horizontal line. It is omitted if it is far above all values, unless `isRequired` is set. */
-  readonly limit?: { readonly y: number; readonly label: string; readonly isRequired?: true };
-  /** The label of the knee. It is drawn only if exactly one curve has a knee. */
-  readonly kneeLabel?: string;
+  /** Replaces the axis that is computed from `xs`. */
+  readonly x?: Spec;
+  readonly limits?: readonly Limit[];
+  /** The point at which the metric has doubled. */
+  readonly knee?: { readonly x: number; readonly y: number; readonly label: string };
+  /** The swept values, each with the reason why the metric was not measured there. */
+  readonly places?: readonly Place[];
 }
 
-export const SHAPES = [
-  'circle',
-  'square',
-  'triangle-up',
-  'diamond',
-  'cross',
-  'triangle-down',
-  'triangle-right',
-];
+const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];
+/** Longer labels, in pixels, would leave too little room for the curves. */
+const LABEL_MAX = 180;
 
-/** A limit that exceeds all values by more than this factor is not drawn, because it would flatten the curves. */
-const LIMIT_MAX = 4;
+/** A name that is only a number needs the name of its parameter. */
+const labelOf = (name: string, legend: string | null): string =>
+  legend !== null && /^[\d.]+\S*$/.test(name) ? `${legend} ${name}` : name;
+
+/** The room on the right of a panel for the labels of its curves, or 0 if they have none. */
+function labelRoom(names: readonly string[], legend: string | null): number {
+  const widest = highest(names.map((name) => textWidth(labelOf(name, legend), LABEL_SIZE, 'bold')));
+  return names.length < 2 || widest > LABEL_MAX ? 0 : Math.ceil(widest);
+}
+
+export const curveWidth = (names: readonly string[], legend: string | null): number =>
+  WIDTH - labelRoom(names, legend);
 
 export function curvePanel(panel: SweptPanel): Spec {
-  const { rows, names, legend, xs, heading, height, knees = [] } = panel;
-  const x = sweptAxis(xs, panel.xTitle, panel.xUnit);
-  const values = metricsIn(rows);
-  const limits = [panel.limit ?? []]
-    .flat()
-    .filter((limit) => limit.isRequired || limit.y <= LIMIT_MAX * highest(values));
-  const metrics = [...values, ...limits.map((limit) => limit.y)];
-  const y = valueScale(metrics, panel.title, panel.log ?? spreadsWidely(metrics));
-  const color = byName('series', names, legend, panel.colors);
-  const encoding = { x, y, color, shape: byName('series', names, legend, SHAPES) };
+  const { rows, names, legend, xs, heading, height, limits = [], width = curveWidth(names, legend) } = panel;
+  const x = panel.x ?? sweptAxis(xs, panel.xTitle, panel.xUnit);
+  const y = verticalAxis(panel);
+  const isLabelled = labelRoom(names, legend) > 0;
+  const byNames = (range: readonly string[] | undefined) => ({
+    ...byName('series', names, legend, range),
+    ...((isLabelled || panel.isUnlabelled) && { legend: null }),
+  });
+  const encoding = { x, y, color: byNames(panel.colors), shape: byNames(SHAPES) };
   const size = xs.length > 60 ? 14 : 44;
-  const hollow = rows.filter((row) => row.hollow === true && row.missing === undefined && row.value !== null);
+  const hollow = rows.filter((row) => row.hollow === true && row.value !== null);
   const layer = [
-    ...kneeRule(panel, x),
-    ...group(limits, { y: { ...y, field: 'y' } }, [
-      { mark: { type: 'rule', strokeDash: [5, 4], strokeWidth: 1.5, color: INK.text } },
-      {
-        mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -3 },
-        encoding: { x: { value: 4 }, text: { field: 'label' } },
-      },
-    ]),
+    ...unmeasuredBands(panel.places ?? [], x, width, height),
     // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1
       ? dots(rows, encoding, { along: 'y', mark: { size } })
@@ -84,78 +94,70 @@ export function curvePanel(panel: SweptPanel): Spec {
     ...group(hollow, { x, y: { ...y, field: 'value' } }, [
       { mark: { type: 'point', size: size / 4, color: 'white' } },
     ]),
-    ...group(knees, { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
+    ...limitLines(limits, rows, { x, y, width, height }),
+    ...kneeMarks(panel, { x, y, width, height }),
+    ...(isLabelled && !panel.isUnlabelled ? curveLabels(panel, { x, y, width, height }) : []),
   ];
-  return { ...(heading !== undefined && { title: heading }), width: WIDTH, height, layer };
+  return { ...(heading !== undefined && { title: heading }), width, height, layer };
 }
 
-/** A vertical line with its label, if exactly one curve has a knee. */
-function kneeRule({ knees = [], kneeLabel: label, xs }: SweptPanel, x: Spec): Spec[] {
-  const [knee] = knees;
-  if (label === undefined || knee === undefined || knees.length > 1) return [];
-  return ruleAt(knee.x, label, x, knee.x > (xs[0]! + xs.at(-1)!) / 2 ? 'right' : 'left');
+function verticalAxis({ rows, limits = [], title, log, height }: SweptPanel): Spec {
+  const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
+  if ((log ?? spreadsWidely(metrics)) && highest(metrics) > 0) return valueScale(metrics, title, true);
+  // The room at the top is for the label of a bound.
+  const axis = metricsUpTo(highest(metrics), title, 1 + (limits.length > 0 ? 20 : 10) / height);
+  return { ...axis, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
 }
 
-/** A vertical line with a label above the panel. */
-export const ruleAt = (at: number, label: string, x: Spec, align: 'left' | 'right'): Spec[] =>
-  group([{ x: at, label }], { x }, [
-    { mark: { type: 'rule', style: 'helper' } },
-    {
-      mark: { type: 'text', align, baseline: 'bottom', color: INK.soft },
-      encoding: { y: { value: -4 }, text: { field: 'label' } },
-    },
-  ]);
-
-const COLUMNS = 5;
-const GAP = 14;
-const TICKS_MAX = 4;
-
-/**
- * One small panel per curve, with all others in grey behind it on the same scales: E. Tufte, "The Visual Display of
- * Quantitative Information", 1983.
- */
-export function smallMultiples({ rows, names, title, heading, xs, xTitle, xUnit }: SweptPanel): Spec {
-  const metrics = metricsIn(rows);
-  const y = spreadsWidely(metrics) ? valueScale(metrics, title) : metricsUpTo(highest(metrics), title);
-  const { title: unit } = y.axis as Spec;
-  // A series without a value has no panel.
-  const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));
-  // Ticks that fit into a small panel, including the last.
-  const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));
-  const values = xs.filter((_, i) => (xs.length - 1 - i) % step === 0);
-  const cell = (name: string, place: number): Spec => {
-    const [first, last] = [place % COLUMNS === 0, place + COLUMNS >= drawn.length];
-    const encoding = {
-      x: small(sweptAxis(xs, first && last ? xTitle : null, xUnit), last, { values }),
-      y: small(y, first, { title: null }),
-    };
-    const [own, others] = [true, false].map((is) => rows.filter(({ series }) => (series === name) === is));
-    const grey = { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.35 };
-    return {
-      title: { text: name, fontSize: 11, fontWeight: 'normal', offset: 3 },
-      width: Math.floor((WIDTH - (COLUMNS - 1) * GAP) / COLUMNS),
-      height: 80,
-      layer: [
-        ...group(others!, encoding, [
-          { mark: grey, encoding: { y: { field: 'value' }, detail: { field: 'series', type: 'nominal' } } },
-        ]),
-        ...curves(own!, { ...encoding, color: { value: OKABE_ITO.blue } }, { mark: { point: { size: 22 } } }),
-      ],
-    };
-  };
-  return {
-    title: { text: heading === undefined ? capital(`${unit}`) : `${heading} (${unit})`, offset: 10 },
-    columns: COLUMNS,
-    // Ignores the size of axis labels, so that panels are aligned.
-    bounds: 'flush',
-    // Leaves space between rows for panel names and axis labels.
-    spacing: { column: GAP, row: 38 },
-    concat: drawn.map(cell),
-  };
+/** The axes of a panel and its size in pixels. */
+export interface Plot {
+  readonly x: Spec;
+  readonly y: Spec;
+  readonly width: number;
+  readonly height: number;
 }
 
-/** The axis of a small panel. Its labels are omitted if a neighbouring panel already shows them. */
-const small = (encoding: Spec, labels: boolean, axis: Spec): Spec => ({
-  ...encoding,
-  axis: { ...(encoding.axis as Spec), ...axis, labels, ticks: labels, labelFontSize: 10, titleFontSize: 10 },
-});
+/** Draws bounds as dashed lines. Each label stands at the end of its line from which the data is further away. */
+export function limitLines(
+  limits: readonly Limit[],
+  rows: readonly { readonly x: number; readonly value: number | null }[],
+  { x, y, width, height }: Plot,
+): Spec[] {
+  const labels = limits.map(({ y: bound, label }) => {
+    const [level, length] = [pixelOn(y, bound, height), textWidth(label, LABEL_SIZE)];
+    const clearance = (left: number) =>
+      rows.reduce((least, row) => {
+        const isNear = row.value !== null && Math.abs(pixelOn(x, row.x, width) - left - length / 2) < length / 2 + 30;
+        return isNear ? Math.min(least, Math.abs(pixelOn(y, row.value, height) - level - 9)) : least;
+      }, 25);
+    const right = width - 4 - length;
+    return { text: label, x: tidy(clearance(right) > clearance(4) ? right : 4), y: height - level - 9 };
+  });
+  return [
+    ...group(limits, { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+    ...outlinedTextsAt(dodged(labels, height)),
+  ];
+}
+
+function kneeMarks({ knee }: SweptPanel, { x, y, width, height }: Plot): Spec[] {
+  if (knee === undefined) return [];
+  const at = { text: knee.label, x: pixelOn(x, knee.x, width), y: height - pixelOn(y, knee.y, height) - 18 };
+  const isLeft = at.x > textWidth(knee.label, LABEL_SIZE);
+  return [
+    ...group([knee], { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
+    ...outlinedTextsAt([at], { align: isLeft ? 'right' : 'left', color: INK.soft }),
+  ];
+}
+
+/** Names each curve beside its last point. */
+function curveLabels({ rows, names, legend, colors = SERIES }: SweptPanel, { x, y, width, height }: Plot): Spec[] {
+  const labels = names.flatMap((name, i) => {
+    const last = rows.findLast(({ series, value }) => series === name && value !== null);
+    if (last === undefined) return [];
+    const left = pixelOn(x, last.x, width) + 8;
+    const place = { x: left > width - 30 ? width + 5 : left, y: height - pixelOn(y, last.value!, height) };
+    return [{ text: labelOf(name, legend), color: colors[i]!, ...place }];
+  });
+  const placed = [...groupedBy(labels, (label) => label.x).values()].flatMap((own) => dodged(own, height));
+  return outlinedTextsAt(placed, { fontWeight: 'bold' });
+}

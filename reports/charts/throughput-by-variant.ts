@@ -5,65 +5,87 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { highest, timeAxis } from './axes.js';
 import { frame, notDrawn } from './frame.js';
-import { settingsText, varyingParameters } from './sweep-variants.js';
+import { group } from './marks.js';
+import { limitsOf, measuredText, rangeText } from './sweep-values.js';
+import { settingsInSentence, settingsText, varyingParameters } from './sweep-variants.js';
+import { wrap } from './text.js';
 import { WIDTH } from './theme.js';
 import { bars, highestRate } from './throughput.js';
 import { windowStep } from './windows.js';
 
 const PANELS_MAX = 24;
-/** The width of an axis and a gap. */
-const MARGIN = 60;
-const HOW_TO_READ =
-  'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.';
+const GAP = 16;
 
 export const throughputByVariant: Chart<SweepResult> = {
   name: 'throughput-by-variant',
   title: 'Throughput by variant',
   question: 'Which design keeps serving requests, and which one recovers?',
-  howToRead: () => HOW_TO_READ,
+  howToRead: () => 'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.',
   needs: 'outcomes over time, which a sweep records only if this chart is listed under report',
   applies: ({ points }) => points.some(({ throughputOverTime = [] }) => throughputOverTime.length > 0),
+  finding,
   spec,
 };
 
+/** One panel per point and client group. The error rate covers the whole run. */
+const panelsOf = ({ points }: SweepResult) =>
+  points.flatMap((point) =>
+    [...groupedBy(point.throughputOverTime ?? [], ({ client }) => client)].map(([client, rows]) => {
+      const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
+      return { point, client, rows, errors: failed / (sumOf(rows, (row) => row.rate_per_s) || 1) };
+    }),
+  );
+
+/** Compares the error rates of the client group for which they differ most. */
+function finding(result: SweepResult): string {
+  const varying = varyingParameters(result);
+  const spread = (all: readonly { errors: number }[]) =>
+    highest(all.map(({ errors }) => errors)) + highest(all.map(({ errors }) => 1 - errors));
+  const [client, own] = [...groupedBy(panelsOf(result), (panel) => panel.client)].sort((a, b) => spread(b[1]) - spread(a[1]))[0]!;
+  const values = own.map(({ point, errors }) => ({ name: settingsInSentence(result, varying, point.at), value: rounded(errors) }));
+  return `The error rate of ${client} ${rangeText(values, 'ratio')}`;
+}
+
+const rounded = (share: number): number => Number(share.toPrecision(share < 0.99 ? 2 : 4));
+
 function spec(result: SweepResult): Spec {
   const varying = varyingParameters(result);
-  const all = result.points.flatMap(({ at, throughputOverTime = [] }) =>
-    [...groupedBy(throughputOverTime, ({ client }) => client)].map(([client, rows]) => ({
-      at,
-      client,
-      rows,
-    })),
-  );
+  const all = panelsOf(result);
   const drawn = all.slice(0, PANELS_MAX);
   const byClient = groupedBy(drawn, ({ client }) => client);
-  const columns = byClient.size > 1 ? Math.min(4, byClient.size) : drawn.length > 4 ? 3 : 2;
-  const width = Math.floor((WIDTH + MARGIN) / columns) - MARGIN;
-  const concat = drawn.map(({ at, client, rows }, i): Spec => {
+  const isByClient = byClient.size > 1;
+  const columns = isByClient ? Math.min(4, byClient.size) : drawn.length > 9 ? 4 : drawn.length > 4 ? 3 : 2;
+  // Client groups have their own scales, so each of their panels needs room for an axis.
+  const gap = isByClient ? 50 : GAP;
+  const width = Math.floor((WIDTH + gap) / columns) - gap;
+  const height = Math.max(52, Math.min(110, Math.floor(330 / Math.ceil(drawn.length / columns)) - 45));
+  const concat = drawn.map(({ point, client, rows, errors }, i): Spec => {
     const step = windowStep(rows);
-    const end = highest(rows.map(({ time_s }) => time_s)) + step;
-    const axis = { title: i >= drawn.length - columns ? 'time (s)' : null, tickCount: 6, grid: false };
-    const top = highest(byClient.get(client)!.map((panel) => highestRate(panel.rows)));
-    const ended = sumOf(rows, (row) => row.rate_per_s);
-    const succeeded = sumOf(rows, (row) => (row.outcome === 'ok' ? row.rate_per_s : 0));
+    const isLast = i >= drawn.length - columns;
+    const axis = { title: isLast ? 'time (s)' : null, labels: isLast, tickCount: 4, grid: false };
+    const x = { ...timeAxis([0, highest(rows.map(({ time_s }) => time_s)) + step], 'from_s'), axis };
+    const limits = limitsOf([point], (at) => at.rows.find((row) => row.metric === 'throughput' && row.of === client && row.operation === 'all'));
+    const top = highest([...byClient.get(client)!.map((panel) => highestRate(panel.rows)), ...limits.map(({ y }) => y)]);
+    const own = bars(rows, step, x, '', top);
+    const encoding = own.encoding as { readonly y: Spec };
+    const labels = isByClient || i % columns === 0;
+    const y = { ...encoding.y, axis: { title: i % columns === 0 ? 'per s' : null, labels, ticks: labels, tickCount: 3 } };
+    const lines = wrap(settingsText(result, varying, point.at), Math.floor((width + gap - 8) / 7.4));
     return {
-      ...bars(
-        rows,
-        step,
-        { ...timeAxis([0, end], 'from_s'), axis },
-        i % columns === 0 ? 'per second' : '',
-        top,
-      ),
       title: {
-        text: settingsText(result, varying, at),
-        subtitle: `${client}: ${Math.floor(100 * (succeeded / (ended || 1)))} % succeeded`,
-        offset: 4,
-        limit: width + MARGIN / 2,
+        text: isByClient && i % columns > 0 ? '' : isByClient ? lines.join(' ') : lines.slice(0, 2),
+        subtitle: `${isByClient ? `${client}: ` : ''}${measuredText(rounded(errors), 'ratio')} errors`,
+        ...{ offset: 3, subtitlePadding: 2, limit: width + gap - 6 },
       },
-      width,
-      height: 100,
+      ...{ width, height },
+      layer: [
+        { ...own, encoding: { ...encoding, y } },
+        ...group(limits, { y: { field: 'y', type: 'quantitative' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+      ],
     };
   });
-  const subtitle = [HOW_TO_READ, notDrawn(all.length - drawn.length, 'more panel')];
-  return frame(result, { title: result.question ?? result.scenario, subtitle }, { columns, concat });
+  const bounded = limitsOf(result.points, (at) => at.rows.find((row) => row.metric === 'throughput' && row.operation === 'all'));
+  const subtitle = [bounded.length > 0 && `The dashed line is the bound of ${bounded[0]!.label}.`];
+  const notes = [notDrawn(all.length - drawn.length, 'more panel')];
+  return frame(result, { title: finding(result), subtitle, notes }, { columns, spacing: { column: isByClient ? 10 : GAP - 4, row: 10 }, concat });
 }

@@ -11,7 +11,11 @@ export {
 } from './axes.js';
 export { boundLine, periodsOf } from './bound.js';
 export { colorIn } from './cells.js';
-export { dotPanel } from './dot-panel.js';
+export { barMarks, barTable } from './bar-table.js';
+export { cellsOf, limitsOf, measuredText, rangeText, valuesAt } from './sweep-values.js';
+export { faultBands } from './fault-bands.js';
+export { outlinedTextsAt } from './pixels.js';
+export { reasonText } from './unmeasured.js';
 export { timePanel } from './fault-bands.js';
 export {
   byName,
@@ -28,6 +32,7 @@ export { levelName } from './sweep-times.js';
 export {
   axisOf,
   parameterTitle,
+  settingsInSentence,
   settingsText,
   valueText,
   variantsAlone,

@@ -1,0 +1,129 @@
+/**
+ * Draws a table of bars with one row per design and one column per metric. Each cell has its value as text and as a
+ * bar, so the table needs neither axes nor a legend.
+ */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
+import { highest } from './axes.js';
+import { atPixels, textsAt } from './pixels.js';
+import { short, wrap } from './text.js';
+import { CHART_WIDTH, INK, LABEL_SIZE, OKABE_ITO, PADDING, textWidth, widestOf } from './theme.js';
+
+export interface BarCell {
+  /** The length of the bar, or `null` if the metric was not measured. */
+  readonly value: number | null;
+  /** The value with its unit, or the reason why it is missing. */
+  readonly text: string;
+  readonly low?: number | null;
+  readonly high?: number | null;
+  readonly theory?: number | null;
+  /** The bound that an expectation sets on this value. */
+  readonly bound?: { readonly value: number; readonly text: string; readonly fails: boolean };
+}
+
+export interface BarColumn {
+  readonly heading: string;
+  /** One cell for each row. */
+  readonly cells: readonly BarCell[];
+  /** Lines of text below the column. */
+  readonly footer?: readonly string[];
+}
+
+/** The largest number of columns that leaves room for the bars. */
+export const COLUMNS_MAX = 4;
+const WIDTH = CHART_WIDTH - 2 * PADDING;
+const [GAP, LINE, BAR, NAME_LENGTH] = [16, 15, 14, 24];
+
+interface Box {
+  readonly left: number;
+  readonly width: number;
+  readonly top: number;
+  readonly rowHeight: number;
+}
+
+/** `slots` is the number of columns for which room is left, so that tables below each other are aligned. */
+export function barTable(names: readonly string[], columns: readonly BarColumn[], slots = columns.length): Spec {
+  const labels = names.map((name) => twoLines(name, NAME_LENGTH));
+  const left = Math.ceil(widestOf(labels.flat())) + GAP;
+  const width = Math.floor((WIDTH + GAP - left) / slots) - GAP;
+  const headings = columns.map(({ heading }) => twoLines(heading, Math.floor(width / 7.6)));
+  const hasBound = columns.some(({ cells }) => cells.some(({ bound }) => bound !== undefined));
+  const top = LINE * (highest(headings.map(({ length }) => length)) + Number(hasBound)) + 6;
+  const rowHeight = labels.some(({ length }) => length > 1) ? 36 : 28;
+  const bottom = top + rowHeight * names.length;
+  const boxes = columns.map((_, i): Box => ({ left: left + i * (width + GAP), width, top, rowHeight }));
+  const lines = (texts: readonly string[], x: number, y: number) =>
+    texts.map((text, i) => ({ text, x, y: y + (i + 0.5) * LINE }));
+  const footers = columns.flatMap(({ footer = [] }, i) => lines(footer, boxes[i]!.left, bottom + 5));
+  const layer = [
+    ...atPixels(
+      [...names, ''].map((_, i) => ({ x: 0, x2: WIDTH, y: top + i * rowHeight })),
+      { type: 'rule', color: INK.grid },
+    ),
+    ...textsAt(labels.flatMap((own, i) => lines(own, 0, top + (i + 0.5) * rowHeight - (own.length * LINE) / 2))),
+    ...textsAt(
+      headings.flatMap((own, i) => lines(own, boxes[i]!.left, 0)),
+      { fontWeight: 'bold' },
+    ),
+    ...columns.flatMap((column, i) => columnLayers(column, boxes[i]!)),
+    ...textsAt(footers, { color: INK.soft }),
+  ];
+  return { width: WIDTH, height: highest([bottom, ...footers.map(({ y }) => y + 8)]), view: { stroke: null }, layer };
+}
+
+/** Wraps a text. If it needs more than two lines, the middle is cut out, because names usually differ at the ends. */
+function twoLines(text: string, length: number): string[] {
+  const lines = wrap(text, length);
+  return lines.length <= 2 ? lines : [lines[0]!, `…${text.slice(1 - length)}`];
+}
+
+function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box): Spec[] {
+  const numbers = Math.ceil(widestOf(cells.flatMap(({ value, text }) => (value === null ? [] : [text]))));
+  const start = left + numbers + 6;
+  const most = highest(cells.flatMap((cell) => [cell.value, cell.high, cell.theory, cell.bound?.value].map((each) => each ?? 0)));
+  const pixel = (value: number) => Math.round(start + (Math.max(0, value) / (most || 1)) * Math.max(0, left + width - start));
+  const rows = cells.map((cell, i) => ({ ...cell, y: top + (i + 0.5) * rowHeight }));
+  const measured = rows.flatMap((row) => (row.value === null ? [] : [{ ...row, value: row.value }]));
+  const bars = measured.map(({ value, y, bound }) => ({
+    ...{ value, x: start, x2: pixel(value), y: y - BAR / 2, y2: y + BAR / 2 },
+    color: bound?.fails ? OKABE_ITO.vermillion : OKABE_ITO.sky,
+  }));
+  const intervals = measured.flatMap(({ low, high, y }) =>
+    low == null || high == null ? [] : [{ low, high, x: pixel(low), x2: pixel(high), y }],
+  );
+  const theory = measured.flatMap(({ theory, y }) => (theory == null ? [] : [{ theory, x: pixel(theory), y }]));
+  const bounds = measured.flatMap(({ bound, y }) =>
+    bound === undefined ? [] : [{ bound: bound.value, x: pixel(bound.value), y: y - rowHeight / 2, y2: y + rowHeight / 2 }],
+  );
+  const texts = [...new Set(cells.flatMap(({ bound }) => bound?.text ?? []))];
+  const label = short(`bound: ${texts.join(', ')}`, Math.floor(width / 6));
+  const half = textWidth(label, LABEL_SIZE) / 2;
+  const labelX = Math.max(left, Math.min((bounds[0]?.x ?? 0) - half, left + width - 2 * half));
+  return [
+    ...atPixels(bars, { type: 'rect', stroke: null }),
+    ...atPixels(intervals, { type: 'rule', color: INK.text, strokeWidth: 1.2 }),
+    ...atPixels(theory, { type: 'point', shape: 'diamond', size: 50, color: INK.text }),
+    ...atPixels(bounds, { type: 'rule', style: 'bound', strokeDash: [4, 3] }),
+    ...textsAt(texts.length === 0 ? [] : [{ text: label, x: Math.round(labelX), y: top - 10 }], { color: INK.soft }),
+    ...textsAt(
+      measured.map(({ text, y }) => ({ text, x: left + numbers, y })),
+      { align: 'right' },
+    ),
+    ...textsAt(
+      rows.flatMap(({ value, text, y, bound }) =>
+        value === null ? [{ text, x: left, y, color: bound?.fails ? OKABE_ITO.vermillion : INK.soft }] : [],
+      ),
+      { limit: width },
+    ),
+  ];
+}
+
+/** Explains the marks on the bars. */
+export function barMarks(columns: readonly BarColumn[]): string | false {
+  const cells = columns.flatMap((column) => column.cells).filter(({ value }) => value !== null);
+  const marks = [
+    cells.some(({ low }) => low != null) && 'Lines on the bars are 95 % confidence intervals.',
+    cells.some(({ theory }) => theory != null) && 'Diamonds show what theory predicts.',
+  ].filter((text) => text !== false);
+  return marks.length > 0 && marks.join(' ');
+}

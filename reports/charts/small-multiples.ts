@@ -1,0 +1,64 @@
+/** Draws a grid of small panels, for sweeps that have more curves than there are colours. */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
+import { highest, metricsUpTo, sweptAxis, valueScale } from './axes.js';
+import { curves, group, metricsIn } from './marks.js';
+import type { SweptPanel } from './swept-panel.js';
+import { capital } from './text.js';
+import { INK, OKABE_ITO, WIDTH } from './theme.js';
+
+const COLUMNS = 4;
+const GAP = 14;
+const TICKS_MAX = 3;
+
+/**
+ * One small panel per curve, with all others in grey behind it on the same scales: E. Tufte, "The Visual Display of
+ * Quantitative Information", 1983.
+ */
+export function smallMultiples(panel: SweptPanel): Spec {
+  const { rows, names, title, heading, xs, xTitle, xUnit, limits = [] } = panel;
+  const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
+  const y = panel.log ? valueScale(metrics, title, true) : metricsUpTo(highest(metrics), title);
+  const { title: unit } = y.axis as Spec;
+  // A series without a value has no panel.
+  const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));
+  // Ticks that fit into a small panel, including the last.
+  const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));
+  const values = xs.filter((_, i) => (xs.length - 1 - i) % step === 0);
+  const cell = (name: string, place: number): Spec => {
+    const [first, last] = [place % COLUMNS === 0, place + COLUMNS >= drawn.length];
+    const encoding = {
+      x: small(panel.x ?? sweptAxis(xs, xTitle, xUnit), last, { values, ...(!(first && last) && { title: null }) }),
+      y: small(y, first, { title: null }),
+    };
+    const [own, others] = [true, false].map((is) => rows.filter(({ series }) => (series === name) === is));
+    const grey = { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.35 };
+    return {
+      title: { text: name, fontWeight: 'normal', offset: 3, limit: WIDTH / COLUMNS - 4 },
+      width: Math.floor((WIDTH - (COLUMNS - 1) * GAP) / COLUMNS),
+      height: 64,
+      layer: [
+        ...group(others!, encoding, [
+          { mark: grey, encoding: { y: { field: 'value' }, detail: { field: 'series', type: 'nominal' } } },
+        ]),
+        ...group(limits, { y: { ...encoding.y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+        ...curves(own!, { ...encoding, color: { value: OKABE_ITO.blue } }, { mark: { point: { size: 22 } } }),
+      ],
+    };
+  };
+  return {
+    title: { text: heading === undefined ? capital(`${unit}`) : `${heading} (${unit})`, offset: 10 },
+    columns: COLUMNS,
+    // Ignores the size of axis labels, so that panels are aligned.
+    bounds: 'flush',
+    // Leaves space between rows for panel names and axis labels.
+    spacing: { column: GAP, row: 28 },
+    concat: drawn.map(cell),
+  };
+}
+
+/** The axis of a small panel. Its labels are omitted if a neighbouring panel already shows them. */
+const small = (encoding: Spec, labels: boolean, axis: Spec): Spec => ({
+  ...encoding,
+  axis: { ...(encoding.axis as Spec), ...axis, labels, ticks: labels },
+});

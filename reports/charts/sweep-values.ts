@@ -1,0 +1,117 @@
+/** Reads a metric at the points of a sweep together with its bound, and describes how it differs between variants. */
+
+import type { ExpectationResult, MetricResult, Row } from '../../src/analysis/results/result.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
+import type { SweepPoint } from '../../src/analysis/results/sweep.js';
+import { tidy } from './axes.js';
+import type { BarCell } from './bar-table.js';
+import type { Variant } from './sweep-variants.js';
+import type { Limit, SweptRow } from './swept-panel.js';
+import { counted, listed, quantity, short } from './text.js';
+import { reasonText } from './unmeasured.js';
+
+/** Finds the row of one metric at a point. */
+export type RowAt = (point: SweepPoint) => Row | undefined;
+
+/** The error rate of a client group. */
+export const errorsOf =
+  (client: string): RowAt =>
+  ({ rows }) =>
+    rows.find(({ metric, of, operation }) => metric === 'errors' && of === client && operation === 'all');
+
+/** The expectation that bounds a row, preferring one that fails. A bound on availability also bounds the error rate. */
+export function boundOn(
+  row: MetricResult['row'] | undefined,
+  expectations: readonly ExpectationResult[] = [],
+): (ExpectationResult & { readonly bound: number }) | undefined {
+  const all = expectations.flatMap((each) => {
+    const { metric } = each;
+    if (row === undefined || metric === undefined) return [];
+    if (isRowOf(metric, row)) return [{ ...each, bound: metric.bound }];
+    const isComplement = row.metric === 'errors' && isRowOf(metric, { ...row, metric: 'availability' });
+    return isComplement ? [{ ...each, bound: tidy(1 - metric.bound) }] : [];
+  });
+  return all.find(({ verdict }) => verdict === 'fail') ?? all[0];
+}
+
+/** A value with its unit. Shares below 90 % get three digits, because more would be noise. */
+export const measuredText = (value: number, unit: string): string =>
+  quantity(unit === 'ratio' && value < 0.9 ? tidy(value, 3) : value, unit);
+
+export function cellOf(row: Row | undefined, expectations?: readonly ExpectationResult[]): BarCell {
+  if (row === undefined) return { value: null, text: '–' };
+  const { value, unit, ciLow: low, ciHigh: high, theory = null } = row;
+  const { bound, verdict } = boundOn(row, expectations) ?? {};
+  return {
+    ...{ value, low, high, theory, text: value === null ? reasonText(row.missing) : measuredText(value, unit) },
+    ...(bound !== undefined && { bound: { value: bound, text: quantity(bound, unit), fails: verdict === 'fail' } }),
+  };
+}
+
+/** One cell for each variant, from its first point. */
+export const cellsOf = (variants: readonly Variant[], rowAt: RowAt): BarCell[] =>
+  variants.map(({ points: [first] }) => cellOf(rowAt(first!.point), first!.point.expectations));
+
+const shown = ({ unit }: Row, value: number): number => (unit === 'ratio' ? 100 * value : value);
+
+/** The curve of a variant. Shares are converted to percent. */
+export const curveOf = ({ points, name }: Variant, rowAt: RowAt, series = name): SweptRow[] =>
+  points.map(({ x, point }) => {
+    const row = rowAt(point);
+    const [value = null, low = null, high = null, theory = null] = [row?.value, row?.ciLow, row?.ciHigh, row?.theory].map(
+      (each) => (row?.value == null || each == null ? null : shown(row, each)),
+    );
+    return { series, x, value, low, high, theory };
+  });
+
+/** The distinct bounds on a metric in a sweep, in the unit of {@link curveOf}. */
+export function limitsOf(points: readonly SweepPoint[], rowAt: RowAt): Limit[] {
+  const all = points.flatMap((point) => {
+    const row = rowAt(point);
+    const found = boundOn(row, point.expectations);
+    return found === undefined ? [] : [{ y: shown(row!, found.bound), label: short(found.text, 48) }];
+  });
+  return [...new Map(all.map((limit) => [limit.y, limit])).values()];
+}
+
+export interface Named {
+  /** The name of a variant, for use in a sentence. */
+  readonly name: string;
+  readonly value: number;
+}
+
+/** The measured values of the variants at the swept value `x`, or else at their first points. */
+export const valuesAt = (variants: readonly Variant[], rowAt: RowAt, x?: number): Named[] =>
+  variants.flatMap(({ fullName: name, points }) => {
+    const at = points.find((each) => x === undefined || each.x === x);
+    const value = at && rowAt(at.point)?.value;
+    return value == null ? [] : [{ name, value }];
+  });
+
+/** Describes the extremes, as in `ranges from 52 ms with hedge = always to 99 ms with hedge = never`. */
+export function rangeText(values: readonly Named[], unit: string): string {
+  const sorted = values.toSorted((a, b) => a.value - b.value);
+  const [least, most] = [sorted[0], sorted.at(-1)];
+  if (least === undefined || most === undefined) return 'could not be measured';
+  const text = ({ name, value }: Named) => `${measuredText(value, unit)}${name && ` with ${name}`}`;
+  if (least === most) return `is ${text(least)}`;
+  if (measuredText(least.value, unit) === measuredText(most.value, unit))
+    return `is ${measuredText(least.value, unit)} in ${counted(values.length, 'variant')}`;
+  return values.length === 2 ? `is ${text(least)} and ${text(most)}` : `ranges from ${text(least)} to ${text(most)}`;
+}
+
+/** Says for which variants the bound on a metric fails. Returns `undefined` if it fails for none. */
+export function failureText(variants: readonly Variant[], rowAt: RowAt): string | undefined {
+  const all = variants.map(({ fullName, points: [first] }) => ({
+    fullName,
+    ...boundOn(rowAt(first!.point), first!.point.expectations),
+  }));
+  const [failing, passing] = [all.filter((each) => each.verdict === 'fail'), all.filter((each) => each.verdict === 'pass')];
+  const text = failing[0]?.text;
+  if (text === undefined) return undefined;
+  const names = (some: typeof all) => listed(some.map(({ fullName }) => fullName));
+  if (failing.length === all.length) return `${text} fails in all ${all.length} variants`;
+  if (passing.length === 1 && passing.length + failing.length === all.length)
+    return `${text} holds only with ${names(passing)}`;
+  return `${text} fails ${failing.length <= 2 ? `with ${names(failing)}` : `in ${failing.length} of ${all.length} variants`}`;
+}
