@@ -73,6 +73,11 @@ export interface Resource {
   readonly pace?: (inService: number) => number;
   /** Whether jobs in this resource are reported as waiting instead of in service. See {@link OWN_QUEUE}. */
   readonly isQueue?: boolean;
+  /**
+   * Set this to false for an unlimited resource that only lets time pass. Its jobs are still paused, slowed and
+   * traced, but it has no metrics, which makes runs faster.
+   */
+  readonly hasMetrics?: boolean;
 }
 
 /** A resource for a model that implements its own request queue. Hold one job in it for each waiting request. */
@@ -199,6 +204,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly source: string;
   /** The aspects of the real system that are not modelled. */
   readonly leavesOut: string;
+  /** The kind of component, which selects the icon and colour in the system diagram. The default is `service`. */
+  readonly kind?: 'client' | 'balancer' | 'service' | 'cache' | 'store' | 'queue';
   /** The operations that the model accepts, with descriptions. If omitted, it accepts any operation. */
   readonly operations?: Readonly<Record<string, string>>;
   /** Maximum number of nodes in a group; no limit if omitted. */
