@@ -15,7 +15,8 @@ import { capital } from './text.js';
 import { SERIES } from './theme.js';
 import { isFailure } from './unmeasured.js';
 
-const HOW_TO_READ = 'Latency includes all restarts of a transaction. The abort rate is a share of all attempts.';
+const HOW_TO_READ =
+  'Latency includes all restarts of a transaction. The abort rate is a share of all attempts.';
 
 /** The abort rate of the first client group that runs transactions. */
 const abortsAt: RowAt = ({ rows }) =>
@@ -27,7 +28,9 @@ const drawnVariants = (result: SweepResult) =>
   variantsOf(result, axisOf(result))
     .map((variant) => ({
       ...variant,
-      points: variant.points.filter(({ point }) => abortsAt(point)?.value != null && isReported(p99At(point))),
+      points: variant.points.filter(
+        ({ point }) => abortsAt(point)?.value != null && isReported(p99At(point)),
+      ),
     }))
     .filter(({ points }) => points.length > 0);
 
@@ -64,7 +67,10 @@ function spec(result: SweepResult): Spec {
     { name: 'abort rate', unit: '%', at: abortsAt },
     ...(hasFailures ? [{ name: 'error rate', unit: '%', at: errorsAt }] : []),
   ];
-  const options = { title: finding(result), subtitle: [HOW_TO_READ, notDrawn(all.length - variants.length, 'more variant')] };
+  const options = {
+    title: finding(result),
+    subtitle: [HOW_TO_READ, notDrawn(all.length - variants.length, 'more variant')],
+  };
   if (axis === undefined || axis.values.length === 1) {
     const columns = metrics.map(({ name, at }) => ({ heading: name, cells: cellsOf(variants, at) }));
     return frame(result, { ...options, notes: [barMarks(columns)] }, barTable(names, columns));

@@ -42,7 +42,11 @@ interface Box {
 }
 
 /** `slots` is the number of columns for which room is left, so that tables below each other are aligned. */
-export function barTable(names: readonly string[], columns: readonly BarColumn[], slots = columns.length): Spec {
+export function barTable(
+  names: readonly string[],
+  columns: readonly BarColumn[],
+  slots = columns.length,
+): Spec {
   const labels = names.map((name) => twoLines(name, NAME_LENGTH));
   const left = Math.ceil(widestOf(labels.flat())) + GAP;
   const width = Math.floor((WIDTH + GAP - left) / slots) - GAP;
@@ -60,7 +64,9 @@ export function barTable(names: readonly string[], columns: readonly BarColumn[]
       [...names, ''].map((_, i) => ({ x: 0, x2: WIDTH, y: top + i * rowHeight })),
       { type: 'rule', color: INK.grid },
     ),
-    ...textsAt(labels.flatMap((own, i) => lines(own, 0, top + (i + 0.5) * rowHeight - (own.length * LINE) / 2))),
+    ...textsAt(
+      labels.flatMap((own, i) => lines(own, 0, top + (i + 0.5) * rowHeight - (own.length * LINE) / 2)),
+    ),
     ...textsAt(
       headings.flatMap((own, i) => lines(own, boxes[i]!.left, 0)),
       { fontWeight: 'bold' },
@@ -68,7 +74,12 @@ export function barTable(names: readonly string[], columns: readonly BarColumn[]
     ...columns.flatMap((column, i) => columnLayers(column, boxes[i]!)),
     ...textsAt(footers, { color: INK.soft }),
   ];
-  return { width: WIDTH, height: highest([bottom, ...footers.map(({ y }) => y + 8)]), view: { stroke: null }, layer };
+  return {
+    width: WIDTH,
+    height: highest([bottom, ...footers.map(({ y }) => y + 8)]),
+    view: { stroke: null },
+    layer,
+  };
 }
 
 /** Wraps a text. If it needs more than two lines, the middle is cut out, because names usually differ at the ends. */
@@ -80,8 +91,11 @@ function twoLines(text: string, length: number): string[] {
 function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box): Spec[] {
   const numbers = Math.ceil(widestOf(cells.flatMap(({ value, text }) => (value === null ? [] : [text]))));
   const start = left + numbers + 6;
-  const most = highest(cells.flatMap((cell) => [cell.value, cell.high, cell.theory, cell.bound?.value].map((each) => each ?? 0)));
-  const pixel = (value: number) => Math.round(start + (Math.max(0, value) / (most || 1)) * Math.max(0, left + width - start));
+  const most = highest(
+    cells.flatMap((cell) => [cell.value, cell.high, cell.theory, cell.bound?.value].map((each) => each ?? 0)),
+  );
+  const pixel = (value: number) =>
+    Math.round(start + (Math.max(0, value) / (most || 1)) * Math.max(0, left + width - start));
   const rows = cells.map((cell, i) => ({ ...cell, y: top + (i + 0.5) * rowHeight }));
   const measured = rows.flatMap((row) => (row.value === null ? [] : [{ ...row, value: row.value }]));
   const bars = measured.map(({ value, y, bound }) => ({
@@ -91,9 +105,13 @@ function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box
   const intervals = measured.flatMap(({ low, high, y }) =>
     low == null || high == null ? [] : [{ low, high, x: pixel(low), x2: pixel(high), y }],
   );
-  const theory = measured.flatMap(({ theory, y }) => (theory == null ? [] : [{ theory, x: pixel(theory), y }]));
+  const theory = measured.flatMap(({ theory, y }) =>
+    theory == null ? [] : [{ theory, x: pixel(theory), y }],
+  );
   const bounds = measured.flatMap(({ bound, y }) =>
-    bound === undefined ? [] : [{ bound: bound.value, x: pixel(bound.value), y: y - rowHeight / 2, y2: y + rowHeight / 2 }],
+    bound === undefined
+      ? []
+      : [{ bound: bound.value, x: pixel(bound.value), y: y - rowHeight / 2, y2: y + rowHeight / 2 }],
   );
   const texts = [...new Set(cells.flatMap(({ bound }) => bound?.text ?? []))];
   const label = short(`bound: ${texts.join(', ')}`, Math.floor(width / 6));
@@ -104,7 +122,9 @@ function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box
     ...atPixels(intervals, { type: 'rule', color: INK.text, strokeWidth: 1.2 }),
     ...atPixels(theory, { type: 'point', shape: 'diamond', size: 50, color: INK.text }),
     ...atPixels(bounds, { type: 'rule', style: 'bound', strokeDash: [4, 3] }),
-    ...textsAt(texts.length === 0 ? [] : [{ text: label, x: Math.round(labelX), y: top - 10 }], { color: INK.soft }),
+    ...textsAt(texts.length === 0 ? [] : [{ text: label, x: Math.round(labelX), y: top - 10 }], {
+      color: INK.soft,
+    }),
     ...textsAt(
       measured.map(({ text, y }) => ({ text, x: left + numbers, y })),
       { align: 'right' },

@@ -3,7 +3,15 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { type BarColumn, barTable } from './bar-table.js';
-import { comparedName, comparisonFinding, isShown, mainRow, sideOf, signed, signedRange } from './comparison-text.js';
+import {
+  comparedName,
+  comparisonFinding,
+  isShown,
+  mainRow,
+  sideOf,
+  signed,
+  signedRange,
+} from './comparison-text.js';
 import { frame, notDrawn, stacked } from './frame.js';
 import { boundOn, cellOf, measuredText } from './sweep-values.js';
 import { capital, number, shortNames } from './text.js';
@@ -39,10 +47,14 @@ function rowsOf(result: ComparisonResult): ComparedRow[] {
     ({ metric, operation, quantile, a, b }) =>
       operation === 'all' &&
       (a !== 0 || b !== 0) &&
-      (metric === 'latency' ? quantile === 0.5 || quantile === 0.99 : ['errors', 'utilisation'].includes(metric)),
+      (metric === 'latency'
+        ? quantile === 0.5 || quantile === 0.99
+        : ['errors', 'utilisation'].includes(metric)),
   );
   const clients = new Set(all.flatMap(({ metric, of }) => (metric === 'latency' ? [of] : [])));
-  const rates = all.filter((row) => row.metric === 'throughput' && row.operation === 'all' && clients.has(row.of));
+  const rates = all.filter(
+    (row) => row.metric === 'throughput' && row.operation === 'all' && clients.has(row.of),
+  );
   const chosen = [
     ...all.filter((row) => row === main),
     ...all.filter(isBounded),
@@ -51,7 +63,9 @@ function rowsOf(result: ComparisonResult): ComparedRow[] {
   ];
   // Availability is shown as the error rate, because bars near 100 % cannot be told apart.
   const errorsFor = (row: ComparedRow) =>
-    all.find(({ metric, of, operation }) => metric === 'errors' && of === row.of && operation === row.operation);
+    all.find(
+      ({ metric, of, operation }) => metric === 'errors' && of === row.of && operation === row.operation,
+    );
   const rows = chosen.map((row) => (row.metric === 'availability' ? (errorsFor(row) ?? row) : row));
   return rows.length === 0 ? all : [...new Set(rows)];
 }
@@ -65,17 +79,23 @@ function cellsOf(result: ComparisonResult, row: ComparedRow) {
   );
 }
 
+const twoDigits = (value: number): string => number(Number(value.toPrecision(2)));
+
 /** Describes the difference in two lines, such as `B is 77 % lower` and `(−178 to −169 ms)`. */
 function differenceOf(row: ComparedRow): string[] {
   const { a, b, difference, ciLow, ciHigh, unit, verdict } = row;
   const interval = ciLow === null || ciHigh === null ? [] : [`(${signedRange(ciLow, ciHigh, unit)})`];
   if (!isShown(row)) {
-    if (a === null && b === null) return [];
+    if (a === null || b === null) return [];
+    if (a === b && ciLow === ciHigh) return ['no difference'];
     return verdict === 'too few' ? ['too few runs to compare'] : ['no clear difference', ...interval];
   }
   if (a === null || b === null || difference === null) return [`B is ${verdict}`];
-  if (a <= 0 || unit === 'ratio') return [`B is ${verdict}: ${signed(difference, unit)}`, ...interval];
-  const size = b >= 2 * a ? `${number(Number((b / a).toPrecision(2)))} times A` : `${number(Number((100 * Math.abs(difference / a)).toPrecision(2)))} % ${verdict}`;
+  if (unit === 'ratio')
+    return [`B is ${twoDigits(100 * Math.abs(difference))} points ${verdict}`, ...interval];
+  if (a <= 0) return [`B is ${verdict}: ${signed(difference, unit)}`, ...interval];
+  const size =
+    b >= 2 * a ? `${twoDigits(b / a)} times A` : `${twoDigits(100 * Math.abs(difference / a))} % ${verdict}`;
   return [`B is ${size}`, ...interval];
 }
 
@@ -93,7 +113,8 @@ function headline(result: ComparisonResult, row: ComparedRow): string {
     return `The ${what} cannot be measured in ${where}: ${(row.a === null ? a : b)!.text}`;
   }
   const [from, to] = [row.a, row.b].map((value) => measuredText(value, row.unit));
-  if (isShown(row)) return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
+  if (isShown(row))
+    return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
   return row.verdict === 'too few'
     ? `The ${what} is ${from} in A and ${to} in B, with too few runs to determine whether they differ`
     : `No significant difference in the ${what}: ${from} in A, ${to} in B`;
@@ -105,7 +126,11 @@ function spec(result: ComparisonResult): Spec {
   const names = shortNames([result.a.name, result.b.name], 42).map((name, i) => `${'AB'[i]}: ${name}`);
   const columns = rows.map((row): BarColumn => {
     const name = nameOf(row);
-    return { heading: /^p\d|\(/.test(name) ? name : capital(name), cells: cellsOf(result, row), footer: differenceOf(row) };
+    return {
+      heading: /^p\d|\(/.test(name) ? name : capital(name),
+      cells: cellsOf(result, row),
+      footer: differenceOf(row),
+    };
   });
   const slots = columns.length === 4 ? 2 : Math.min(COLUMNS, columns.length);
   const tables = [columns.slice(0, slots), columns.slice(slots)]

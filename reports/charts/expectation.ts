@@ -1,26 +1,15 @@
-/** Charts an expectation's metric against its bound, for a single run or over the points of a sweep. */
-import { formatMissing } from '../../src/analysis/format.js';
+/** Charts an expectation's metric against its bound, and chooses the bound that a report is about. */
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
-import { boundedSubjectOf, counterpart } from '../../src/analysis/results/subject.js';
-import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { highest, valueScale } from './axes.js';
+import { boundedSubjectOf } from '../../src/analysis/results/subject.js';
+import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import { valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
-import { frame, notDrawn, type Remarks, runFrame, sentences } from './frame.js';
+import { type Remarks, runFrame, sentences } from './frame.js';
 import { group, has, metricsIn, type Row } from './marks.js';
-import {
-  axisOf,
-  parameterTitle,
-  settingsText,
-  variantsOf,
-  variantTitle,
-  varyingParameters,
-} from './sweep-variants.js';
-import { curvePanel } from './swept-panel.js';
-import { counted, MAXIMUM_REPORTED, quantity, short, withUnit } from './text.js';
-import { INK, SERIES } from './theme.js';
+import { MAXIMUM_REPORTED, quantity, withUnit } from './text.js';
+import { INK } from './theme.js';
 
-const DOTS_MAX = 30;
 const COMMON = { name: 'expectation', title: 'Expectation', needs: 'values of a bounded metric' };
 
 /** The failed expectation of a run, if it has a metric. */
@@ -49,82 +38,6 @@ export const expectation: Chart = {
 /** The bounded expectation on which the report of a sweep focuses. */
 export const sweptBound = ({ points }: SweepResult): ExpectationResult | undefined =>
   boundedSubjectOf(points.map(({ expectations = [] }) => expectations));
-
-export const expectationByValue: Chart<SweepResult> = {
-  ...COMMON,
-  question: 'For which values does the expectation hold?',
-  howToRead: () =>
-    'Each mark is the metric at one point of the sweep, with its 95 % confidence interval. The dashed line is the bound.',
-  applies(result) {
-    const subject = sweptBound(result);
-    return subject !== undefined && result.points.some((point) => metricAt(point, subject)?.value != null);
-  },
-  finding,
-  spec,
-};
-
-export const metricAt = (
-  { expectations }: SweepPoint,
-  subject: ExpectationResult,
-): MetricResult | undefined => counterpart(subject, expectations)?.metric;
-
-/**
- * States where the bound holds, for example `lag(worker) < 2s holds at 2 of 3 points: lag(worker) is between 120 ms
- * with count 4 and 9.1 s with count 2`.
- */
-function finding(result: SweepResult): string {
-  const subject = sweptBound(result)!;
-  const { name, unit } = subject.metric!;
-  const { points } = result;
-  const holding = points.filter(({ expectations }) => counterpart(subject, expectations)?.verdict === 'pass');
-  const known = points
-    .flatMap((point) => {
-      const metric = metricAt(point, subject);
-      return metric === undefined || (metric.value === null && !isInfinite(metric))
-        ? []
-        : [{ point, metric }];
-    })
-    .sort((a, b) => (a.metric.value ?? Number.MAX_VALUE) - (b.metric.value ?? Number.MAX_VALUE));
-  const [low, high] = [known[0]!, known.at(-1)!].map(({ point, metric }) => ({
-    value: formatMissing(metric) ?? quantity(metric.value, unit),
-    at: short(settingsText(result, varyingParameters(result), point.at, true), 60),
-  }));
-  const range =
-    low!.value === high!.value
-      ? `is ${low!.value}`
-      : `ranges from ${low!.value} (${low!.at}) to ${high!.value} (${high!.at})`;
-  return `${subject.text} holds at ${holding.length} of ${counted(points.length, 'point')}; ${name} ${range}`;
-}
-
-function spec(result: SweepResult): Spec {
-  const subject = sweptBound(result)!;
-  const metric = subject.metric!;
-  const axis = axisOf(result);
-  const isCurve = axis !== undefined && axis.values.length > 1;
-  const all = variantsOf(result, axis);
-  const variants = all.slice(0, isCurve ? SERIES.length : DOTS_MAX);
-  const found = variants.flatMap(({ name, points }) =>
-    points.map(({ x, point }) => ({ series: name || metric.name, x, ...marksOf(metricAt(point, subject)) })),
-  );
-  const top = 1.3 * highest([...metricsIn(found), shown(metric, metric.bound)]);
-  const rows = found.map((row) => (row.missing === undefined ? row : { ...row, value: top }));
-  const legend = variantTitle(result, axis);
-  const body = isCurve
-    ? curvePanel({
-        rows,
-        names: variants.map(({ name }) => name || metric.name),
-        ...{ legend, title: withUnit(metric.name, metric.unit), height: 340 },
-        ...{ xs: axis.values, xTitle: parameterTitle(axis.parameter), xUnit: axis.parameter.unit },
-        limit: { y: shown(metric, metric.bound), label: short(subject.text, 60), isRequired: true },
-      })
-    : dotsAgainst(metric, rows, legend);
-  const subtitle = [
-    ...remarks(metric, rows),
-    notDrawn(all.length - variants.length, 'more variant'),
-    notDrawn(rows.filter(({ value }) => value === null).length, 'undetermined value'),
-  ];
-  return frame(result, { title: finding(result), subtitle }, body);
-}
 
 const remarks = ({ better, maximum }: MetricResult, rows: readonly Row[]): Remarks => [
   sentences(

@@ -6,9 +6,9 @@
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
-import type { Finding } from '../../src/analysis/results/result.js';
+import type { Finding, InformationalResult } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { counts, designsOf, type ExpectationGrid, expectationGrid, findingAt } from './expectation-grid.js';
+import { designsOf, type ExpectationGrid, expectationGrid, findingAt } from './expectation-grid.js';
 import { frame, notDrawn, stacked } from './frame.js';
 import { atPixels, colorKey, textsAt } from './pixels.js';
 import { counted, listed, short, shortNames, wrap } from './text.js';
@@ -19,11 +19,17 @@ import { CHART_WIDTH, LABEL_SIZE, PADDING, textWidth, widestOf } from './theme.j
  * darkest.
  */
 const COLORS = { pass: '#d6ecf7', fail: '#f2a27a', inconclusive: '#f6e9a8', 'not checked': '#f1f1f1' };
-const MEANINGS = { pass: 'no run violated it', fail: 'violated', inconclusive: 'inconclusive', 'not checked': 'not checked' };
+const MEANINGS = {
+  pass: 'no run violated it',
+  fail: 'violated',
+  inconclusive: 'inconclusive',
+  'not checked': 'not checked',
+};
+/** From worst to best. */
+const FINDINGS = ['fail', 'inconclusive', 'pass', 'not checked'] as const;
 const SIGNS = { pass: '✓', fail: '✗', inconclusive: '?', 'not checked': '–' };
-const [CELL_MAX, CELL_MIN, ROW, NAME_MAX, GAP] = [150, 14, 18, 30, 12];
+const [CELL_MAX, CELL_MIN, ROW, NAME_MAX, GAP] = [180, 18, 17, 30, 12];
 const DESIGNS_MAX = 40;
-const BLOCKS_MAX = 8;
 
 export const guarantees: Chart<SweepResult> = {
   name: 'guarantees',
@@ -73,49 +79,88 @@ function keepsAll(
 
 function spec(result: SweepResult): Spec {
   const grid = expectationGrid(result)!;
+  const { blocks, expectations, condition } = grid;
   const designs = designsOf(grid).slice(0, DESIGNS_MAX);
-  const blocks = grid.blocks.slice(0, BLOCKS_MAX);
   const left = Math.ceil(widestOf(shortNames(designs, NAME_MAX))) + GAP;
-  const room = CHART_WIDTH - 2 * PADDING - left + GAP;
-  const fitting = Math.max(1, Math.floor(room / (CELL_MIN * grid.expectations.length + GAP)));
-  const tables = Math.ceil(blocks.length / fitting);
-  const across = Math.ceil(blocks.length / tables);
-  const cell = Math.min(CELL_MAX, Math.floor((room / across - GAP) / grid.expectations.length));
-  const panels = Array.from({ length: tables }, (_, i) =>
-    table({ ...grid, blocks: blocks.slice(i * across, (i + 1) * across) }, designs, left, cell),
+  const cellOf = (tables: number) =>
+    Math.min(
+      CELL_MAX,
+      Math.floor(((CHART_WIDTH - 2 * PADDING - left + GAP) / tables - GAP) / expectations.length),
+    );
+  // Conditions that do not fit side by side share one table, in which each has a letter.
+  const isMerged = blocks.length > 1 && cellOf(blocks.length) < CELL_MIN;
+  const initials = blocks.map(({ title }) => title.slice(0, 1).toUpperCase());
+  const letters = new Set(initials).size === blocks.length ? initials : blocks.map((_, i) => `${i + 1}`);
+  const tables = (isMerged ? [blocks] : blocks.map((block) => [block])).map(
+    (own): Table => ({
+      title: isMerged ? '' : own[0]!.title,
+      rows: designs.map((name) =>
+        expectations.map((expectation) =>
+          mergedCell(
+            own
+              .map(({ lines }) => lines.find((line) => line.name === name))
+              .map((line) => line && findingAt(line.point, expectation)),
+            letters,
+          ),
+        ),
+      ),
+    }),
   );
-  const found = counts(grid);
-  const key = (['pass', 'fail', 'inconclusive', 'not checked'] as const)
-    .filter((each) => found.has(each))
-    .map((each) => ({ text: MEANINGS[each], color: COLORS[each] }));
-  const notes = [
-    notDrawn(designsOf(grid).length - designs.length, 'more variant'),
-    notDrawn(grid.blocks.length - blocks.length, 'more table'),
+  const key = FINDINGS.filter((each) =>
+    tables.some(({ rows }) => rows.flat().some(({ found }) => found === each)),
+  ).map((each) => ({ text: MEANINGS[each], color: COLORS[each] }));
+  const subtitle = [
+    isMerged &&
+      `A violation names its ${condition}: ${blocks.map(({ title }, i) => `${letters[i]} ${title}`).join(', ')}.`,
   ];
+  const notes = [notDrawn(designsOf(grid).length - designs.length, 'more variant')];
   const legend = { width: 1, height: 8, view: { stroke: null }, layer: colorKey(key, 0, 2) };
-  return frame(result, { title: finding(result), subtitle: [], notes }, stacked([...panels, legend]));
+  const body = draw(tables, expectations, designs, left, cellOf(tables.length));
+  return frame(result, { title: finding(result), subtitle, notes }, stacked([body, legend]));
 }
 
-/** Draws the blocks side by side. The names of the guarantees stand below the cells, turned if they do not fit. */
-function table({ blocks, expectations }: ExpectationGrid, designs: readonly string[], left: number, cell: number): Spec {
+interface Table {
+  readonly title: string;
+  /** The cells of each design. `text` replaces the sign of the finding if it fits. */
+  readonly rows: readonly (readonly { readonly found: Finding; readonly text?: string }[])[];
+}
+
+/** The worst finding under one or several conditions, with the seed or the conditions of a violation. */
+function mergedCell(all: readonly (InformationalResult | undefined)[], letters: readonly string[]) {
+  const found = FINDINGS.find((each) => all.some((one) => one?.finding === each)) ?? 'not checked';
+  if (found !== 'fail') return { found };
+  if (all.length > 1) return { found, text: letters.filter((_, i) => all[i]?.finding === 'fail').join(' ') };
+  const [seed] = all[0]!.seeds;
+  return seed === undefined ? { found } : { found, text: `${SIGNS.fail} seed ${seed}` };
+}
+
+/** Draws the tables side by side. The names of the guarantees stand below the cells, turned if they do not fit. */
+function draw(
+  blocks: readonly Table[],
+  expectations: ExpectationGrid['expectations'],
+  designs: readonly string[],
+  left: number,
+  cell: number,
+): Spec {
   const width = cell * expectations.length;
   const start = (block: number) => left + block * (width + GAP);
   const bottom = ROW * designs.length;
-  const cells = blocks.flatMap(({ lines }, block) =>
-    lines
-      .filter(({ name }) => designs.includes(name))
-      .flatMap(({ name, point }) =>
-        expectations.map((expectation, i) => {
-          const { finding: found = 'not checked', seeds: [seed] = [] } = findingAt(point, expectation) ?? {};
-          const named = `${SIGNS.fail} seed ${seed}`;
-          const isNamed = found === 'fail' && seed !== undefined && textWidth(named, LABEL_SIZE) < cell;
-          const [x, y] = [start(block) + i * cell, ROW * designs.indexOf(name)];
-          return { x, y, color: COLORS[found], label: isNamed ? named : SIGNS[found] };
-        }),
-      ),
+  const fits = (text: string) => textWidth(text, LABEL_SIZE) < cell;
+  const cells = blocks.flatMap(({ rows }, block) =>
+    rows.flatMap((row, line) =>
+      row.map(({ found, text = SIGNS[found] }, i) => ({
+        ...{ x: start(block) + i * cell, y: ROW * line, color: COLORS[found] },
+        label: fits(text) ? text : SIGNS[found],
+      })),
+    ),
   );
-  const names = shortNames(expectations.map(({ name }) => name), 36);
-  const isTurned = names.some((name) => wrap(name, cell / 7).length > 2 || widestOf(name.split(' ')) > cell - 6);
+  const names = shortNames(
+    expectations.map(({ name }) => name),
+    36,
+  );
+  const isTurned = names.some(
+    (name) => wrap(name, cell / 7).length > 2 || widestOf(name.split(' ')) > cell - 6,
+  );
   const headings = blocks.flatMap((_, block) =>
     names.flatMap((name, i) =>
       (isTurned ? [name] : wrap(name, cell / 7)).map((text, line) => ({
@@ -131,10 +176,16 @@ function table({ blocks, expectations }: ExpectationGrid, designs: readonly stri
       .map((text, line, all) => ({ text, x: start(block) + width / 2, y: 5 - 15 * (all.length - line) })),
   );
   const layer = [
-    ...atPixels(cells.map(({ x, y, color }) => ({ x, y, x2: x + cell, y2: y + ROW, color })), { type: 'rect' }),
-    ...textsAt(cells.map(({ x, y, label }) => ({ x: x + cell / 2, y: y + ROW / 2, text: label })), { align: 'center' }),
+    ...atPixels(
+      cells.map(({ x, y, color }) => ({ x, y, x2: x + cell, y2: y + ROW, color })),
+      { type: 'rect' },
+    ),
+    ...textsAt(
+      cells.map(({ x, y, label }) => ({ x: x + cell / 2, y: y + ROW / 2, text: label })),
+      { align: 'center' },
+    ),
     ...textsAt(shortNames(designs, NAME_MAX).map((text, i) => ({ text, x: 0, y: (i + 0.5) * ROW }))),
-    ...textsAt(headings, isTurned ? { align: 'right', angle: cell < 18 ? 290 : 315 } : { align: 'center' }),
+    ...textsAt(headings, isTurned ? { align: 'right', angle: cell < 30 ? 315 : 330 } : { align: 'center' }),
     ...textsAt(titles, { align: 'center', fontWeight: 'bold' }),
   ];
   return { width: start(blocks.length) - GAP, height: bottom, view: { stroke: null }, layer };

@@ -12,7 +12,7 @@ import { cells, lightToDark } from './cells.js';
 import { expectationGrid } from './expectation-grid.js';
 import { frame } from './frame.js';
 import { type Combination, type HeatView, heatView, ordinals } from './heat-view.js';
-import { colorKey, atPixels } from './pixels.js';
+import { atPixels, colorKey } from './pixels.js';
 import { levelName, subjectName } from './sweep-times.js';
 import { parameterTitle } from './sweep-variants.js';
 import { counted, listed, number, quantity, shortNames } from './text.js';
@@ -36,7 +36,10 @@ export const heatMap: Chart<SweepResult> = {
 };
 
 /** The class of a cell. `scaled` cells are coloured by their value. */
-function kindOf({ value, saturated, unmeasurable }: Combination, { limit, marksSaturated }: HeatView) {
+function kindOf(
+  { value, saturated, unmeasurable }: Combination,
+  { limit, marksSaturated }: HeatView,
+): keyof typeof FILLS | 'scaled' {
   if (value === null) return unmeasurable ? 'overloaded' : 'empty';
   if (limit !== undefined) return value < limit ? 'within' : 'over';
   return marksSaturated && saturated ? 'overloaded' : 'scaled';
@@ -77,7 +80,8 @@ function spec(result: SweepResult): Spec {
   const fits = (text: string) => cell.height >= 14 && textWidth(text, LABEL_SIZE) <= cell.width - 2;
   const hasNumbers = all.every(({ value }) => value === null || fits(compact(value)));
   const tiles = all.map((each) => {
-    const [{ value, why }, kind] = [each, kindOf(each, view)];
+    const { value, why } = each;
+    const kind = kindOf(each, view);
     return {
       ...{ x: columns[each.x]!, y: rows[each.y]!, value, kind },
       text: value === null ? (fits(why) ? why : '×') : hasNumbers ? compact(value) : '',
@@ -91,24 +95,47 @@ function spec(result: SweepResult): Spec {
       // Label only every n-th column if not all labels fit.
       ...(every > 1 && { values: columns.filter((_, i) => i % every === 0) }),
     }),
-    y: nameAxis('y', rows.toReversed(), { title: parameterTitle(result.parameters[up]!), labelOverlap: true, grid: false }),
+    y: nameAxis('y', rows.toReversed(), {
+      title: parameterTitle(result.parameters[up]!),
+      labelOverlap: true,
+      grid: false,
+      labelPadding: 6,
+    }),
   };
   const bound = limit === undefined ? '' : quantity(limit, 'ms');
-  const labels = { within: `below ${bound}`, over: `${bound} or more`, overloaded: 'overloaded', empty: 'no value' };
+  const labels = {
+    within: `below ${bound}`,
+    over: `${bound} or more`,
+    overloaded: 'overloaded',
+    empty: 'no value',
+  };
   const key = (['within', 'over', 'overloaded', 'empty'] as const)
     .filter((kind) => tiles.some((tile) => tile.kind === kind))
     .map((kind) => ({ text: labels[kind], color: FILLS[kind] }));
   const layer = [
     ...cells(tiles, encoding, color, cell.width > 8 ? 1 : 0),
-    ...atPixels(boundary(view, cell, height), { type: 'rule', color: INK.text, strokeWidth: 2, strokeCap: 'square' }),
+    ...atPixels(boundary(view, cell, height), {
+      type: 'rule',
+      color: INK.text,
+      strokeWidth: 2,
+      strokeCap: 'square',
+    }),
     ...colorKey(key, 0, -14),
   ];
   const subtitle = [hasNumbers && `Each cell shows the ${nameOf(view)} in ms.`];
-  return frame(result, { title: finding(result), subtitle, notes: [reasonsText(view)] }, { width, height, layer });
+  return frame(
+    result,
+    { title: finding(result), subtitle, notes: [reasonsText(view)] },
+    { width, height, layer },
+  );
 }
 
 /** The edges between the cells that meet the bound and their neighbours that exceed it. */
-function boundary(view: HeatView, { width, height }: { width: number; height: number }, total: number): Spec[] {
+function boundary(
+  view: HeatView,
+  { width, height }: { width: number; height: number },
+  total: number,
+): Spec[] {
   const kinds = new Map(view.all.map((each) => [`${each.x} ${each.y}`, kindOf(each, view)]));
   const isOver = (x: number, y: number) => ['over', 'overloaded'].includes(kinds.get(`${x} ${y}`) ?? '');
   const edge = (x: number, y: number, x2: number, y2: number) => ({
@@ -128,7 +155,9 @@ function colorScale(view: HeatView): { color: Spec; dark: number } {
   const values = scaledValues(view);
   const [low = 0, high = 0] = [values[0], values.at(-1)];
   const log = low > 0 && high > LOG_FROM * low;
-  const dark = log ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low))) : low + 0.6 * (high - low);
+  const dark = log
+    ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))
+    : low + 0.6 * (high - low);
   const ticks = logTicks(low || 1, high || 1).filter((tick) => tick >= low && tick <= high);
   const color = lightToDark(
     'value',
@@ -155,6 +184,8 @@ function compact(value: number): string {
 
 function reasonsText(view: HeatView): string | false {
   const reasons = view.all.flatMap((each) => (kindOf(each, view) === 'empty' ? [each.why] : []));
-  const texts = [...new Set(reasons)].map((why) => `${why} (${counted(reasons.filter((each) => each === why).length, 'cell')})`);
+  const texts = [...new Set(reasons)].map(
+    (why) => `${why} (${counted(reasons.filter((each) => each === why).length, 'cell')})`,
+  );
   return texts.length > 0 && `Grey cells have no value. Reasons: ${listed(texts)}.`;
 }

@@ -76,7 +76,8 @@ export function heatView(result: SweepResult): HeatView | undefined {
 function whyNot(point: SweepPoint | undefined, row: Row | undefined, { of }: Subject): string {
   if (point === undefined) return 'not run';
   const errors = errorsOf(of)(point)?.value;
-  if (isFailure(row?.missing)) return errors == null ? 'failed' : `${measuredText(Number(errors.toPrecision(2)), 'ratio')} fail`;
+  if (isFailure(row?.missing))
+    return errors == null ? 'failed' : `${measuredText(Number(errors.toPrecision(2)), 'ratio')} fail`;
   return row?.missing ?? (point.lost.length > 0 ? 'lost' : 'none');
 }
 

@@ -9,11 +9,11 @@ import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
 import { frame, sentences } from './frame.js';
 import { counted, percent, short, shortNames } from './text.js';
-import { LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
+import { CHART_WIDTH, LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
-const [CELL_MAX, ROW, NAME_MAX] = [92, 24, 44];
+const [CELL_MAX, CELL_MIN, ROW] = [92, 41, 20];
 const ROWS_MAX = 60;
 /** Cells with at least this share are too dark for black text. */
 const DARK = 0.6;
@@ -67,14 +67,22 @@ function spec(result: HuntResult): Spec {
   // The group is omitted if there is only one.
   const several = new Set(shown.map(({ group }) => group)).size > 1;
   const texts = shown.map(({ group, condition }) => (several ? `${group}: ${condition}` : condition));
-  const names = shortNames(texts, NAME_MAX);
   const kinds = [ANY, ...result.faults.map(({ kind }) => kind)];
+  // The names get the room that the cells leave. A character is about 6.3 pixels wide.
+  const names = shortNames(
+    texts,
+    Math.max(36, Math.floor((CHART_WIDTH - 40 - CELL_MIN * kinds.length) / 6.3)),
+  );
   const width = Math.min(widthBeside(names), CELL_MAX * kinds.length);
   const rows = rowsOf(shown, names, result);
   const fits = rows.every(({ text }) => textWidth(text, LABEL_SIZE) <= width / kinds.length - 2);
   const encoding = {
-    x: nameAxis('fault', kinds, { title: 'while a fault of this kind was active', orient: 'top', ...(widestOf(kinds) > width / kinds.length - 2 && { labelAngle: -45, labelAlign: 'left' }) }),
-    y: nameAxis('condition', names, { labelOverlap: false, grid: false }),
+    x: nameAxis('fault', kinds, {
+      title: 'while a fault of this kind was active',
+      orient: 'top',
+      ...(widestOf(kinds) > width / kinds.length - 2 && { labelAngle: -45, labelAlign: 'left' }),
+    }),
+    y: nameAxis('condition', names, { labelOverlap: false, grid: false, labelPadding: 6 }),
   };
   const color = lightToDark(
     'share',
@@ -84,11 +92,19 @@ function spec(result: HuntResult): Spec {
   const rest = conditions.length - shown.length;
   return frame(
     { scenario, version, seeds: `${counted(seeds.done, 'run')} starting at seed ${short(seeds.first, 40)}` },
-    { title: finding(result), subtitle: ['Each cell is the share of runs that reached the condition; × means that none did.'], notes: [rest > 0 && `${rest} more conditions are in the table.`] },
+    {
+      title: finding(result),
+      subtitle: ['Each cell is the share of runs that reached the condition; × means that none did.'],
+      notes: [rest > 0 && `${rest} more conditions are in the table.`],
+    },
     {
       width,
       height: ROW * shown.length,
-      layer: cells(fits ? rows : rows.map((row) => ({ ...row, text: '' })), encoding, fits ? { ...color, legend: null } : color),
+      layer: cells(
+        fits ? rows : rows.map((row) => ({ ...row, text: '' })),
+        encoding,
+        fits ? { ...color, legend: null } : color,
+      ),
     },
   );
 }

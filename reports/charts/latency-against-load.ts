@@ -10,9 +10,24 @@ import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
 import { gapsText, loadFinding } from './load-text.js';
 import { kneeAt, type LoadView, limitsAt, loadView } from './load-view.js';
 import { has } from './marks.js';
-import { isSaturated, type Level, levelName, rowAt, type Subject, subjectName, subjectsOf } from './sweep-times.js';
+import {
+  isSaturated,
+  type Level,
+  levelName,
+  rowAt,
+  type Subject,
+  subjectName,
+  subjectsOf,
+} from './sweep-times.js';
 import { curveOf, errorsOf, limitsOf } from './sweep-values.js';
-import { axisOf, parameterTitle, pointsDone, type Variant, variantsOf, variantTitle } from './sweep-variants.js';
+import {
+  axisOf,
+  parameterTitle,
+  pointsDone,
+  type Variant,
+  variantsOf,
+  variantTitle,
+} from './sweep-variants.js';
 import { curvePanel, curveWidth, type SweptPanel, type SweptRow } from './swept-panel.js';
 import { capital, counted } from './text.js';
 import { LEVELS, OKABE_ITO } from './theme.js';
@@ -28,7 +43,8 @@ export const latencyAgainstLoad: Chart<SweepResult> = {
     const view = loadView(result);
     return sentences(
       `Each line is one ${view.variants.length > 1 ? 'variant' : 'percentile'}.`,
-      panelsOf(result, view).some(({ rows }) => has(rows, 'low')) && 'Its band is the 95 % confidence interval.',
+      panelsOf(result, view).some(({ rows }) => has(rows, 'low')) &&
+        'Its band is the 95 % confidence interval.',
     );
   },
   needs: 'latencies over a swept numeric parameter',
@@ -96,13 +112,20 @@ function byLevel(view: LoadView): Part[] {
     const limits = levels.flatMap((level) => limitsAt(view, each, level));
     const places = only.points.map(({ x, point }) => ({ x, missing: rowAt(point, each, main)?.missing }));
     // The knee is marked only if it is the finding.
-    const isKnee = knee !== undefined && each === subject && !places.some(({ missing }) => missing === 'growing');
+    const isKnee =
+      knee !== undefined && each === subject && !places.some(({ missing }) => missing === 'growing');
     return {
-      ...(others.length > 0 ? { heading: capital(subjectName(each)), title: 'ms' } : { title: `${subjectName(each)} (ms)` }),
+      ...(others.length > 0
+        ? { heading: capital(subjectName(each)), title: 'ms' }
+        : { title: `${subjectName(each)} (ms)` }),
       rows: levels.flatMap((level) => rowsOf(only, each, level, levelName(level))),
       colors: levels.map((level) => LEVELS.find((known) => known.level === level)!.color),
       ...{ limits, places },
-      ...(isKnee && !view.hasErrors && knee.highest.y < (view.limit ?? Infinity) && { knee: { x: knee.x, y: knee.y, label: `${levelName(main)} doubles` } }),
+      ...(isKnee &&
+        !view.hasErrors &&
+        knee.highest.y < (view.limit ?? Infinity) && {
+          knee: { x: knee.x, y: knee.y, label: `${levelName(main)} doubles` },
+        }),
     };
   });
 }
@@ -111,7 +134,7 @@ function errorRate({ points }: SweepResult, { variants, subject }: LoadView): Pa
   const errors = errorsOf(subject.of);
   return {
     title: 'error rate (%)',
-    rows: variants.flatMap((variant) => curveOf(variant, errors)),
+    rows: variants.flatMap((variant) => curveOf(variant, errors)).map((row) => ({ ...row, theory: null })),
     limits: limitsOf(points, errors),
     height: ERRORS_HEIGHT,
     isUnlabelled: true,

@@ -5,7 +5,16 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { type BarColumn, barMarks, barTable, COLUMNS_MAX } from './bar-table.js';
 import { expectationGrid } from './expectation-grid.js';
 import { frame, notDrawn } from './frame.js';
-import { isSaturated, type Level, levelName, levelsOf, mainLevel, rowAt, subjectName, subjectsOf } from './sweep-times.js';
+import {
+  isSaturated,
+  type Level,
+  levelName,
+  levelsOf,
+  mainLevel,
+  rowAt,
+  subjectName,
+  subjectsOf,
+} from './sweep-times.js';
 import { cellsOf, errorsOf, failureText, type RowAt, rangeText, valuesAt } from './sweep-values.js';
 import { variantsAlone } from './sweep-variants.js';
 import { atMost, capital, listed } from './text.js';
@@ -21,7 +30,9 @@ export const latencyByVariant: Chart<SweepResult> = {
   howToRead: () => 'Each row is one design, and shorter bars are better. Each column has its own scale.',
   needs: 'latencies of variants at the same load',
   applies: (result) =>
-    expectationGrid(result) === undefined && variantsAlone(result).length > 1 && subjectsOf(result).length > 0,
+    expectationGrid(result) === undefined &&
+    variantsAlone(result).length > 1 &&
+    subjectsOf(result).length > 0,
   finding,
   spec,
 };
@@ -40,7 +51,10 @@ function viewOf(result: SweepResult) {
 /** Names a bound that fails. Otherwise it compares the main percentile, or the error rate if failures hide that percentile. */
 function finding(result: SweepResult): string {
   const { subject, main, at, levels, errors, variants } = viewOf(result);
-  const failure = [main, ...levels].map(at).concat(errors).flatMap((each) => failureText(variants, each) ?? [])[0];
+  const failure = [main, ...levels]
+    .map(at)
+    .concat(errors)
+    .flatMap((each) => failureText(variants, each) ?? [])[0];
   if (failure !== undefined) return failure;
   const rates = valuesAt(variants, errors);
   return rates.length > 0 && result.points.some((point) => isFailure(at(main)(point)?.missing))
@@ -52,19 +66,29 @@ function spec(result: SweepResult): Spec {
   const { subject, main, at, levels, errors, variants: all } = viewOf(result);
   const variants = all.slice(0, VARIANTS_MAX);
   const rates = cellsOf(variants, errors);
-  const further: BarColumn[] = rates.some(({ value }) => (value ?? 0) > 0) ? [{ heading: 'Error rate', cells: rates }] : [];
-  const bounded = levels.filter((level) => cellsOf(variants, at(level)).some(({ bound }) => bound !== undefined));
+  const further: BarColumn[] = rates.some(({ value }) => (value ?? 0) > 0)
+    ? [{ heading: 'Error rate', cells: rates }]
+    : [];
+  const bounded = levels.filter((level) =>
+    cellsOf(variants, at(level)).some(({ bound }) => bound !== undefined),
+  );
   const latencies = atMost(levels, COLUMNS_MAX - further.length, [main, ...bounded]).map((level) => ({
     heading: `${level === null ? capital(levelName(level)) : levelName(level)} ${subject.metric === 'latency' ? 'latency' : 'response time'}`,
     cells: cellsOf(variants, at(level)),
   }));
   const columns = [...latencies, ...further];
-  const busy = all.filter(({ points }) => points.some(({ point }) => isSaturated(point))).map(({ fullName }) => fullName);
+  const busy = all
+    .filter(({ points }) => points.some(({ point }) => isSaturated(point)))
+    .map(({ fullName }) => fullName);
   const notes = [
     busy.length > 0 &&
       `Servers were saturated ${busy.length > NAMED_MAX ? `in ${busy.length} variants` : `with ${listed(busy)}`}.`,
     notDrawn(all.length - variants.length, 'more variant'),
   ];
   const names = variants.map(({ name }) => name);
-  return frame(result, { title: finding(result), subtitle: [barMarks(columns)], notes }, barTable(names, columns));
+  return frame(
+    result,
+    { title: finding(result), subtitle: [barMarks(columns)], notes },
+    barTable(names, columns),
+  );
 }

@@ -38,7 +38,10 @@ function spec(result: LimitResult): Spec {
   return frame(
     result,
     {
-      title: result.parameter.path === 'load' ? limitFinding(result).replace(/ \([^()]* confidence\)$/, '') : sizingHeadline(result),
+      title:
+        result.parameter.path === 'load'
+          ? limitFinding(result).replace(/ \([^()]* confidence\)$/, '')
+          : sizingHeadline(result),
       subtitle: [bottleneck !== undefined && `${bottleneck}.`],
       notes: detailTexts(result).flatMap((text) => (text === bottleneck ? [] : [`${text}.`])),
     },
@@ -50,15 +53,40 @@ function resourcePanel({ resources, overloads }: LimitResult): Spec[] {
   const rows = resources.slice(0, RESOURCES_MAX);
   if (rows.length === 0) return [];
   const width = overloads.length > 0 ? RESOURCES_WIDTH : WIDTH;
-  const bar = (i: number, share: number) => ({ x: 0, x2: Math.round(share * width), y: i * ROW + 16, y2: i * ROW + 24 });
+  const bar = (i: number, share: number) => ({
+    x: 0,
+    x2: Math.round(share * width),
+    y: i * ROW + 16,
+    y2: i * ROW + 24,
+  });
   const layer = [
-    ...atPixels(rows.map((_, i) => bar(i, 1)), { type: 'rect', color: INK.grid }),
-    ...atPixels(rows.map(({ utilisation }, i) => bar(i, utilisation)), { type: 'rect', color: OKABE_ITO.blue }),
-    ...textsAt(rows.map((each, i) => ({ text: resourceName(each), x: 0, y: i * ROW + 7 })), { limit: width - 48 }),
-    ...textsAt(rows.map((each, i) => ({ text: formatRatio(each.utilisation), x: width, y: i * ROW + 7 })), { align: 'right' }),
+    ...atPixels(
+      rows.map((_, i) => bar(i, 1)),
+      { type: 'rect', color: INK.grid },
+    ),
+    ...atPixels(
+      rows.map(({ utilisation }, i) => bar(i, utilisation)),
+      { type: 'rect', color: OKABE_ITO.blue },
+    ),
+    ...textsAt(
+      rows.map((each, i) => ({ text: resourceName(each), x: 0, y: i * ROW + 7 })),
+      { limit: width - 48 },
+    ),
+    ...textsAt(
+      rows.map((each, i) => ({ text: formatRatio(each.utilisation), x: width, y: i * ROW + 7 })),
+      { align: 'right' },
+    ),
   ];
   const title = { text: 'Utilisation', subtitle: 'at the limit', subtitlePadding: 3 };
-  return [{ title, width, height: overloads.length > 0 ? HEIGHT : ROW * rows.length, view: { stroke: null }, layer }];
+  return [
+    {
+      title,
+      width,
+      height: overloads.length > 0 ? HEIGHT : ROW * rows.length,
+      view: { stroke: null },
+      layer,
+    },
+  ];
 }
 
 /** One panel for each overload, with the offered load and the goodput over time. */
@@ -71,7 +99,10 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
     const x = timeAxis([0, windows.at(-1)?.time_s || 1], 'time_s');
     const encoding = {
       x: { ...x, axis: { title: 'time (s)', tickCount: 4, grid: false } },
-      y: { ...metricsUpTo(top, null), axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 } },
+      y: {
+        ...metricsUpTo(top, null),
+        axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 },
+      },
     };
     const step = { interpolate: 'step-after' };
     const key = [
@@ -80,12 +111,22 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
     ];
     const layer = [
       ...group(windows, encoding, [
-        { mark: { type: 'area', ...step, color: OKABE_ITO.blue, opacity: 0.5 }, encoding: { y: { field: 'good_per_s' } } },
-        { mark: { type: 'line', ...step, color: INK.text, strokeDash: [3, 2], strokeWidth: 1.2 }, encoding: { y: { field: 'offered_per_s' } } },
+        {
+          mark: { type: 'area', ...step, color: OKABE_ITO.blue, opacity: 0.5 },
+          encoding: { y: { field: 'good_per_s' } },
+        },
+        {
+          mark: { type: 'line', ...step, color: INK.text, strokeDash: [3, 2], strokeWidth: 1.2 },
+          encoding: { y: { field: 'offered_per_s' } },
+        },
       ]),
       ...textsAt(i === 0 ? key : [], { align: 'right' }),
     ];
-    const title = { text: `Peak of ${factor} × the limit`, subtitle: afterText(overload), subtitlePadding: 3 };
+    const title = {
+      text: `Peak of ${factor} × the limit`,
+      subtitle: afterText(overload),
+      subtitlePadding: 3,
+    };
     return { title, width, height: HEIGHT, layer };
   });
 }

@@ -7,13 +7,15 @@ import { about, setting, type Variant } from './sweep-variants.js';
 import { quantity, range } from './text.js';
 import { isFailure, isUnbounded } from './unmeasured.js';
 
-/** Says at which of the ascending values a condition is true, as in `from arrivals = 700 per s on`. It must be true somewhere. */
+/** Says at which of the ascending values a condition is true, as in `at arrivals ≥ 700 per s`. It must be true somewhere. */
 export function whereText(parameter: SweepParameter, places: readonly { x: number; is: boolean }[]): string {
   const some = places.filter(({ is }) => is);
   if (some.length === 1) return `at ${setting(parameter, some[0]!.x)}`;
   if (some.length === places.length) return `at every tested value of ${parameter.label}`;
-  if (places.slice(-some.length).every(({ is }) => is)) return `from ${setting(parameter, some[0]!.x)} on`;
-  if (places.slice(0, some.length).every(({ is }) => is)) return `up to ${setting(parameter, some.at(-1)!.x)}`;
+  const text = (sign: string, x: number) =>
+    `at ${parameter.label} ${sign} ${quantity(x, parameter.unit ?? 'count')}`;
+  if (places.slice(-some.length).every(({ is }) => is)) return text('≥', some[0]!.x);
+  if (places.slice(0, some.length).every(({ is }) => is)) return text('≤', some.at(-1)!.x);
   return `at ${some.length} of ${places.length} values of ${parameter.label}`;
 }
 
@@ -33,7 +35,8 @@ export function loadFinding(result: SweepResult): string {
   const places = placesOf(view.variants[0]!, view);
   if (places.some(({ is }) => is)) {
     const where = whereText(axis.parameter, places);
-    if (limit !== undefined) return `The ${nameOf(view)} exceeds its bound of ${quantity(limit, 'ms')} ${where}`;
+    if (limit !== undefined)
+      return `The ${nameOf(view)} exceeds its bound of ${quantity(limit, 'ms')} ${where}`;
     return places.every(({ is, missing }) => !is || isFailure(missing)) && view.main !== null
       ? `More than ${quantity(1 - view.main, 'ratio')} of the operations of ${view.subject.of} fail ${where}`
       : `The ${nameOf(view)} grows without bound ${where}`;
@@ -58,21 +61,32 @@ function rise(view: LoadView): string {
   return `stays ${isSame ? `at ${quantity(low, 'ms')}` : `within ${range(low, high, 'ms')}`} up to ${setting(parameter, all.at(-1)!.x)}`;
 }
 
-/** Compares how far the variants meet the bound, if each meets it up to some value and exceeds it afterwards. */
+/** Compares how far the variants meet the bound. Returns `undefined` if no point exceeds it. */
 function limitsByVariant(view: LoadView): string | undefined {
   const { limit, variants, axis } = view;
-  if (limit === undefined) return undefined;
-  const reached = variants.flatMap((variant) => {
-    const places = placesOf(variant, view);
-    const last = places.findLastIndex(({ is, value }) => !is && value !== null);
-    const isSplit = last >= 0 && !places.slice(0, last).some(({ is }) => is);
-    return isSplit ? [{ name: variant.fullName, x: places[last]!.x }] : [];
-  });
-  const [least, most] = [reached.toSorted((a, b) => a.x - b.x)[0], reached.toSorted((a, b) => b.x - a.x)[0]];
-  if (reached.length < variants.length || least!.x === most!.x) return undefined;
-  const upTo = ({ x, name }: (typeof reached)[number]) =>
-    `up to ${quantity(x, axis.parameter.unit ?? 'count')} with ${name}`;
-  return `The ${nameOf(view)} stays below ${quantity(limit, 'ms')} ${upTo(most!)}, but only ${upTo(least!)}`;
+  const curves = variants.map((variant) => placesOf(variant, view));
+  if (limit === undefined || !curves.flat().some(({ is }) => is)) return undefined;
+  const meets = ({ is, value }: (typeof curves)[number][number]) => !is && value !== null;
+  const below = `The ${nameOf(view)} stays below ${quantity(limit, 'ms')}`;
+  // A load meets the bound up to some value, and a size meets it from some value on.
+  for (const [word, sign] of [
+    ['up to', 1],
+    ['from', -1],
+  ] as const) {
+    const ends = curves.flatMap((curve, i) => {
+      const places = sign > 0 ? curve : curve.toReversed();
+      const last = places.findLastIndex(meets);
+      const isSplit = last >= 0 && !places.slice(0, last).some(({ is }) => is);
+      return isSplit ? [{ name: variants[i]!.fullName, x: places[last]!.x }] : [];
+    });
+    const [best, worst] = [-sign, sign].map((order) => ends.toSorted((a, b) => order * (a.x - b.x))[0]);
+    if (ends.length < variants.length || best!.x === worst!.x) continue;
+    const [first, second] = [best!, worst!].map(
+      ({ x, name }) => `${word} ${quantity(x, axis.parameter.unit ?? 'count')} with ${name}`,
+    );
+    return `${below} ${first}, but only ${second}`;
+  }
+  return `${below} at ${curves.flat().filter(meets).length} of ${curves.flat().length} points`;
 }
 
 /** Compares the variants at the highest swept value at which all have a result, if possible without saturation. */
@@ -83,19 +97,25 @@ function comparison(view: LoadView): string {
   const isUnsaturated = (x: number) =>
     variants.every(({ points }) => !points.some((each) => each.x === x && isSaturated(each.point)));
   const x =
-    complete.findLast(isUnsaturated) ?? complete.at(-1) ?? axis.values.findLast((each) => at(each).length > 0);
+    complete.findLast(isUnsaturated) ??
+    complete.at(-1) ??
+    axis.values.findLast((each) => at(each).length > 0);
   if (x === undefined) return `The ${nameOf(view)} could not be measured in any variant`;
   return `At ${setting(axis.parameter, x)}, the ${nameOf(view)} ${rangeText(at(x), 'ms')}`;
 }
 
 /** Explains why a curve of the main percentile has gaps. */
 export function gapsText(view: LoadView): string | false {
-  const missing = view.variants.flatMap((variant) => placesOf(variant, view).flatMap((each) => each.missing ?? []));
+  const missing = view.variants.flatMap((variant) =>
+    placesOf(variant, view).flatMap((each) => each.missing ?? []),
+  );
   const reasons = [
     missing.some(isFailure) && 'too many operations fail',
     missing.includes('growing') && 'a backlog keeps growing',
     missing.includes('too short') && 'the runs are too short',
     missing.includes('too few') && 'there are too few operations',
   ].filter((reason) => reason !== false);
-  return reasons.length > 0 && `The ${levelName(view.main)} cannot be measured where ${reasons.join(' or ')}.`;
+  return (
+    reasons.length > 0 && `The ${levelName(view.main)} cannot be measured where ${reasons.join(' or ')}.`
+  );
 }

@@ -4,9 +4,17 @@
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, isLogAxis, spreadsWidely } from './axes.js';
 import { type Knee, kneeOf, type LogScales } from './knee.js';
-import { isReported, type Level, levelsOf, mainLevel, rowAt, type Subject, subjectsOf } from './sweep-times.js';
-import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
+import {
+  isReported,
+  type Level,
+  levelsOf,
+  mainLevel,
+  rowAt,
+  type Subject,
+  subjectsOf,
+} from './sweep-times.js';
 import { errorsOf, limitsOf } from './sweep-values.js';
+import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
 import type { Limit } from './swept-panel.js';
 import { atMost, quantity } from './text.js';
 import { SERIES } from './theme.js';
@@ -38,9 +46,7 @@ export function loadView(result: SweepResult): LoadView {
   const subject = subjects[0]!;
   const reported = variantsOf(result, axis).filter(({ points }) =>
     points.some(({ point }) =>
-      point.rows.some(
-        (row) => row.metric === subject.metric && row.of === subject.of && isReported(row),
-      ),
+      point.rows.some((row) => row.metric === subject.metric && row.of === subject.of && isReported(row)),
     ),
   );
   const variants = evenly(reported, SERIES.length);

@@ -11,14 +11,33 @@ import { type BarColumn, barMarks, barTable, COLUMNS_MAX } from './bar-table.js'
 import { frame, notDrawn, stacked } from './frame.js';
 import { has, metricsIn } from './marks.js';
 import { smallMultiples } from './small-multiples.js';
-import { cellsOf, curveOf, failureText, limitsOf, measuredText, type RowAt, rangeText, valuesAt } from './sweep-values.js';
-import { type Axis, axisOf, parameterTitle, setting, type Variant, variantsOf, variantTitle } from './sweep-variants.js';
+import {
+  cellsOf,
+  curveOf,
+  extremesText,
+  failureText,
+  limitsOf,
+  measuredText,
+  type RowAt,
+  valuesAt,
+} from './sweep-values.js';
+import {
+  type Axis,
+  axisOf,
+  parameterTitle,
+  setting,
+  type Variant,
+  variantsOf,
+  variantTitle,
+} from './sweep-variants.js';
 import { curvePanel } from './swept-panel.js';
 import { capital, quantity } from './text.js';
 import { SERIES } from './theme.js';
 
 const PANELS_MAX = 3;
 const VARIANTS_MAX = 30;
+/** Without confidence intervals, values that differ by less than this share count as equal. */
+const NOISE = 0.02;
 
 export const measuresByValue: Chart<SweepResult> = {
   name: 'measures-by-value',
@@ -101,7 +120,13 @@ const isMeasure = ({ measured, after_ms }: Row): boolean => measured !== undefin
 function differs(rows: readonly (Row | undefined)[]): boolean {
   if (new Set(rows.map((row) => row?.value)).size <= 1) return false;
   const [lows, highs] = [rows.map((row) => row?.ciLow ?? null), rows.map((row) => row?.ciHigh ?? null)];
-  if ([...lows, ...highs].includes(null)) return true;
+  if ([...lows, ...highs].includes(null)) {
+    const values = rows.map((row) => row?.value ?? 0);
+    return (
+      rows[0]?.unit === 'ratio' ||
+      values.some((value) => Math.abs(value - values[0]!) > NOISE * Math.abs(values[0]!))
+    );
+  }
   return Math.max(...lows.map(Number)) > Math.min(...highs.map(Number));
 }
 
@@ -117,21 +142,33 @@ function spec(result: SweepResult): Spec {
   const view = viewOf(result);
   const { statistics: metrics, variants, flat, axis } = view;
   const barred = axis === undefined ? variants : flat;
-  const columns = metrics.map((metric): BarColumn => ({
-    heading: `${nameOf(metric, metrics)}${axis === undefined ? '' : `, for any ${axis.parameter.label}`}`,
-    cells: cellsOf(barred, at(metric)),
-  }));
-  const hasTheory = metrics.some((metric) => variants.some((variant) => has(curveOf(variant, at(metric)), 'theory')));
+  const columns = metrics.map(
+    (metric): BarColumn => ({
+      heading: `${nameOf(metric, metrics)}${axis === undefined ? '' : `, for any ${axis.parameter.label}`}`,
+      cells: cellsOf(barred, at(metric)),
+    }),
+  );
+  const hasTheory = metrics.some((metric) =>
+    variants.some((variant) => has(curveOf(variant, at(metric)), 'theory')),
+  );
   const panels = [
     ...(axis === undefined ? [] : curvesOf(result, view, axis)),
-    ...(barred.length === 0 ? [] : [barTable(barred.map(({ name }) => name), columns)]),
+    ...(barred.length === 0
+      ? []
+      : [
+          barTable(
+            barred.map(({ name }) => name),
+            columns,
+          ),
+        ]),
   ];
   const notes = [
     flat.length > 0 && barMarks(columns),
     notDrawn(view.metricsAll - metrics.length, 'more metric'),
     variants.length < view.variantsAll && `${variants.length} of ${view.variantsAll} variants are drawn.`,
   ];
-  const marks = axis === undefined ? barMarks(columns) : hasTheory && 'Thin dashed curves show what theory predicts.';
+  const marks =
+    axis === undefined ? barMarks(columns) : hasTheory && 'Thin dashed curves show what theory predicts.';
   return frame(result, { title: findingOf(view), subtitle: [marks], notes }, stacked(panels, 'shared'));
 }
 
@@ -139,7 +176,8 @@ function curvesOf(result: SweepResult, { statistics: metrics, flat, ...view }: V
   const variants = view.variants.filter((variant) => !flat.includes(variant));
   const rows = metrics.map((metric) => variants.flatMap((variant) => curveOf(variant, at(metric))));
   // All panels have the same kind of scale.
-  const log = spreadsWidely(metricsIn(rows[0]!)) && rows.every((own) => own.every(({ value }) => value !== 0));
+  const log =
+    spreadsWidely(metricsIn(rows[0]!)) && rows.every((own) => own.every(({ value }) => value !== 0));
   return metrics.map((metric, i) =>
     (view.isMany ? smallMultiples : curvePanel)({
       rows: rows[i]!,
@@ -176,7 +214,10 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
   const metric = metrics[0]!;
   const name = capital(labelOf(metric));
   if (axis === undefined)
-    return failureText(variants, at(metric)) ?? `${name} ${rangeText(valuesAt(variants, at(metric)), metric.unit)}`;
+    return (
+      failureText(variants, at(metric)) ??
+      `${name}: ${extremesText(valuesAt(variants, at(metric)), metric.unit)}`
+    );
   const { parameter, values } = axis;
   const measured = values.flatMap((x) => {
     const all = valuesAt(variants, at(metric), x);
@@ -184,7 +225,7 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
   });
   const [first, last] = [measured[0]!, measured.at(-1)!];
   if (variants.length > 1 || first === last)
-    return `At ${setting(parameter, last.x)}, the ${labelOf(metric)} ${rangeText(last.all, metric.unit)}`;
+    return `${name} at ${setting(parameter, last.x)}: ${extremesText(last.all, metric.unit)}`;
   const [from, to] = [first, last].map(({ all }) => measuredText(all[0]!.value, metric.unit));
-  return `${name} goes from ${from} at ${setting(parameter, first.x)} to ${to} at ${quantity(last.x, parameter.unit ?? 'count')}`;
+  return `${name}: ${from} at ${setting(parameter, first.x)}, and ${to} at ${quantity(last.x, parameter.unit ?? 'count')}`;
 }

@@ -81,7 +81,8 @@ export function findingOf(result: CacheResult, { value, high, low, of }: Metric)
 
 function specOf(result: CacheResult, metric: Metric): Spec {
   const sampled = result.rows.some(({ sample }) => sample < 1);
-  const percent = (row: CacheRow, column: Metric['value' | 'low' | 'high']) => 100 * (row[column] ?? row[metric.value]!);
+  const percent = (row: CacheRow, column: Metric['value' | 'low' | 'high']) =>
+    100 * (row[column] ?? row[metric.value]!);
   const sizes = distinct(result.rows, 'size');
   const rows = result.rows.map((row, i) => ({
     ...{ series: row.policy, x: row.size, value: percent(row, metric.value) },
@@ -101,7 +102,8 @@ function specOf(result: CacheResult, metric: Metric): Spec {
   const requests = formatCount(result.requests, 'request');
   const subtitle = [
     result.stopped !== null && `Incomplete: only the first ${requests}.`,
-    has(rows, 'theory') && `The ${sizes.length > 1 ? 'dashed curve' : 'stroke'} is Che’s approximation of a warm LRU cache.`,
+    has(rows, 'theory') &&
+      `The ${sizes.length > 1 ? 'dashed curve' : 'stroke'} is Che’s approximation of a warm LRU cache.`,
     has(rows, 'low') && 'Bands: the 95 % confidence interval of the sample.',
   ];
   // With several policies, the values are left to the curves.

@@ -10,7 +10,12 @@ export function atPixels(rows: readonly Spec[], mark: Spec): Spec[] {
   if (first === undefined) return [];
   const channels = ['x', 'x2', 'y', 'y2', 'color', 'text'].filter((channel) => channel in first);
   const own = Object.fromEntries(channels.map((channel) => [channel, { expr: `datum.${channel}` }]));
-  return [{ data: { values: [...rows] }, mark: { ...mark, ...own } }];
+  const data = { values: [...rows] };
+  if (mark.type !== 'rule') return [{ data, mark: { ...mark, ...own }, encoding: {} }];
+  // Vega-Lite draws no rule whose position is given only by properties of the mark.
+  const ends = { x: own.x!, x2: own.x2 ?? own.x!, y: own.y!, y2: own.y2 ?? own.y! };
+  const encoding = Object.fromEntries(Object.entries(ends).map(([channel, value]) => [channel, { value }]));
+  return [{ data, mark, encoding }];
 }
 
 export const textsAt = (rows: readonly Spec[], mark: Spec = {}): Spec[] =>
@@ -26,11 +31,17 @@ export const outlinedTextsAt = (rows: readonly Spec[], mark: Spec = {}): Spec[] 
 export function pixelOn(axis: Spec, value: number, length: number): number {
   const { type, domain } = axis.scale as unknown as { type?: string; domain: [number, number] };
   const place = (each: number) => (type === 'log' ? log(Math.max(each, domain[0])) : each);
-  return Math.round((length * (place(value) - place(domain[0]))) / (place(domain[1]) - place(domain[0]) || 1));
+  return Math.round(
+    (length * (place(value) - place(domain[0]))) / (place(domain[1]) - place(domain[0]) || 1),
+  );
 }
 
 /** Moves labels apart until they are `gap` pixels from each other, between 0 and `height`. Their order is kept. */
-export function dodged<T extends { readonly y: number }>(labels: readonly T[], height: number, gap = 14): T[] {
+export function dodged<T extends { readonly y: number }>(
+  labels: readonly T[],
+  height: number,
+  gap = 14,
+): T[] {
   const sorted = labels.toSorted((a, b) => a.y - b.y);
   const ys = sorted.map(({ y }) => y);
   for (let i = 1; i < ys.length; i++) ys[i] = Math.max(ys[i]!, ys[i - 1]! + gap);

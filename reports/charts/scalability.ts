@@ -10,8 +10,8 @@ import type { ScalabilityFit, SweepResult } from '../../src/analysis/results/swe
 import { highest, metricsUpTo, sweptAxis } from './axes.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { dots, group, has, type Row } from './marks.js';
-import { parameterTitle } from './sweep-variants.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
+import { parameterTitle } from './sweep-variants.js';
 import { number, quantity, short } from './text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
@@ -89,7 +89,8 @@ function spec(result: SweepResult): Spec {
 
 /** Explains the fitted coefficients and the quality of the fit. */
 function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, named: boolean): string {
-  const cost = kappa > 0 ? `coherency adds ${number(100 * kappa)} % per pair of clients` : 'there is no coherency cost';
+  const cost =
+    kappa > 0 ? `coherency adds ${number(100 * kappa)} % per pair of clients` : 'there is no coherency cost';
   return `${named ? `For ${of}, ` : 'In the fit, '}${quantity(Math.max(0, sigma), 'ratio')} of the work is serial, and ${cost}. The coefficients are lambda = ${number(lambda_per_s)} per s, sigma = ${number(sigma)} and kappa = ${number(kappa)}, with R² = ${number(Math.max(0, rSquared))}.`;
 }
 
@@ -123,8 +124,14 @@ function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean):
       ...group(reach > low ? ideal : [], encoding, [
         { mark: { type: 'line', style: 'helper', color: INK.line } },
       ]),
-      ...outlinedTextsAt(reach > low ? [place('linear scaling', ideal[1]!, isEarly ? 4 : -24, 10)] : [], { align: isEarly ? 'left' : 'right', color: INK.soft }),
-      ...outlinedTextsAt(curve.slice(-1).map((end) => place('Universal Scalability Law, fitted', end, 0, 30)), { align: 'right', color: OKABE_ITO.vermillion }),
+      ...outlinedTextsAt(reach > low ? [place('linear scaling', ideal[1]!, isEarly ? 4 : -24, 10)] : [], {
+        align: isEarly ? 'left' : 'right',
+        color: INK.soft,
+      }),
+      ...outlinedTextsAt(
+        curve.slice(-1).map((end) => place('Universal Scalability Law, fitted', end, 0, 30)),
+        { align: 'right', color: OKABE_ITO.vermillion },
+      ),
       ...group(curve, encoding, [{ mark: { type: 'line', color: OKABE_ITO.vermillion } }]),
       ...dots(rows, { x, y, color: { value: OKABE_ITO.blue } }, { along: 'y' }),
       ...group(hasPeak ? [{ x: fit.peak, value: peak.value }] : [], encoding, [

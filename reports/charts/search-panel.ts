@@ -21,7 +21,12 @@ const VERDICTS = {
 const SCALE_MAX = 5;
 
 /** `steps` are the tested values in ascending order, and `metric` is the name of the SLO's metric. */
-export function searchPanel(result: Search, steps: readonly SizingStep[], metric: string, height: number): Spec {
+export function searchPanel(
+  result: Search,
+  steps: readonly SizingStep[],
+  metric: string,
+  height: number,
+): Spec {
   const { parameter, unit } = result;
   // Ratios are drawn in percent.
   const by = unit === 'ratio' ? 100 : 1;
@@ -36,25 +41,44 @@ export function searchPanel(result: Search, steps: readonly SizingStep[], metric
   const rows = all.filter(({ value }) => value !== null && value < top);
   const xs = all.map((row) => row.x);
   const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
-  const y = verticalAxis([...metricsIn(rows), bound], withUnit(metric, unit), unit === 'ratio' && bound >= 90, height);
+  const y = verticalAxis(
+    [...metricsIn(rows), bound],
+    withUnit(metric, unit),
+    unit === 'ratio' && bound >= 90,
+    height,
+  );
   const plot = { x, y, width: WIDTH, height };
   const kinds = Object.values(VERDICTS).filter(({ label }) => rows.some(({ verdict }) => verdict === label));
   const byVerdict = (channel: 'color' | 'shape') =>
-    byName('verdict', kinds.map(({ label }) => label), null, kinds.map((kind) => kind[channel]));
+    byName(
+      'verdict',
+      kinds.map(({ label }) => label),
+      null,
+      kinds.map((kind) => kind[channel]),
+    );
   const places = steps.map((step, i) => ({
     x: step.number,
-    missing: step.value === null ? step.missing : all[i]!.value === top ? ('off the scale' as const) : undefined,
+    missing:
+      step.value === null ? step.missing : all[i]!.value === top ? ('off the scale' as const) : undefined,
   }));
   const at = { x, y: { ...y, field: 'value' } };
   const layer = [
     ...unmeasuredBands(places, x, WIDTH, height),
     ...group(rows, at, [{ mark: { type: 'line', strokeWidth: 1, color: INK.line } }]),
-    ...dots(rows, { x, y, color: byVerdict('color'), shape: byVerdict('shape') }, { along: 'y', mark: { size: 90 } }),
-    ...group(rows.filter((row) => row.x === result.answer?.number), at, [{ mark: { type: 'point', style: 'ring', size: 360 } }]),
+    ...dots(
+      rows,
+      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
+      { along: 'y', mark: { size: 90 } },
+    ),
+    ...group(
+      rows.filter((row) => row.x === result.answer?.number),
+      at,
+      [{ mark: { type: 'point', style: 'ring', size: 360 } }],
+    ),
     ...limitLines([{ y: bound, label: `SLO: ${short(result.deciding ?? result.slo, 60)}` }], rows, plot),
     ...labels(result, rows, plot, bound),
-    // The horizontal axis must exist even if no value was measured.
-    ...group(all, { x }, [{ mark: { type: 'tick', orient: 'vertical', size: 0 } }]),
+    // The horizontal axis must exist even if all values are off the scale.
+    ...group(rows.length === 0 ? all : [], { x }, [{ mark: { type: 'point', opacity: 0 } }]),
   ];
   return { width: WIDTH, height, layer };
 }
@@ -64,7 +88,11 @@ function verticalAxis(values: readonly number[], title: string, isNearAll: boole
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
   if (!isNearAll) return axis;
   const gap = highest(values.map((value) => 100 - value)) || 1;
-  const scale = { domain: [tidy(Math.max(0, 100 - 1.25 * gap)), tidy(100 + (40 / height) * gap)], nice: false, zero: false };
+  const scale = {
+    domain: [tidy(Math.max(0, 100 - 1.25 * gap)), tidy(100 + (40 / height) * gap)],
+    nice: false,
+    zero: false,
+  };
   return { ...axis, scale, axis: { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" } };
 }
 

@@ -28,7 +28,10 @@ export function smallMultiples(panel: SweptPanel): Spec {
   const cell = (name: string, place: number): Spec => {
     const [first, last] = [place % COLUMNS === 0, place + COLUMNS >= drawn.length];
     const encoding = {
-      x: small(panel.x ?? sweptAxis(xs, xTitle, xUnit), last, { values, ...(!(first && last) && { title: null }) }),
+      x: small(panel.x ?? sweptAxis(xs, xTitle, xUnit), last, {
+        values,
+        ...(!(first && last) && { title: null }),
+      }),
       y: small(y, first, { title: null }),
     };
     const [own, others] = [true, false].map((is) => rows.filter(({ series }) => (series === name) === is));

@@ -85,10 +85,13 @@ export function levelsOf(points: readonly SweepPoint[], subject: Subject, main: 
   const some = (level: Level, test: (row: Row, point: SweepPoint) => boolean) =>
     points.some((point) => [rowAt(point, subject, level) ?? []].flat().some((row) => test(row, point)));
   const isBounded = (level: Level) =>
-    some(level, (row, { expectations = [] }) => expectations.some(({ metric }) => metric && isRowOf(metric, row)));
+    some(level, (row, { expectations = [] }) =>
+      expectations.some(({ metric }) => metric && isRowOf(metric, row)),
+    );
   const isUsual = (level: Level) => (level === null ? meanAloneHasTheory(points, subject) : level !== 0.9);
   return [null, 0.5, 0.9, 0.99, 0.999].filter(
-    (level) => level === main || isBounded(level) || (isUsual(level) && some(level, ({ value }) => value !== null)),
+    (level) =>
+      level === main || isBounded(level) || (isUsual(level) && some(level, ({ value }) => value !== null)),
   );
 }
 

@@ -43,8 +43,16 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
   const { value, unit, ciLow: low, ciHigh: high, theory = null } = row;
   const { bound, verdict } = boundOn(row, expectations) ?? {};
   return {
-    ...{ value, low, high, theory, text: value === null ? reasonText(row.missing) : measuredText(value, unit) },
-    ...(bound !== undefined && { bound: { value: bound, text: quantity(bound, unit), fails: verdict === 'fail' } }),
+    ...{
+      value,
+      low,
+      high,
+      theory,
+      text: value === null ? reasonText(row.missing) : measuredText(value, unit),
+    },
+    ...(bound !== undefined && {
+      bound: { value: bound, text: quantity(bound, unit), fails: verdict === 'fail' },
+    }),
   };
 }
 
@@ -58,9 +66,12 @@ const shown = ({ unit }: Row, value: number): number => (unit === 'ratio' ? 100 
 export const curveOf = ({ points, name }: Variant, rowAt: RowAt, series = name): SweptRow[] =>
   points.map(({ x, point }) => {
     const row = rowAt(point);
-    const [value = null, low = null, high = null, theory = null] = [row?.value, row?.ciLow, row?.ciHigh, row?.theory].map(
-      (each) => (row?.value == null || each == null ? null : shown(row, each)),
-    );
+    const [value = null, low = null, high = null, theory = null] = [
+      row?.value,
+      row?.ciLow,
+      row?.ciHigh,
+      row?.theory,
+    ].map((each) => (row?.value == null || each == null ? null : shown(row, each)));
     return { series, x, value, low, high, theory };
   });
 
@@ -88,16 +99,22 @@ export const valuesAt = (variants: readonly Variant[], rowAt: RowAt, x?: number)
     return value == null ? [] : [{ name, value }];
   });
 
-/** Describes the extremes, as in `ranges from 52 ms with hedge = always to 99 ms with hedge = never`. */
-export function rangeText(values: readonly Named[], unit: string): string {
+/** Names the extremes, as in `from 52 ms with hedge = always to 99 ms with hedge = never`. */
+export function extremesText(values: readonly Named[], unit: string): string {
   const sorted = values.toSorted((a, b) => a.value - b.value);
   const [least, most] = [sorted[0], sorted.at(-1)];
-  if (least === undefined || most === undefined) return 'could not be measured';
+  if (least === undefined || most === undefined) return 'not measurable';
   const text = ({ name, value }: Named) => `${measuredText(value, unit)}${name && ` with ${name}`}`;
-  if (least === most) return `is ${text(least)}`;
+  if (least === most) return text(least);
   if (measuredText(least.value, unit) === measuredText(most.value, unit))
-    return `is ${measuredText(least.value, unit)} in ${counted(values.length, 'variant')}`;
-  return values.length === 2 ? `is ${text(least)} and ${text(most)}` : `ranges from ${text(least)} to ${text(most)}`;
+    return `${measuredText(least.value, unit)} in ${counted(values.length, 'variant')}`;
+  return values.length === 2 ? `${text(least)} and ${text(most)}` : `from ${text(least)} to ${text(most)}`;
+}
+
+/** The extremes with a verb, to follow the name of a metric. */
+export function rangeText(values: readonly Named[], unit: string): string {
+  const text = extremesText(values, unit);
+  return `${text.startsWith('from ') ? 'ranges' : 'is'} ${text}`;
 }
 
 /** Says for which variants the bound on a metric fails. Returns `undefined` if it fails for none. */
@@ -106,7 +123,10 @@ export function failureText(variants: readonly Variant[], rowAt: RowAt): string 
     fullName,
     ...boundOn(rowAt(first!.point), first!.point.expectations),
   }));
-  const [failing, passing] = [all.filter((each) => each.verdict === 'fail'), all.filter((each) => each.verdict === 'pass')];
+  const [failing, passing] = [
+    all.filter((each) => each.verdict === 'fail'),
+    all.filter((each) => each.verdict === 'pass'),
+  ];
   const text = failing[0]?.text;
   if (text === undefined) return undefined;
   const names = (some: typeof all) => listed(some.map(({ fullName }) => fullName));

@@ -25,12 +25,21 @@ export const settingsText = (
     .map((i) => `${labelled ? `${result.parameters[i]!.label} ` : ''}${valueText(result, i, at[i])}`)
     .join(', ');
 
-/** Formats parameter values for a sentence. A value of several words describes itself, so it is only quoted. */
-export const settingsInSentence = (result: SweepResult, parameters: readonly number[], at: readonly number[]): string =>
+/** Formats parameter values for a sentence, such as `servers = 4, design “no remedy”`. */
+export const settingsInSentence = (
+  result: SweepResult,
+  parameters: readonly number[],
+  at: readonly number[],
+): string =>
   parameters
     .map((i) => {
-      const [text] = shortNames([valueText(result, i, at[i])], NAME_LENGTH);
-      return /^[a-z].* /i.test(text!) ? `“${text}”` : `${result.parameters[i]!.label} = ${text}`;
+      const parameter = result.parameters[i]!;
+      const { number = null, text = '?' } = parameter.values[at[i] ?? -1] ?? {};
+      if (number !== null && parameter.unit !== null) return setting(parameter, number);
+      const [name] = shortNames([text], NAME_LENGTH);
+      return parameter.values.some((value) => value.text.includes(' '))
+        ? `${parameter.label} “${name}”`
+        : `${parameter.label} = ${name}`;
     })
     .join(', ');
 
@@ -62,7 +71,7 @@ export function axisOf(result: SweepResult): Axis | undefined {
 export interface Variant {
   /** The values of the other parameters, or empty if there are none. Legends show it under {@link variantTitle}. */
   readonly name: string;
-  /** The name with its parameter labels, for use in a sentence: `discipline = fifo`, `“no remedy”`. */
+  /** The name with its parameter labels, for use in a sentence: `discipline = fifo`, `design “no remedy”`. */
   readonly fullName: string;
   /** The points, sorted by their position on the axis. */
   readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
@@ -82,7 +91,10 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
     group.points.push({ x, point });
   }
   const all = [...groups.values()];
-  const names = shortNames(all.map(({ at }) => settingsText(result, others, at)), NAME_LENGTH);
+  const names = shortNames(
+    all.map(({ at }) => settingsText(result, others, at)),
+    NAME_LENGTH,
+  );
   return all.map(({ points, at }, i) => ({
     name: names[i]!,
     fullName: settingsInSentence(result, others, at),

@@ -43,6 +43,8 @@ export interface SweptPanel {
   readonly width?: number;
   /** Set for further panels with the same curves, which need no labels of their own. */
   readonly isUnlabelled?: boolean;
+  /** Set if the panel is too narrow for labels beside its curves. */
+  readonly hasLegend?: boolean;
   /** The swept values of all panels, in ascending order. */
   readonly xs: readonly number[];
   readonly xTitle: string | null;
@@ -77,7 +79,7 @@ export function curvePanel(panel: SweptPanel): Spec {
   const { rows, names, legend, xs, heading, height, limits = [], width = curveWidth(names, legend) } = panel;
   const x = panel.x ?? sweptAxis(xs, panel.xTitle, panel.xUnit);
   const y = verticalAxis(panel);
-  const isLabelled = labelRoom(names, legend) > 0;
+  const isLabelled = !panel.hasLegend && labelRoom(names, legend) > 0;
   const byNames = (range: readonly string[] | undefined) => ({
     ...byName('series', names, legend, range),
     ...((isLabelled || panel.isUnlabelled) && { legend: null }),
@@ -127,7 +129,8 @@ export function limitLines(
     const [level, length] = [pixelOn(y, bound, height), textWidth(label, LABEL_SIZE)];
     const clearance = (left: number) =>
       rows.reduce((least, row) => {
-        const isNear = row.value !== null && Math.abs(pixelOn(x, row.x, width) - left - length / 2) < length / 2 + 30;
+        const isNear =
+          row.value !== null && Math.abs(pixelOn(x, row.x, width) - left - length / 2) < length / 2 + 30;
         return isNear ? Math.min(least, Math.abs(pixelOn(y, row.value, height) - level - 9)) : least;
       }, 25);
     const right = width - 4 - length;
@@ -150,7 +153,10 @@ function kneeMarks({ knee }: SweptPanel, { x, y, width, height }: Plot): Spec[] 
 }
 
 /** Names each curve beside its last point. */
-function curveLabels({ rows, names, legend, colors = SERIES }: SweptPanel, { x, y, width, height }: Plot): Spec[] {
+function curveLabels(
+  { rows, names, legend, colors = SERIES }: SweptPanel,
+  { x, y, width, height }: Plot,
+): Spec[] {
   const labels = names.flatMap((name, i) => {
     const last = rows.findLast(({ series, value }) => series === name && value !== null);
     if (last === undefined) return [];

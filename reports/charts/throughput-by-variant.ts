@@ -20,7 +20,8 @@ export const throughputByVariant: Chart<SweepResult> = {
   name: 'throughput-by-variant',
   title: 'Throughput by variant',
   question: 'Which design keeps serving requests, and which one recovers?',
-  howToRead: () => 'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.',
+  howToRead: () =>
+    'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.',
   needs: 'outcomes over time, which a sweep records only if this chart is listed under report',
   applies: ({ points }) => points.some(({ throughputOverTime = [] }) => throughputOverTime.length > 0),
   finding,
@@ -41,8 +42,13 @@ function finding(result: SweepResult): string {
   const varying = varyingParameters(result);
   const spread = (all: readonly { errors: number }[]) =>
     highest(all.map(({ errors }) => errors)) + highest(all.map(({ errors }) => 1 - errors));
-  const [client, own] = [...groupedBy(panelsOf(result), (panel) => panel.client)].sort((a, b) => spread(b[1]) - spread(a[1]))[0]!;
-  const values = own.map(({ point, errors }) => ({ name: settingsInSentence(result, varying, point.at), value: rounded(errors) }));
+  const [client, own] = [...groupedBy(panelsOf(result), (panel) => panel.client)].sort(
+    (a, b) => spread(b[1]) - spread(a[1]),
+  )[0]!;
+  const values = own.map(({ point, errors }) => ({
+    name: settingsInSentence(result, varying, point.at),
+    value: rounded(errors),
+  }));
   return `The error rate of ${client} ${rangeText(values, 'ratio')}`;
 }
 
@@ -64,28 +70,44 @@ function spec(result: SweepResult): Spec {
     const isLast = i >= drawn.length - columns;
     const axis = { title: isLast ? 'time (s)' : null, labels: isLast, tickCount: 4, grid: false };
     const x = { ...timeAxis([0, highest(rows.map(({ time_s }) => time_s)) + step], 'from_s'), axis };
-    const limits = limitsOf([point], (at) => at.rows.find((row) => row.metric === 'throughput' && row.of === client && row.operation === 'all'));
-    const top = highest([...byClient.get(client)!.map((panel) => highestRate(panel.rows)), ...limits.map(({ y }) => y)]);
+    const limits = limitsOf([point], (at) =>
+      at.rows.find((row) => row.metric === 'throughput' && row.of === client && row.operation === 'all'),
+    );
+    const top = highest([
+      ...byClient.get(client)!.map((panel) => highestRate(panel.rows)),
+      ...limits.map(({ y }) => y),
+    ]);
     const own = bars(rows, step, x, '', top);
     const encoding = own.encoding as { readonly y: Spec };
     const labels = isByClient || i % columns === 0;
-    const y = { ...encoding.y, axis: { title: i % columns === 0 ? 'per s' : null, labels, ticks: labels, tickCount: 3 } };
+    const y = {
+      ...encoding.y,
+      axis: { title: i % columns === 0 ? 'per s' : null, labels, ticks: labels, tickCount: 3 },
+    };
     const lines = wrap(settingsText(result, varying, point.at), Math.floor((width + gap - 8) / 7.4));
     return {
       title: {
-        text: isByClient && i % columns > 0 ? '' : isByClient ? lines.join(' ') : lines.slice(0, 2),
+        text: isByClient ? lines.join(' ') : lines.slice(0, 2),
         subtitle: `${isByClient ? `${client}: ` : ''}${measuredText(rounded(errors), 'ratio')} errors`,
         ...{ offset: 3, subtitlePadding: 2, limit: width + gap - 6 },
       },
       ...{ width, height },
       layer: [
         { ...own, encoding: { ...encoding, y } },
-        ...group(limits, { y: { field: 'y', type: 'quantitative' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+        ...group(limits, { y: { field: 'y', type: 'quantitative' } }, [
+          { mark: { type: 'rule', style: 'bound' } },
+        ]),
       ],
     };
   });
-  const bounded = limitsOf(result.points, (at) => at.rows.find((row) => row.metric === 'throughput' && row.operation === 'all'));
+  const bounded = limitsOf(result.points, (at) =>
+    at.rows.find((row) => row.metric === 'throughput' && row.operation === 'all'),
+  );
   const subtitle = [bounded.length > 0 && `The dashed line is the bound of ${bounded[0]!.label}.`];
   const notes = [notDrawn(all.length - drawn.length, 'more panel')];
-  return frame(result, { title: finding(result), subtitle, notes }, { columns, spacing: { column: isByClient ? 10 : GAP - 4, row: 10 }, concat });
+  return frame(
+    result,
+    { title: finding(result), subtitle, notes },
+    { columns, spacing: { column: isByClient ? 10 : GAP - 4, row: 10 }, concat },
+  );
 }

@@ -9,14 +9,9 @@ export {
   timeAxis,
   valueScale,
 } from './axes.js';
-export { boundLine, periodsOf } from './bound.js';
-export { colorIn } from './cells.js';
 export { barMarks, barTable } from './bar-table.js';
-export { cellsOf, limitsOf, measuredText, rangeText, valuesAt } from './sweep-values.js';
-export { faultBands } from './fault-bands.js';
-export { outlinedTextsAt } from './pixels.js';
-export { reasonText } from './unmeasured.js';
-export { timePanel } from './fault-bands.js';
+export { boundLine, periodsOf } from './bound.js';
+export { faultBands, timePanel } from './fault-bands.js';
 export {
   byName,
   frame,
@@ -26,9 +21,10 @@ export {
   sentences,
   stacked,
 } from './frame.js';
-export { ARROWS_LEGEND, type Latency, latencyOf, raised } from './lower-bounds.js';
 export { curves, group, has, marksLegend, metricsIn, type Row } from './marks.js';
-export { levelName } from './sweep-times.js';
+export { outlinedTextsAt } from './pixels.js';
+export { isReported, levelName } from './sweep-times.js';
+export { boundOn, cellOf, cellsOf, limitsOf, measuredText, rangeText, valuesAt } from './sweep-values.js';
 export {
   axisOf,
   parameterTitle,

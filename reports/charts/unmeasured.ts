@@ -27,7 +27,8 @@ export const isFailure = (missing: Reason | undefined): boolean =>
   missing === 'timeout' || missing === 'failed' || missing === 'not finished';
 
 /** Whether a metric is missing because it exceeds every bound. */
-export const isUnbounded = (missing: Reason | undefined): boolean => isFailure(missing) || missing === 'growing' || missing === 'off the scale';
+export const isUnbounded = (missing: Reason | undefined): boolean =>
+  isFailure(missing) || missing === 'growing' || missing === 'off the scale';
 
 /** A value on the horizontal axis. `missing` is set if the metric was not measured there. */
 export interface Place {
@@ -49,7 +50,13 @@ export function unmeasuredBands(places: readonly Place[], x: Spec, width: number
   });
   const labels = bands.map(({ x, x2, reasons }) => {
     const text = [...new Set(reasons)].slice(0, 2).map(reasonText).join(' or ');
-    return { text, x: (x + x2) / 2, y: 5, room: x2 - x, fits: textWidth(text, LABEL_SIZE) + 6 <= x2 - x };
+    return {
+      text,
+      x: (x + x2) / 2,
+      y: Math.round(0.6 * height),
+      room: x2 - x,
+      fits: textWidth(text, LABEL_SIZE) + 6 <= x2 - x,
+    };
   });
   const color = (reasons: readonly Reason[]) => (isUnbounded(reasons[0]) ? OKABE_ITO.vermillion : INK.line);
   return [
@@ -59,11 +66,11 @@ export function unmeasuredBands(places: readonly Place[], x: Spec, width: number
     ),
     ...textsAt(
       labels.filter(({ fits }) => fits),
-      { align: 'center', baseline: 'top', color: INK.soft },
+      { align: 'center', color: INK.soft },
     ),
     ...textsAt(
       labels.filter(({ fits, room }) => !fits && room >= LABEL_SIZE),
-      { align: 'right', angle: 270, color: INK.soft, limit: height - 8 },
+      { align: 'center', angle: 270, color: INK.soft, limit: 0.8 * height },
     ),
   ];
 }

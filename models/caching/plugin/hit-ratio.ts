@@ -4,19 +4,21 @@ import {
   axisOf,
   curvePanel,
   frame,
-  listed,
-  marksLegend,
+  has,
+  limitsOf,
   notDrawn,
   parameterTitle,
   SERIES,
   settingsText,
-  stacked,
   variantsOf,
   varyingParameters,
+  WIDTH,
 } from '../../../reports/charts/toolkit.js';
-import type { Chart, SweepResult } from '../../../src/plugin.js';
+import type { Chart, SweepPoint, SweepResult } from '../../../src/plugin.js';
 
 const PANELS_MAX = 6;
+/** The width of a vertical axis and the gap beside it. */
+const AXIS = 52;
 
 export const hitRatio: Chart<SweepResult> = {
   name: 'hit-ratio',
@@ -32,20 +34,34 @@ export const hitRatio: Chart<SweepResult> = {
     const { parameter, values: xs } = axisOf(result)!;
     const [panels, policies] = [namesIn(rows, 'panel'), namesIn(rows, 'series')];
     const names = policies.slice(0, SERIES.length);
-    const subtitle = [
-      ...marksLegend(rows, 'Dashed', 'Shaded'),
+    const drawn = panels.slice(0, PANELS_MAX);
+    const columns = drawn.length > 4 ? 3 : Math.min(2, drawn.length);
+    const hitAt = ({ rows }: SweepPoint) => rows.find(({ measured }) => measured === 'hit');
+    const concat = drawn.map((heading, i) =>
+      curvePanel({
+        rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),
+        limits: limitsOf(result.points, hitAt),
+        ...{ names, legend: null, title: i % columns === 0 ? 'hit ratio (%)' : '', log: false },
+        ...{
+          xs,
+          xTitle: i >= drawn.length - columns ? parameterTitle(parameter) : null,
+          xUnit: parameter.unit,
+        },
+        height: drawn.length > 2 ? 115 : 270,
+        ...(drawn.length > 1 && {
+          heading,
+          width: Math.floor((WIDTH + AXIS) / columns) - AXIS,
+          hasLegend: true,
+        }),
+      }),
+    );
+    const notes = [
+      has(rows, 'low') && 'The bands are 95 % confidence intervals.',
       notDrawn(panels.length - PANELS_MAX, 'more panel'),
       notDrawn(policies.length - names.length, 'more curve'),
     ];
-    const drawn = panels.slice(0, PANELS_MAX).map((heading) =>
-      curvePanel({
-        rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),
-        ...{ names, legend: 'policy', title: 'hit ratio (%)', log: false, height: 200 },
-        ...(panels.length > 1 && { heading }),
-        ...{ xs, xTitle: parameterTitle(parameter), xUnit: parameter.unit },
-      }),
-    );
-    return frame(result, { title: findingOf(result), subtitle }, stacked(drawn, 'shared'));
+    const body = { columns, concat, spacing: 12 };
+    return frame(result, { title: findingOf(result), subtitle: [], notes }, body);
   },
 };
 
@@ -82,8 +98,11 @@ function findingOf(result: SweepResult): string {
           (total, row) => total + (row.panel === panel && row.series === policy ? row.value : 0),
           0,
         );
-      const [first] = namesIn(rows, 'series').sort((a, b) => sum(b) - sum(a));
-      return panel === '' ? first! : `${first} for ${panel}`;
+      return namesIn(rows, 'series').sort((a, b) => sum(b) - sum(a))[0]!;
     });
-  return `Highest mean hit ratio: ${listed(best)}`;
+  const wins = (policy: string) => best.filter((each) => each === policy).length;
+  const [first] = best.toSorted((a, b) => wins(b) - wins(a));
+  if (wins(first!) === 1 && best.length > 1)
+    return `Each of the ${best.length} variants has a different best policy`;
+  return `${first} has the highest mean hit ratio${best.length > 1 ? ` in ${wins(first!)} of ${best.length} variants` : ''}`;
 }

@@ -1,20 +1,20 @@
 /** Compares stampede protections by fetches, waiting reads, and the load on the store. */
 
 import {
+  barTable,
   frame,
   highest,
-  metricsUpTo,
-  nameAxis,
   notDrawn,
-  number,
-  OKABE_ITO,
+  quantity,
+  rangeText,
   seconds,
   windowStep,
 } from '../../../reports/charts/toolkit.js';
 import type { FamilyChart, Spec, SweepResult } from '../../../src/plugin.js';
 import { sumOf } from '../../../src/plugin.js';
 import { cacheData } from './cache-data.js';
-import { cachesOf, measuredOf, type Variant } from './cache-over-time.js';
+import { type CacheVariant, measuredOf } from './cache-grid.js';
+import { cachesOf } from './cache-over-time.js';
 
 const VARIANTS_MAX = 30;
 const HOW_TO_READ =
@@ -32,7 +32,7 @@ export const stampedes: FamilyChart<SweepResult> = {
   spec,
 };
 
-function metricsOf(variant: Variant) {
+function metricsOf(variant: CacheVariant) {
   const windows = measuredOf(variant);
   const waits = sumOf(windows, ({ reads, hits }) => reads - hits);
   return {
@@ -47,34 +47,28 @@ function spec(result: SweepResult): Spec {
   const all = cachesOf(result);
   const drawn = all.slice(0, VARIANTS_MAX);
   const { store, windows } = drawn[0]!;
-  const panels = [
-    ['fetches', 'Fetches', 'in a run'],
-    ['waits', 'Reads that waited', 'in a run'],
-    ['wait', 'Mean waiting time', 'ms'],
-    [
-      'load',
-      `Peak load on ${store ?? 'the store'}`,
-      `${store === undefined ? 'fetches' : 'concurrent requests'}, worst ${seconds(windowStep(windows))}`,
-    ],
-  ] as const;
-  const names = drawn.map(({ name }) => name);
-  const hconcat = panels.map(([metric, text, subtitle], i): Spec => {
-    const values = drawn.map((variant) => metricsOf(variant)[metric]);
-    return {
-      title: { text, subtitle, frame: 'group' },
-      width: 160,
-      height: 30 * names.length,
-      data: { values: values.map((value, j) => ({ name: names[j]!, value, label: number(value) })) },
-      encoding: {
-        x: { ...metricsUpTo(highest(values), null, 1.45), field: 'value', axis: null },
-        y: nameAxis('name', names, { title: null, labels: i === 0, grid: false }),
-      },
-      layer: [
-        { mark: { type: 'bar', color: OKABE_ITO.blue, height: 16 } },
-        { mark: { type: 'text', align: 'left', dx: 4 }, encoding: { text: { field: 'label' } } },
-      ],
-    };
+  const metrics = drawn.map(metricsOf);
+  const column = (heading: string, key: keyof (typeof metrics)[number], unit = 'count') => ({
+    heading,
+    cells: metrics.map(({ [key]: value }) => ({ value, text: quantity(value, unit) })),
   });
-  const subtitle = [HOW_TO_READ, notDrawn(all.length - drawn.length, 'more design')];
-  return frame(result, { title: result.question ?? stampedes.question, subtitle }, { hconcat });
+  const columns = [
+    column('Fetches in a run', 'fetches'),
+    column('Reads that waited', 'waits'),
+    column('Mean wait', 'wait', 'ms'),
+    column(store === undefined ? 'Peak fetches' : `Peak requests at ${store}`, 'load'),
+  ];
+  const fetches = drawn.map(({ fullName: name }, i) => ({ name, value: metrics[i]!.fetches }));
+  const notes = [
+    `The peak is that of the worst ${seconds(windowStep(windows))} of a run.`,
+    notDrawn(all.length - drawn.length, 'more design'),
+  ];
+  return frame(
+    result,
+    { title: `The number of fetches ${rangeText(fetches, 'count')}`, subtitle: [], notes },
+    barTable(
+      drawn.map(({ name }) => name),
+      columns,
+    ),
+  );
 }

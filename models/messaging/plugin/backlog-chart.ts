@@ -1,12 +1,11 @@
 /** Backlog and lag of each subscription over time, compared with the fluid model. */
 
 import {
+  boundLine,
   byName,
   counted,
   curves,
-  group,
   highest,
-  INK,
   metricsIn,
   metricsUpTo,
   notDrawn,
@@ -29,8 +28,6 @@ import { type BacklogRow, backlogData } from './backlog-data.js';
 const DRAINED_SHARE = 0.02;
 /** The smallest peak that counts as a backlog. A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
-/** The chart shows a bound on the lag only if the bound is at most this multiple of the longest lag. */
-const BOUND_NEAR = 4;
 
 const PANELS = [
   ['messages', 'backlog (messages)'],
@@ -45,7 +42,7 @@ export const backlog: FamilyChart = {
     'The backlog is the number of confirmed messages that no consumer has acknowledged yet. The lag is the age of the oldest of them. Lost messages are not counted.',
   needs: 'messages published to a broker',
   dataset: backlogData,
-  applies: (data) => (backlogData.in(data) ?? []).length > 0,
+  applies: (data) => (backlogData.in(data) ?? []).some(({ messages }) => messages > 0),
   spec,
 };
 
@@ -68,23 +65,16 @@ function spec(data: ReportData): Spec {
       theory: row.theory === undefined ? null : tidy(row.theory[metric]),
     }));
     const top = highest(metricsIn(values, metric));
-    // Omit bounds that are far above the lag, because they would flatten the curve.
-    const limits = bounds
-      .filter(({ lag_s }) => metric === 'lag_s' && lag_s <= BOUND_NEAR * top)
-      .map(({ text, lag_s }) => ({ text, lag_s }));
+    const limits = metric === 'lag_s' ? bounds : [];
     const encoding = {
       x: timeAxis(span, 'time_s', i === 0 ? null : undefined),
-      y: metricsUpTo(highest([top, ...limits.map(({ lag_s }) => 1.15 * lag_s)]), title),
+      y: metricsUpTo(highest([top, ...limits.map(({ lag_s }) => 1.2 * lag_s)]), title),
       color: byName('series', drawn, null),
     };
-    const rules = group(limits, { y: { ...encoding.y, field: metric } }, [
-      { mark: { type: 'rule', strokeDash: [2, 3], strokeWidth: 1.5, color: INK.text } },
-      {
-        mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -3 },
-        encoding: { x: { value: 4 }, text: { field: 'text' } },
-      },
-    ]);
-    return timePanel(data, span, 170, i === 0, [
+    const rules = limits.flatMap(({ text, lag_s }) =>
+      boundLine({ value: lag_s, label: text, periods: periodsOf(text, rows) }, span, encoding.y),
+    );
+    return timePanel(data, span, 135, i === 0, [
       ...curves(values, encoding, { statistic: metric }),
       ...rules,
     ]);
@@ -96,12 +86,21 @@ function spec(data: ReportData): Spec {
   const failed = bounds.find(({ verdict }) => verdict === 'fail');
   const subtitle = [
     failed !== undefined && `${course}.`,
-    rows.some((row) => row.theory !== undefined) && 'Dashed lines show the prediction of the fluid model.',
+    theory.length > 0 && 'Dashed curves show what the fluid model predicts.',
     theory.length > 0 && `In the fluid model, the backlog ${describeBacklog(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];
   const title = failed === undefined ? course : `${failed.text} fails: ${failed.observed}`;
   return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
+}
+
+/** The periods in which a bound on the lag applies. */
+function periodsOf(text: string, all: readonly BacklogRow[]): Span[] {
+  const rows = all.filter(({ of }) => of === all[0]!.of);
+  const applies = (i: number) => rows[i] !== undefined && !rows[i].exempt?.includes(text);
+  const starts = rows.filter((_, i) => applies(i) && !applies(i - 1));
+  const ends = rows.filter((_, i) => applies(i) && !applies(i + 1));
+  return starts.map(({ time_s }, i) => [time_s, ends[i]!.time_s]);
 }
 
 function describeBacklog(rows: readonly BacklogRow[]): string {

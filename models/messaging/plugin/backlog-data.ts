@@ -1,11 +1,13 @@
 /** Backlog and lag of each subscription over time, compared with the fluid model where it applies. */
 
 import type { Flow } from '../../../src/analysis/toolkit.js';
-import { waitsOf } from '../../../src/analysis/toolkit.js';
+import { overAt, waitsOf } from '../../../src/analysis/toolkit.js';
 import type { Instant } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
 import type { DatasetRun } from '../../../src/plugin.js';
 import { countHolding, defineDataset, resultOf } from '../../../src/plugin.js';
+import { calmSince } from './check-delivery.js';
+import type { Lag } from './expectations.js';
 import { fluidOf } from './fluid-model.js';
 import { deliveries } from './observer.js';
 
@@ -17,6 +19,8 @@ export interface BacklogRow {
   readonly messages: number;
   readonly lag_s: number;
   readonly theory?: { readonly messages: number; readonly lag_s: number };
+  /** The `lag` expectations that do not apply at this time, as written in the scenario. */
+  readonly exempt?: readonly string[];
 }
 
 const SAMPLES = 300;
@@ -36,12 +40,26 @@ function backlogRows({ scenario, record }: DatasetRun): readonly BacklogRow[] {
     .filter(({ source, messages }) => source === undefined && messages.length > 0)
     .slice(0, FLOWS_MAX);
   const names = shown.map(({ broker, consumers }) => `${broker} → ${consumers.join(', ') || 'no consumer'}`);
+  const bounds = (scenario.expect as readonly { kind: string }[]).filter(
+    (each): each is Lag => each.kind === 'lag',
+  );
+  const calm = calmSince(record);
+  const exempt = times.map((at) =>
+    bounds
+      .filter(
+        ({ within, outsideFaults }) =>
+          (within !== undefined && at < calm + within) ||
+          (outsideFaults && faults.some((fault) => fault.from <= at && at <= overAt(fault))),
+      )
+      .map(({ text }) => text),
+  );
   return shown.flatMap((flow, i) => {
     const nth = names.slice(0, i + 1).filter((name) => name === names[i]).length;
     const theory = fluidOf(scenario, flow, faults);
     return samplesOf(flow, times).map((sample, at) => ({
       of: nth === 1 ? names[i]! : `${names[i]} (${nth})`,
       ...sample,
+      ...(exempt[at]!.length > 0 && { exempt: exempt[at]! }),
       ...(theory && { theory: theory(times[at]!) }),
     }));
   });

@@ -14,6 +14,7 @@ import {
   timePanel,
 } from '../../../reports/charts/toolkit.js';
 import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
+import { greatest, groupedBy } from '../../../src/plugin.js';
 import { deliveriesData } from './deliveries-data.js';
 
 export const deliveriesChart: FamilyChart = {
@@ -59,14 +60,19 @@ function spec(data: ReportData): Spec {
     { mark: { type: 'point', size: 30, clip: true }, encoding: { shape } },
   ]);
   const flagged = rows.filter(({ redelivered }) => redelivered).length;
-  const title = `Deliveries: ${counted(rows.length)}, of which ${counted(flagged)} flagged as redelivered`;
+  const deliveries = `${counted(rows.length)} ${rows.length === 1 ? 'delivery' : 'deliveries'}`;
+  const [busiest, own] = greatest([...groupedBy(first, ({ node }) => node!)], ([, each]) => each.length)!;
+  const title =
+    flagged > 0
+      ? `${counted(flagged)} of ${deliveries} are flagged as redelivered`
+      : `${busiest} receives ${counted(own.length)} of ${deliveries}, and none is a redelivery`;
   const subtitle = [
-    flagged > 0 && 'A cross marks a delivery that was flagged as redelivered.',
+    `Each line runs from a delivery to the consumer’s response${flagged > 0 ? '; a cross marks a redelivery' : ''}.`,
     notDrawn(count - rows.length, 'later attempt'),
   ];
   return runFrame(
     data,
     { title, subtitle, span, oneRun: true },
-    stacked([timePanel(data, span, 300, true, layers)], 'shared'),
+    stacked([timePanel(data, span, 270, true, layers)], 'shared'),
   );
 }

@@ -2,8 +2,8 @@
  * Extracts the data of the t-visibility chart from a sweep: how soon writes are visible with each setting, and at
  * what latency.
  */
-import type { Row as Drawn, Latency } from '../../../reports/charts/toolkit.js';
-import { latencyOf, percent, quantity, valueText } from '../../../reports/charts/toolkit.js';
+import type { Row as Drawn } from '../../../reports/charts/toolkit.js';
+import { isReported, quantity, valueText } from '../../../reports/charts/toolkit.js';
 import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
 
 /** One setting of the sweep. */
@@ -11,7 +11,9 @@ export interface Setting {
   readonly name: string;
   /** The share of reads that saw the write at each probe time, sorted by time since the acknowledgement. */
   readonly seen: readonly Seen[];
-  readonly costs: readonly Cost[];
+  /** The latency of each operation. */
+  readonly costs: readonly Row[];
+  readonly point: SweepPoint;
   /** Whether every read of every run saw its write. */
   readonly always: boolean;
 }
@@ -22,30 +24,25 @@ export type Seen = Drawn & {
   readonly share: number;
 };
 
-export type Cost = Drawn & Latency & { readonly operation: string };
-
 /** Candidates for the latency percentile that the chart shows. */
 const QUANTILES = [0.999, 0.99, 0.9] as const;
-const ENOUGH = 0.99;
 
 export function settingsOf(result: SweepResult): readonly Setting[] {
   const quantile = quantileOf(result);
   return result.points.flatMap((point): Setting[] => {
     const seen = point.rows.flatMap(seenIn).toSorted((a, b) => a.after_ms - b.after_ms);
     if (seen.length < 2) return [];
-    const costs = point.rows.flatMap((row) => costIn(row, quantile));
+    const costs = point.rows.filter((row) => isCost(row, quantile));
     const always = seen.every(({ share }) => share === 1);
-    return [{ name: nameOf(point, result), seen, costs, always }];
+    return [{ name: nameOf(point, result), seen, costs, always, point }];
   });
 }
 
 /** The highest percentile for which all points have a value. */
 export function quantileOf({ points }: SweepResult): number {
-  const isReported = (quantile: number) =>
-    points.every(({ rows }) =>
-      rows.some((row) => costIn(row, quantile).some(({ missing }) => missing === undefined)),
-    );
-  return QUANTILES.find(isReported) ?? 0.5;
+  const isMeasured = (quantile: number) =>
+    points.every(({ rows }) => rows.some((row) => isCost(row, quantile) && row.value !== null));
+  return QUANTILES.find(isMeasured) ?? 0.5;
 }
 
 function seenIn({ after_ms, value, ciLow: low, ciHigh: high, unit, theory }: Row): readonly Seen[] {
@@ -53,12 +50,8 @@ function seenIn({ after_ms, value, ciLow: low, ciHigh: high, unit, theory }: Row
   return [{ after_ms, share: value, low, high, theory: theory ?? null }];
 }
 
-function costIn(row: Row, quantile: number): readonly Cost[] {
-  const { metric, operation, ciLow: low, ciHigh: high, theory = null } = row;
-  const latency = latencyOf(row);
-  if (metric !== 'latency' || row.quantile !== quantile || !latency || operation === 'all') return [];
-  return [{ operation, ...latency, low, high, theory }];
-}
+const isCost = (row: Row, quantile: number): boolean =>
+  row.metric === 'latency' && row.quantile === quantile && row.operation !== 'all' && isReported(row);
 
 /** Name of a setting: `R = 1, W = 2`. Single letters become capitals. */
 const nameOf = ({ at }: SweepPoint, result: SweepResult): string =>
@@ -72,15 +65,3 @@ const nameOf = ({ at }: SweepPoint, result: SweepResult): string =>
 /** The earliest probe time as text: `immediately`, `after 3 ms`. */
 export const soonest = ({ seen: [first] }: Setting): string =>
   first!.after_ms === 0 ? 'immediately' : `after ${quantity(first!.after_ms, 'ms')}`;
-
-/** Describes the visibility of writes, as in `44 % immediately, 99 % by 50 ms`. */
-export function describeVisibility(setting: Setting): string {
-  const { seen, always } = setting;
-  if (always) return 'always visible immediately';
-  const soon = `${percent(seen[0]!.share)} ${soonest(setting)}`;
-  const enough = seen.find(({ share }) => share >= ENOUGH);
-  const last = seen.at(-1)!;
-  return enough === undefined
-    ? `${soon}, ${percent(last.share)} after ${quantity(last.after_ms, 'ms')}`
-    : `${soon}, 99 % by ${quantity(enough.after_ms, 'ms')}`;
-}

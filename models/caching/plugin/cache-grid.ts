@@ -1,0 +1,198 @@
+/** Draws the panels of the cache charts: one row per metric over time, and one column per variant. */
+
+import {
+  boundLine,
+  boundOn,
+  faultBands,
+  group,
+  highest,
+  metricsUpTo,
+  number,
+  OKABE_ITO,
+  outlinedTextsAt,
+  quantity,
+  tidy,
+  timeAxis,
+  WIDTH,
+  windowStep,
+  wrap,
+} from '../../../reports/charts/toolkit.js';
+import type { Span, Spec, SweepPoint } from '../../../src/plugin.js';
+import type { CacheOverTime } from './cache-definition.js';
+
+/** The name of the hit ratio in the rows of a result. */
+const HIT_RATIO = 'reads served from the cache';
+const [GAP, HEIGHT] = [14, 66];
+/** The axis of the store's load ends at this multiple of its capacity, so that the capacity stays visible. */
+const OVERLOAD_MAX = 5;
+
+export type CacheVariant = CacheOverTime & {
+  readonly name: string;
+  /** The name for use in a sentence. */
+  readonly fullName: string;
+  readonly expectations: NonNullable<SweepPoint['expectations']>;
+};
+type Window = CacheOverTime['windows'][number];
+
+/** Returns the time windows after the warm-up, or the last window if the warm-up covers all windows. */
+export const measuredOf = ({ windows, warmUp_s }: CacheVariant): readonly Window[] =>
+  windows.filter(({ time_s }, i) => time_s >= warmUp_s || i === windows.length - 1);
+
+export const isFailing = ({ succeeded }: Window): boolean => succeeded !== null && succeeded < 0.99;
+
+export const hitRatioOf = ({ hits, reads }: Window): number | null => (reads > 0 ? hits / reads : null);
+
+interface Metric {
+  readonly title: readonly string[];
+  readonly of: (window: Window) => number | null;
+  readonly limit?: (variant: CacheVariant) => { readonly value: number; readonly label: string } | undefined;
+  /** The end of the axis as a multiple of the limit, if higher values are cut off. */
+  readonly cutAt?: number;
+  readonly color?: string;
+}
+
+const percent = (share: number | null): number | null => (share === null ? null : tidy(100 * share));
+
+function metricsOf(variants: readonly CacheVariant[]): readonly Metric[] {
+  const { cache, store, clients } = variants[0]!;
+  const windows = variants.flatMap(measuredOf);
+  const latency = windows.some((each) => each.p99_ms === null && each.max_ms !== null) ? 'max' : 'p99';
+  const bounded =
+    (metric: string, of: string, unit: string, quantile?: number) =>
+    ({ expectations }: CacheVariant) => {
+      const { bound } =
+        boundOn({ metric, of, operation: 'all', ...(quantile && { quantile }) }, expectations) ?? {};
+      return bound === undefined
+        ? undefined
+        : { value: (unit === 'ratio' ? 100 : 1) * bound, label: `bound: ${quantity(bound, unit)}` };
+    };
+  const errors: Metric = {
+    title: ['error', 'rate (%)'],
+    of: ({ succeeded }) => percent(succeeded === null ? null : 1 - succeeded),
+    limit: bounded('errors', clients, 'ratio'),
+    color: OKABE_ITO.vermillion,
+  };
+  return [
+    {
+      title: ['hit', 'ratio (%)'],
+      of: (each) => percent(hitRatioOf(each)),
+      limit: bounded(HIT_RATIO, cache, 'ratio'),
+    },
+    store === undefined
+      ? { title: ['fetches', 'per window'], of: (each) => each.fetches }
+      : {
+          title: ['requests', `at ${store}`],
+          of: (each) => each.atStore,
+          limit: ({ storeServers }) =>
+            storeServers === null ? undefined : { value: storeServers, label: 'capacity' },
+          cutAt: OVERLOAD_MAX,
+        },
+    {
+      title: [`${latency} (ms)`],
+      of: (each) => each[`${latency}_ms`],
+      ...(latency === 'p99' && { limit: bounded('latency', clients, 'ms', 0.99) }),
+    },
+    ...(windows.some(({ succeeded }) => (succeeded ?? 1) < 1) ? [errors] : []),
+  ];
+}
+
+/** `outcomeOf` gives the line under the name of a variant. */
+export function cacheGrid(
+  variants: readonly CacheVariant[],
+  outcomeOf: (variant: CacheVariant) => string,
+): Spec {
+  const metrics = metricsOf(variants);
+  const width = Math.floor((WIDTH + GAP) / variants.length) - GAP;
+  const concat = metrics.flatMap((metric, row) => {
+    const limit = highest(variants.map((each) => metric.limit?.(each)?.value ?? 0));
+    const most = highest(
+      variants.flatMap((each) => measuredOf(each).map((window) => metric.of(window) ?? 0)),
+    );
+    const top = Math.max(1.3 * limit, Math.min(most, limit * (metric.cutAt ?? 0) || most));
+    return variants.map((variant, column): Spec => {
+      const isFirst = column === 0;
+      const axis = {
+        title: isFirst ? [...metric.title] : null,
+        labels: isFirst,
+        ticks: isFirst,
+        tickCount: 3,
+        minExtent: isFirst ? 34 : 0,
+      };
+      const y = { ...metricsUpTo(top, null, 1.06), axis };
+      const layer = layers(variant, metric, { y, top, width, isFirst, isTop: row === 0 });
+      const isLast = row === metrics.length - 1;
+      const x = {
+        title: isLast ? 'time (s)' : null,
+        labels: isLast,
+        ticks: isLast,
+        tickCount: variants.length > 1 ? 4 : 10,
+        grid: false,
+      };
+      const title = {
+        text: wrap(variant.name, Math.floor(width / 7.4)),
+        subtitle: outcomeOf(variant),
+        subtitlePadding: 2,
+        offset: 4,
+        frame: 'group',
+        limit: width + GAP - 4,
+      };
+      return {
+        width,
+        height: HEIGHT,
+        layer: withTimeAxis(layer, x),
+        ...(row === 0 && variant.name !== '' && { title }),
+      };
+    });
+  });
+  return { columns: variants.length, spacing: { column: GAP - 4, row: 8 }, concat };
+}
+
+/** Gives all layers the same time axis, because Vega-Lite rejects layers whose axes differ. */
+const withTimeAxis = (all: readonly Spec[], axis: Spec): Spec[] =>
+  all.map((layer) => {
+    const encoding = layer.encoding as { readonly x?: Spec } | undefined;
+    return encoding?.x === undefined
+      ? layer
+      : { ...layer, encoding: { ...encoding, x: { ...encoding.x, axis } } };
+  });
+
+interface Place {
+  readonly y: Spec;
+  /** The highest value that fits on the axis. */
+  readonly top: number;
+  readonly width: number;
+  readonly isFirst: boolean;
+  readonly isTop: boolean;
+}
+
+function layers(variant: CacheVariant, metric: Metric, { y, top, width, isFirst, isTop }: Place): Spec[] {
+  const windows = measuredOf(variant);
+  const step = windowStep(variant.windows);
+  const span: Span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)];
+  const faults = variant.faults.map(({ text, at_s, for_s }) => ({
+    ...{ text, kind: text.split(/[ :]/)[0]!, from_s: at_s, to_s: at_s + for_s },
+    ...{ nodes: [], affected: 0, unit: '' },
+  }));
+  const values = windows.map(metric.of);
+  const peak = highest(values.map((value) => value ?? 0));
+  // Where the values are off the scale, the line leaves the panel at its top.
+  const isOff = (i: number) => (values[i] ?? Infinity) > top;
+  const line = values.map((value, i) => ({
+    time_s: tidy(windows[i]!.time_s + step / 2),
+    value: value === null || !isOff(i) ? value : isOff(i - 1) && isOff(i + 1) ? null : 1.06 * top,
+  }));
+  const limit = metric.limit?.(variant);
+  const color = metric.color ?? OKABE_ITO.blue;
+  return [
+    ...faultBands(faults, span, isTop, { width }),
+    ...group(line, { x: timeAxis(span, 'time_s'), y: { ...y, field: 'value' } }, [
+      { mark: { type: 'line', color, point: { size: 6, color } } },
+    ]),
+    ...(limit === undefined
+      ? []
+      : boundLine({ value: limit.value, label: isFirst ? limit.label : '' }, span, y)),
+    ...outlinedTextsAt(peak > top ? [{ text: `peak: ${number(peak)}`, x: width - 4, y: 9 }] : [], {
+      align: 'right',
+    }),
+  ];
+}
