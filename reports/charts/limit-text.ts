@@ -33,7 +33,7 @@ export const detailTexts = (result: LimitResult): readonly string[] =>
   [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
 
 /** Describes the lowest tested load above the limit that fails the SLO. */
-function beyondText(result: LimitResult): string | undefined {
+export function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
   const { answer, nextCheaper, steps } = result;
   const failing = lastSteps(result).find(
@@ -81,7 +81,7 @@ export const afterText = ({ after, within_s }: Overload): string =>
       ? after
       : 'recovery unknown';
 
-function needsText(result: LimitResult): string | undefined {
+export function needsText(result: LimitResult): string | undefined {
   if (result.needs === undefined) return undefined;
   const { name, load, group, count, most } = result.needs;
   const what = `${loadText(result, load)} (${name ?? 'the load in the file'})`;

@@ -19,7 +19,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
-import { foretellIn } from '../../support/foretell.js';
+import { verboseForetellIn } from '../../support/foretell.js';
 
 const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-sweep-'));
@@ -40,7 +40,7 @@ sweep: { clients.users.arrivals: [poisson(100/s), poisson(200/s)] }
 `,
 );
 
-const foretell = foretellIn(DIR);
+const foretell = verboseForetellIn(DIR);
 
 const GRID = [
   ...['sweep', 'queue.yaml', '--json', '--no-report'],

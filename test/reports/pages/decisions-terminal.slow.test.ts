@@ -22,7 +22,7 @@ import {
 } from './fixture-sweeps.js';
 import { emptyRun } from './fixtures.js';
 
-const plain = { width: 80, color: false };
+const plain = { width: 80, color: false, verbose: true };
 
 /** A run with one client group and `count` stations behind it. */
 function stations(count: number, upTo = 1): ReportData {
@@ -59,7 +59,10 @@ function stations(count: number, upTo = 1): ReportData {
   return { ...empty, theories, result: { ...empty.result, scenario, verdict, reasons: [], rows } };
 }
 
-const shown: readonly (readonly [string, (options: { width: number; color: boolean }) => string])[] = [
+const shown: readonly (readonly [
+  string,
+  (options: { width: number; color: boolean; verbose: boolean }) => string,
+])[] = [
   ['sweep', (options) => sweepSummary(hockeyStick(), options)],
   ['sweep-of-two', (options) => sweepSummary(grid(), options)],
   ['sweep-judged', (options) => sweepSummary(guaranteesSweep(), options)],
@@ -94,13 +97,13 @@ const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
 for (const [name, print] of all) {
   test(`${name}: fits the width, has no trailing spaces, and has the same text in colour`, () => {
     for (let width = 40; width <= 120; width += effort(40, 8)) {
-      const text = print({ width, color: false });
+      const text = print({ width, color: false, verbose: true });
       for (const line of text.split('\n'))
         if (!line.startsWith('report') && !line.includes('foretell run'))
           expect(line.length, line).toBeLessThanOrEqual(width);
       expect(text).not.toMatch(/ \n|NaN|Infinity|undefined|null/);
       expect(text.endsWith('\n')).toBe(true);
-      expect(print({ width, color: true }).replace(escapes, '')).toBe(text);
+      expect(print({ width, color: true, verbose: true }).replace(escapes, '')).toBe(text);
     }
   });
 }

@@ -106,15 +106,15 @@ function failing(): ReportData {
 const passing = () => reported(scenario([available]), [record('7', many(100))], 0);
 const golden = (name: string) => `../../golden/${name}`;
 
-describe('terminal summary', () => {
+describe('the verbose terminal output', () => {
   test('of a failure fits in 80 columns and matches its golden file', async () => {
-    await expect(summary(failing(), { width: 80, color: false })).toMatchFileSnapshot(
+    await expect(summary(failing(), { width: 80, color: false, verbose: true })).toMatchFileSnapshot(
       golden('summary-fail.txt'),
     );
   });
 
-  test('of a success is short', async () => {
-    await expect(summary(passing(), { width: 80, color: false })).toMatchFileSnapshot(
+  test('of a success matches its golden file', async () => {
+    await expect(summary(passing(), { width: 80, color: false, verbose: true })).toMatchFileSnapshot(
       golden('summary-pass.txt'),
     );
   });
@@ -122,8 +122,8 @@ describe('terminal summary', () => {
   test('says the same with colour and without', () => {
     const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
     for (const result of [failing(), passing()]) {
-      const colored = summary(result, { width: 80, color: true });
-      const plain = summary(result, { width: 80, color: false });
+      const colored = summary(result, { width: 80, color: true, verbose: true });
+      const plain = summary(result, { width: 80, color: false, verbose: true });
       expect(colored).not.toBe(plain);
       expect(colored.replace(escapes, '')).toBe(plain);
       expect(plain).not.toMatch(escapes);
@@ -138,12 +138,12 @@ describe('terminal summary', () => {
     for (let width = 40; width <= 132; width += 4)
       // A command is never broken, so that it can be copied.
       for (const result of results)
-        for (const line of summary(result, { width, color: false }).split('\n'))
+        for (const line of summary(result, { width, color: false, verbose: true }).split('\n'))
           if (!line.includes('Replay:')) expect(line.length).toBeLessThanOrEqual(width);
   });
 
   test('has no trailing spaces', () => {
-    expect(summary(failing(), { width: 80, color: false })).not.toMatch(/ \n/);
+    expect(summary(failing(), { width: 80, color: false, verbose: true })).not.toMatch(/ \n/);
   });
 });
 
@@ -163,7 +163,7 @@ describe('text', () => {
   });
 });
 
-const plain = { width: 80, color: false };
+const plain = { width: 80, color: false, verbose: true };
 
 test('command-line settings are shown next to the question', () => {
   const { result, ...rest } = passing();

@@ -1,6 +1,5 @@
-/** Prepares a result for the page: the graph's layout, the report's blocks and the charts' specifications. */
+/** Prepares a result for the page: the answer, the report's blocks and the charts' specifications. */
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
-import { sceneOf } from '../../../../reports/charts/system/scene.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
@@ -11,9 +10,8 @@ import type { Metrics, Picture } from '../messages.js';
 
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  const layout = sceneOf(report.diagram!, { aspect: 1 });
   if (stage === 'preview')
-    return { kind: 'metrics', stage, report: brief(report), layout, blocks: [], charts: [] };
+    return { kind: 'metrics', stage, report: brief(report), overview: undefined, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -24,8 +22,8 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
-  const { blocks } = composePage(report, { charts: [], missing: [] });
-  return { kind: 'metrics', stage, report, layout, blocks, charts };
+  const { overview, blocks } = composePage(report, { charts: [], missing: [] });
+  return { kind: 'metrics', stage, report, overview, blocks, charts };
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */
@@ -40,10 +38,19 @@ const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData
 });
 
 const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
-  drawn.map(({ name, title, question, howToRead, spec }) => ({
-    name,
-    title,
-    question,
-    howToRead: howToRead(data),
-    spec: spec(data),
-  }));
+  drawn.map(({ name, title, question, howToRead, spec: specOf }) => {
+    const spec = specOf(data);
+    const { title: drawnTitle, usermeta } = spec as {
+      title?: { text: string[] };
+      usermeta?: { notes: string[] };
+    };
+    const notes = [howToRead(data), ...(usermeta?.notes ?? [])].join(' ');
+    return {
+      name,
+      title,
+      question,
+      finding: [drawnTitle?.text ?? question].flat().join(' '),
+      howToRead: notes,
+      spec,
+    };
+  });

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { foretellIn } from '../../../support/foretell.js';
+import { verboseForetellIn } from '../../../support/foretell.js';
 import { pointOf } from '../../../support/small-scenario.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-queue-'));
@@ -13,7 +13,7 @@ test('the examples are valid, and print and write their deliveries', () => {
   const guide = readFileSync(new URL('../../../../docs/how-to/queues.md', import.meta.url), 'utf8');
   const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text], i) => {
     writeFileSync(join(folder, `example-${i}.yaml`), text!);
-    return foretellIn(folder)('run', `example-${i}.yaml`, '--jobs', '1', '--no-report');
+    return verboseForetellIn(folder)('run', `example-${i}.yaml`, '--jobs', '1', '--no-report');
   });
   expect(ran.map(({ status }) => status)).toEqual([0, 0, 0]);
   expect(ran[2]!.stdout.replace(/\s+/g, ' ')).toContain('Delivered at 1.002, 2.002, 4.002, 6.002 s.');
