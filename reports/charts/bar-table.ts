@@ -41,19 +41,22 @@ interface Box {
   readonly rowHeight: number;
 }
 
-/** `slots` is the number of columns for which room is left, so that tables below each other are aligned. */
+/**
+ * `slots` is the number of columns for which room is left, so that tables below each other are aligned. `total` is the
+ * width of the table.
+ */
 export function barTable(
   names: readonly string[],
   columns: readonly BarColumn[],
-  slots = columns.length,
+  { slots = columns.length, total = WIDTH } = {},
 ): Spec {
   const labels = names.map((name) => twoLines(name, NAME_LENGTH));
   const left = Math.ceil(widestOf(labels.flat())) + GAP;
-  const width = Math.floor((WIDTH + GAP - left) / slots) - GAP;
+  const width = Math.floor((total + GAP - left) / slots) - GAP;
   const headings = columns.map(({ heading }) => twoLines(heading, Math.floor(width / 7.6)));
   const hasBound = columns.some(({ cells }) => cells.some(({ bound }) => bound !== undefined));
   const top = LINE * (highest(headings.map(({ length }) => length)) + Number(hasBound)) + 6;
-  const rowHeight = labels.some(({ length }) => length > 1) ? 36 : 28;
+  const rowHeight = labels.some(({ length }) => length > 1) ? 34 : names.length > 6 ? 20 : 28;
   const bottom = top + rowHeight * names.length;
   const boxes = columns.map((_, i): Box => ({ left: left + i * (width + GAP), width, top, rowHeight }));
   const lines = (texts: readonly string[], x: number, y: number) =>
@@ -61,7 +64,7 @@ export function barTable(
   const footers = columns.flatMap(({ footer = [] }, i) => lines(footer, boxes[i]!.left, bottom + 5));
   const layer = [
     ...atPixels(
-      [...names, ''].map((_, i) => ({ x: 0, x2: WIDTH, y: top + i * rowHeight })),
+      [...names, ''].map((_, i) => ({ x: 0, x2: total, y: top + i * rowHeight })),
       { type: 'rule', color: INK.grid },
     ),
     ...textsAt(
@@ -75,7 +78,7 @@ export function barTable(
     ...textsAt(footers, { color: INK.soft }),
   ];
   return {
-    width: WIDTH,
+    width: total,
     height: highest([bottom, ...footers.map(({ y }) => y + 8)]),
     view: { stroke: null },
     layer,
@@ -114,7 +117,7 @@ function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box
       : [{ bound: bound.value, x: pixel(bound.value), y: y - rowHeight / 2, y2: y + rowHeight / 2 }],
   );
   const texts = [...new Set(cells.flatMap(({ bound }) => bound?.text ?? []))];
-  const label = short(`bound: ${texts.join(', ')}`, Math.floor(width / 6));
+  const label = short(`bound ${texts.join(', ')}`, Math.floor(width / 6));
   const half = textWidth(label, LABEL_SIZE) / 2;
   const labelX = Math.max(left, Math.min((bounds[0]?.x ?? 0) - half, left + width - 2 * half));
   return [

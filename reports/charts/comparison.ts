@@ -135,7 +135,7 @@ function spec(result: ComparisonResult): Spec {
   const slots = columns.length === 4 ? 2 : Math.min(COLUMNS, columns.length);
   const tables = [columns.slice(0, slots), columns.slice(slots)]
     .filter(({ length }) => length > 0)
-    .map((own) => barTable(names, own, slots));
+    .map((own) => barTable(names, own, { slots }));
   const hasInterval = rows.some(({ ciLow }) => ciLow !== null);
   return frame(
     result,

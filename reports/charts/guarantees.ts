@@ -129,6 +129,7 @@ interface Table {
 function mergedCell(all: readonly (InformationalResult | undefined)[], letters: readonly string[]) {
   const found = FINDINGS.find((each) => all.some((one) => one?.finding === each)) ?? 'not checked';
   if (found !== 'fail') return { found };
+  if (all.length > 1 && all.every((one) => one?.finding === 'fail')) return { found, text: 'all' };
   if (all.length > 1) return { found, text: letters.filter((_, i) => all[i]?.finding === 'fail').join(' ') };
   const [seed] = all[0]!.seeds;
   return seed === undefined ? { found } : { found, text: `${SIGNS.fail} seed ${seed}` };

@@ -32,7 +32,7 @@ import {
 } from './sweep-variants.js';
 import { curvePanel } from './swept-panel.js';
 import { capital, quantity } from './text.js';
-import { SERIES } from './theme.js';
+import { SERIES, WIDTH } from './theme.js';
 
 const PANELS_MAX = 3;
 const VARIANTS_MAX = 30;
@@ -144,7 +144,7 @@ function spec(result: SweepResult): Spec {
   const barred = axis === undefined ? variants : flat;
   const columns = metrics.map(
     (metric): BarColumn => ({
-      heading: `${nameOf(metric, metrics)}${axis === undefined ? '' : `, for any ${axis.parameter.label}`}`,
+      heading: `${nameOf(metric, metrics)}${axis === undefined ? '' : `, independent of ${axis.parameter.label}`}`,
       cells: cellsOf(barred, at(metric)),
     }),
   );
@@ -159,6 +159,7 @@ function spec(result: SweepResult): Spec {
           barTable(
             barred.map(({ name }) => name),
             columns,
+            axis === undefined ? {} : { total: WIDTH },
           ),
         ]),
   ];

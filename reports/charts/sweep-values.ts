@@ -41,7 +41,8 @@ export const measuredText = (value: number, unit: string): string =>
 export function cellOf(row: Row | undefined, expectations?: readonly ExpectationResult[]): BarCell {
   if (row === undefined) return { value: null, text: '–' };
   const { value, unit, ciLow: low, ciHigh: high, theory = null } = row;
-  const { bound, verdict } = boundOn(row, expectations) ?? {};
+  const { bound, verdict, metric } = boundOn(row, expectations) ?? {};
+  const sign = metric?.better === 'higher' && isRowOf(metric, row) ? '>' : '<';
   return {
     ...{
       value,
@@ -51,7 +52,7 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
       text: value === null ? reasonText(row.missing) : measuredText(value, unit),
     },
     ...(bound !== undefined && {
-      bound: { value: bound, text: quantity(bound, unit), fails: verdict === 'fail' },
+      bound: { value: bound, text: `${sign} ${quantity(bound, unit)}`, fails: verdict === 'fail' },
     }),
   };
 }

@@ -35,7 +35,7 @@ export const hitRatio: Chart<SweepResult> = {
     const [panels, policies] = [namesIn(rows, 'panel'), namesIn(rows, 'series')];
     const names = policies.slice(0, SERIES.length);
     const drawn = panels.slice(0, PANELS_MAX);
-    const columns = drawn.length > 4 ? 3 : Math.min(2, drawn.length);
+    const columns = drawn.length === 4 ? 2 : Math.min(3, drawn.length);
     const hitAt = ({ rows }: SweepPoint) => rows.find(({ measured }) => measured === 'hit');
     const concat = drawn.map((heading, i) =>
       curvePanel({
@@ -47,7 +47,7 @@ export const hitRatio: Chart<SweepResult> = {
           xTitle: i >= drawn.length - columns ? parameterTitle(parameter) : null,
           xUnit: parameter.unit,
         },
-        height: drawn.length > 2 ? 115 : 270,
+        height: drawn.length > 3 ? 115 : 230,
         ...(drawn.length > 1 && {
           heading,
           width: Math.floor((WIDTH + AXIS) / columns) - AXIS,

@@ -115,6 +115,7 @@ function spec(result: SweepResult): Spec {
           barTable(
             drawn.map(({ name }) => name),
             columns,
+            { total: WIDTH },
           ),
         ];
   const subtitle = [hasTheory(settings) && 'Dashed curves and diamonds show what theory predicts.'];
@@ -150,7 +151,7 @@ function seenPanel(drawn: readonly Curve[]): Spec {
   return curvePanel({
     ...{ rows, names: drawn.map(({ name }) => name), colors: drawn.map(({ color }) => color) },
     // All curves end near 100 %, so labels at their ends could not be told apart.
-    ...{ legend: null, hasLegend: true, width: WIDTH, height: 170 },
-    ...{ title: 'reads that see the write (%)', log: false, x, xs, xTitle, xUnit: 'ms' },
+    ...{ legend: null, hasLegend: true, width: WIDTH, height: 150 },
+    ...{ title: 'reads that see it (%)', log: false, x, xs, xTitle, xUnit: 'ms' },
   });
 }

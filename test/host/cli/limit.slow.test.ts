@@ -48,7 +48,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expect(within_s).toBeGreaterThan(drain);
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
-  expect(files.get('charts/limit.svg')).toMatch(/Resources at the limit.*recovers within/s);
+  expect(files.get('charts/limit.svg')).toMatch(/recovers within.*Utilisation.*at the limit/s);
   expect(files.get('report.md')).toContain('**Bottleneck:**');
 });
 

@@ -81,7 +81,7 @@ describe('comparison', () => {
     ],
   });
 
-  test('the title says which design is lower, with both values and the interval', () => {
+  test('the title says which design is lower, with both values', () => {
     expect(
       title(
         one('ms', [
@@ -90,9 +90,7 @@ describe('comparison', () => {
           [25, 13],
         ]),
       ),
-    ).toMatch(
-      /^B, one queue, has the lower p99 latency of users: 12\.3 ms versus 25 ms, a difference of −12\.7 ms \(95 % interval −[\d.]+ to −[\d.]+ ms\)$/,
-    );
+    ).toMatch(/^B lowers the p99 latency of users from 25 ms to 12\.3 ms$/);
     expect(
       title(
         one('ms', [
@@ -101,7 +99,7 @@ describe('comparison', () => {
           [13, 25],
         ]),
       ),
-    ).toMatch(/^B, one queue, has the higher p99 .* difference of \+12\.7 ms/);
+    ).toMatch(/^B raises the p99 latency of users from 12\.3 ms to 25 ms$/);
   });
 
   test('the title states no difference that the data does not show', () => {
@@ -117,7 +115,7 @@ describe('comparison', () => {
     expect(title(one('ms', [[20, 400]]))).toBe(
       'The p99 latency of users is 20 ms in A and 400 ms in B, with too few runs to determine whether they differ',
     );
-    expect(texts(comparisonChart.spec(one('ms', [[20, 400]])))).toContain('+380 ms: no interval');
+    expect(texts(comparisonChart.spec(one('ms', [[20, 400]])))).toContain('too few runs to compare');
     expect(comparisonChart.applies(tooFewCompared())).toBe(false);
   });
 
@@ -129,9 +127,11 @@ describe('comparison', () => {
         [0, 4],
       ]),
     );
-    expect(texts(spec)).toContain('+5 ms: B is higher');
-    expect(JSON.stringify(spec)).not.toContain('"low":');
-    expect(JSON.stringify(comparisonChart.spec(comparison()))).toContain('"low":');
+    expect(texts(spec)).toContain('B is higher: +5 ms');
+    expect(texts(spec)).toContainEqual(expect.stringMatching(/^\(\+[\d.]+ to \+[\d.]+ ms\)$/));
+    expect(texts(comparisonChart.spec(comparison()))).toContainEqual(
+      expect.stringMatching(/^B is \d+ % lower$/),
+    );
   });
 
   test('pairs are counted', () => {
@@ -145,7 +145,9 @@ describe('comparison', () => {
           ]),
         ),
       ),
-    ).toContain('Of 3 pairs of runs with the same seed, B is lower in 2 and higher in 1.');
+    ).toContain(
+      'Of 3 pairs of runs with the same seed, B has the lower p99 latency of users in 2 and the higher in 1.',
+    );
   });
 
   test('nonzero differences have a sign, and a shared unit appears once', () => {
@@ -226,35 +228,31 @@ describe('sizing', () => {
     ],
   });
 
-  test('the title gives the value and its confidence, and the subtitle why the next cheaper value fails', () => {
+  test('the title gives the value, and a note says why the next cheaper value fails', () => {
     const spec = sizingChart.spec(sizing());
-    expect(titleOf(spec)).toBe(
-      'The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
-    );
+    expect(titleOf(spec)).toBe('desk servers = 4 is the smallest value that meets p99(users) < 90ms');
     expect(subtitleOf(spec)).toContain(
       '3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms), 99.93 % confidence.',
     );
     expect(texts(spec)).toEqual(
-      expect.arrayContaining(['4 chosen: 51.1 ms', '3 fails: 99.3 ms', 'SLO: p99(users) < 90ms']),
+      expect.arrayContaining(['4 passes: 51.1 ms', '3 fails: 99.3 ms', 'SLO: p99(users) < 90ms']),
     );
   });
 
-  test('values whose backlog grows are arrows at the top, above the bound', () => {
+  test('values whose backlog grows are shaded, and have no mark', () => {
     const spec = sizingChart.spec(growing());
-    expect(texts(spec)).toContain('3 fails: the backlog grows');
-    expect(subtitleOf(spec)).toContain(
-      'An arrow at the top means that the backlog grows without bound, and so does the metric.',
-    );
-    expect(subtitleOf(spec)).not.toContain('Not shown');
+    expect(texts(spec)).toContain('backlog grows');
+    expect(texts(spec)).not.toContain('fails');
+    expect(texts(sizingChart.spec(sizing()))).toContain('fails');
   });
 
-  test('if no value meets the SLO, the chart names the closest value and the unmeasured ones', () => {
+  test('if no value meets the SLO, the chart says so and chooses none', () => {
     const spec = sizingChart.spec(sizingWithoutAnswer());
-    expect(titleOf(spec)).toBe(
-      'None of the 5 values tested is shown to meet p99(users) < 20ms; the closest result is 45.6 ms at desk servers = 16',
+    expect(titleOf(spec)).toBe('No tested value of desk servers is shown to meet p99(users) < 20ms');
+    expect(texts(spec)).not.toContain('ring');
+    expect(sizingChart.finding!(sizingWithoutAnswer())).toContain(
+      'the closest result is 45.6 ms at desk servers = 16',
     );
-    expect(subtitleOf(spec)).toContain('Not shown: 2 (too few operations).');
-    expect(sizingChart.howToRead(sizingWithoutAnswer())).not.toContain('chosen');
   });
 
   test('the next cheaper value may be undecided, or there may be none', () => {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { kneeOf } from '../../../reports/charts/knee.js';
 import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
+import { dodged } from '../../../reports/charts/pixels.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import {
   curve,
@@ -30,9 +31,7 @@ test('the title says at which load the latency doubles and how high it gets', ()
         [40, 500],
       ]),
     ),
-  ).toBe(
-    'The p99 latency of users doubles at arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
-  );
+  ).toBe('The p99 latency of users doubles at arrivals ≈ 25 per s and reaches 500 ms at 40 per s');
 });
 
 test('with the number of servers on the axis, the knee is in the opposite direction', () => {
@@ -48,7 +47,7 @@ test('with the number of servers on the axis, the knee is in the opposite direct
         'count',
       ),
     ),
-  ).toBe('The p99 latency of users doubles at servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
+  ).toBe('The p99 latency of users doubles at servers ≈ 3 and reaches 900 ms at 1');
 });
 
 test('a latency that never doubles is described as steady, and a single point by its value', () => {
@@ -57,24 +56,26 @@ test('a latency that never doubles is described as steady, and a single point by
     [20, 60],
   ] as const;
   expect(title(curve(flat))).toBe(
-    'The p99 latency of users stays between 50 and 60 ms over the whole sweep, from arrivals = 10 per s to 20 per s',
+    'The p99 latency of users stays within 50 to 60 ms up to arrivals = 20 per s',
   );
   expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
 });
 
 test('two designs are compared at a load at which neither is saturated', () => {
   expect(title(pooling())).toMatch(
-    /^At users arrivals = 380 per s, the p99 response time of desk is [\d,]+ ms with queues one for all and [\d,]+ ms with queues one each$/,
+    /^At users arrivals = 380 per s, the p99 response time of desk is [\d,]+ ms with queues “one for all” and [\d,]+ ms with queues “one each”$/,
   );
 });
 
 test('omitted data is mentioned', () => {
   const spec = latencyAgainstLoad.spec(grid());
   expect(subtitleOf(spec)).toContain('1 run produced no result. Not run: 1 of 72 points.');
-  expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
-  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
-    'There were too few operations to measure p99.9 at 1 of 3 points.',
+  expect(subtitleOf(spec)).toContain('Hollow points have saturated servers.');
+  const few = latencyAgainstLoad.spec(
+    hockeyStick({ loads: [50, 80], upTo: (load) => (load < 60 ? 0.9 : 1) }),
   );
+  expect(subtitleOf(few)).toContain('The p99 cannot be measured where there are too few operations.');
+  expect(texts(few)).toContain('too few samples');
   const none = curve([
     [1, 0],
     [2, 1],
@@ -111,9 +112,9 @@ test('a line never connects across points without a value', () => {
 });
 
 test('theory is drawn only where it exists', () => {
-  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('Dashed: the value that theory');
+  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('dashed curves show what theory');
   const without = latencyAgainstLoad.spec(hockeyStick({ theory: false }));
-  expect(texts(without).join(' ')).not.toContain('Dashed');
+  expect(texts(without).join(' ')).not.toContain('dashed curves');
 });
 
 test('the knee is where a metric has doubled from its minimum, regardless of other points', () => {
@@ -135,15 +136,13 @@ test('the limit of an expectation is drawn, and the title says where it is excee
   ]);
   const limits = [{ client: 'users', limit_ms: 150 }];
   const spec = latencyAgainstLoad.spec({ ...rising, limits });
-  expect(titleOf(spec)).toBe(
-    'The p99 latency of users stays between 80 and 155 ms over the whole sweep, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
-  );
-  expect(texts(spec)).toContain('limit of p99: 150 ms');
-  expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
-  // A limit far above the data is not drawn, because it would flatten the curve.
+  expect(titleOf(spec)).toBe('The p99 latency of users exceeds its bound of 150 ms at arrivals = 30 per s');
+  expect(texts(spec)).toContain('bound on p99: 150 ms');
+  expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('bound on p99: 150 ms');
+  // A bound far above the data is drawn too.
   const far = latencyAgainstLoad.spec({ ...rising, limits: [{ client: 'users', limit_ms: 10_000 }] });
-  expect(titleOf(far)).toContain('within the limit of 10');
-  expect(texts(far).join(' ')).not.toContain('limit of p99');
+  expect(titleOf(far)).not.toContain('exceeds');
+  expect(texts(far)).toContain('bound on p99: 10,000 ms');
 });
 
 test('points whose runs are too short may hide a knee', () => {
@@ -156,9 +155,9 @@ test('points whose runs are too short may hide a knee', () => {
     ...each,
     rows: each.rows.map((row) => (row.value === null ? { ...row, missing: 'too short' as const } : row)),
   }));
-  expect(title({ ...result, points: short })).toMatch(
-    /; at 1 of 3 values, the runs were too short to measure it$/,
-  );
+  const spec = latencyAgainstLoad.spec({ ...result, points: short });
+  expect(titleOf(spec)).toMatch(/up to arrivals = 20 per s$/);
+  expect(texts(spec)).toContain('run too short');
 });
 
 test('stations that queue are drawn, and resources without a limit are not', () => {
@@ -177,13 +176,16 @@ test('stations that queue are drawn, and resources without a limit are not', () 
   };
   const loads = [10, 20];
   const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
-  const labels = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('response time '));
+  const labels = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('Response time '));
   expect(new Set(labels)).toEqual(
-    new Set([
-      'response time of front',
-      'response time of cache',
-      'response time of shards',
-      'response time (ms)',
-    ]),
+    new Set(['Response time of front', 'Response time of cache', 'Response time of shards']),
   );
+});
+
+test('each curve is named beside its end, and the names do not overlap', () => {
+  const labels = dodged([{ y: 100 }, { y: 99 }, { y: 98 }, { y: 10 }], 100);
+  expect(labels.map(({ y }) => y)).toEqual([10, 72, 86, 100]);
+  const spec = JSON.stringify(latencyAgainstLoad.spec(pooling()));
+  expect(spec).toContain('"text":"one for all"');
+  expect(spec).not.toContain('"legend":{"title"');
 });

@@ -9,10 +9,10 @@ test('each measure that varies has a panel with its theory, and the title descri
   const result = placement();
   const spec = measuresByValue.spec(result);
   expect(titleOf(spec)).toBe(
-    'At points = 100, the standard error of the loads: 1 % with algorithm jump and 10 % with algorithm ring',
+    'Standard error of the loads at points = 100: 1 % with algorithm = jump and 10 % with algorithm = ring',
   );
   expect((spec.vconcat as unknown[]).length).toBe(2);
-  expect(subtitleOf(spec)).toContain('Dashed: the value that theory');
+  expect(subtitleOf(spec)).toContain('dashed curves show what theory');
   expect(subtitleOf(spec)).toContain('Not shown: 1 more metric');
   expect(measuresByValue.howToRead(result)).toContain('The x axis shows points');
 });
@@ -20,9 +20,9 @@ test('each measure that varies has a panel with its theory, and the title descri
 test('measures of variants that differ only in non-numeric values have a line each', () => {
   const result = placement({ points: [100] });
   const spec = measuresByValue.spec(result);
-  expect(subtitleOf(spec)).toContain('Vertical strokes: the value that theory');
+  expect(subtitleOf(spec)).toContain('Diamonds show what theory');
   expect(titleOf(spec)).toBe(
-    'Standard error of the loads: 1 % with algorithm jump and 10 % with algorithm ring',
+    'Standard error of the loads: 1 % with algorithm = jump and 10 % with algorithm = ring',
   );
 });
 
@@ -30,7 +30,7 @@ test('a measure without samples is not drawn', () => {
   expect(measuresByValue.applies(hockeyStick())).toBe(false);
 });
 
-test('a single measure keeps the overall title, with its own name on the axis', () => {
+test('a single measure keeps the overall title, and is named in its panel', () => {
   const result = placement();
   const alone = {
     ...result,
@@ -39,7 +39,7 @@ test('a single measure keeps the overall title, with its own name on the axis', 
   for (const one of [alone, { ...alone, points: alone.points.filter(({ at }) => at[1] === 0) }]) {
     const spec = measuresByValue.spec(one);
     expect(titleOf(spec)).toMatch(/standard error of the loads/i);
-    expect(JSON.stringify(spec)).toContain('standard error of the loads (%)');
+    expect(JSON.stringify({ ...spec, title: '' })).toMatch(/standard error of the loads/i);
   }
 });
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { placement } from '../pages/fixture-placement.js';
-import { subtitleOf } from './contract.js';
+import { subtitleOf, texts } from './contract.js';
 
 type Panel = Record<string, unknown> & {
   readonly title?: string | { readonly text: string };
@@ -46,20 +46,19 @@ test('negative control: curves share one panel if there are enough colours', () 
   expect(measuresByValue.howToRead(result)).toContain('each line one variant');
 });
 
-test('among many variants, those that are constant along the axis are marks below the curves', () => {
+test('among many variants, those that are constant along the axis are bars below the curves', () => {
   const panels = panelsOf(placement({ algorithms: MANY }));
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
-    'Standard error of the loads, independent of points',
     'Keys on the fullest member relative to the mean',
-    'Keys on the fullest member relative to the mean, independent of points',
+    undefined,
   ]);
   const named = (panel: Panel) => MANY.filter((name) => JSON.stringify(panel).includes(`"${name}"`));
   expect(named(panels[0]!)).toEqual(['ring']);
-  expect(named(panels[1]!)).toEqual(MANY.slice(1));
+  expect(named(panels[2]!)).toEqual(MANY.slice(1));
 });
 
-test('a metric that varies by less than its intervals is not drawn, unless it is the only one', () => {
+test('a metric that varies by less than its intervals is not drawn', () => {
   const noise = (width: number): SweepResult => {
     const result = placement();
     return {
@@ -78,7 +77,7 @@ test('a metric that varies by less than its intervals is not drawn, unless it is
   expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not shown: 1 more metric.');
 });
 
-test('a variant without values for a metric has no line in its panel', () => {
+test('a variant without values for a metric has no bar in its column', () => {
   const result = placement({ points: [100], algorithms: ['ring', 'jump', 'maglev'] });
   const without = {
     ...result,
@@ -89,11 +88,6 @@ test('a variant without values for a metric has no line in its panel', () => {
       ),
     })),
   };
-  const lines = panelsOf(without).map((panel) =>
-    ['ring', 'jump', 'maglev'].filter((name) => JSON.stringify(panel).includes(`"${name}"`)),
-  );
-  expect(lines).toEqual([
-    ['ring', 'jump', 'maglev'],
-    ['ring', 'maglev'],
-  ]);
+  const dashes = (sweep: SweepResult) => texts(measuresByValue.spec(sweep)).filter((text) => text === '–');
+  expect([dashes(without).length, dashes(result).length]).toEqual([1, 0]);
 });

@@ -182,11 +182,8 @@ test('guarantees: the title counts the variants for which all of them hold, and 
   const spec = guarantees.spec(guaranteesSweep());
   expect(titleOf(spec)).toBe('All 3 guarantees hold for 1 of 3 variants for every condition: consensus');
   const labels = texts(spec);
-  expect(labels.filter((text) => text === 'seed 3').length).toBe(2 * 3); // each cell appears in the colour layer and in the text layer
-  expect(labels).toEqual(
-    expect.arrayContaining(['condition: healthy', 'condition: partition', 'pass', '?', '–']),
-  );
-  expect(subtitleOf(spec)).toContain('RYW: read-your-writes');
+  expect(labels.filter((text) => text === '✗ seed 3').length).toBe(3);
+  expect(labels).toEqual(expect.arrayContaining(['healthy', 'partition', '✓', '?', '–', 'read-your-writes']));
   expect(guarantees.howToRead(guaranteesSweep())).toContain('not a proof');
   // Control: a variant with a violation is not counted.
   const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'fail');
@@ -195,12 +192,9 @@ test('guarantees: the title counts the variants for which all of them hold, and 
 
 test('the heat map marks saturated cells, and shows why cells are empty', () => {
   const spec = heatMap.spec(grid());
-  expect(titleOf(spec)).toMatch(
-    /^Without saturation, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); 26 of 72 combinations saturate$/,
-  );
-  expect(subtitleOf(spec)).toContain('In black cells with a dot, servers were saturated (26 cells).');
+  expect(titleOf(spec)).toBe('26 of 72 combinations are overloaded');
   expect(subtitleOf(spec)).toContain(
-    'Pale grey cells have no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
+    'Grey cells have no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );
   const written = texts(spec);
   for (const text of ['too few', 'lost', 'not run']) expect(written).toContain(text);
@@ -214,28 +208,34 @@ test('the colour scale of a heat map covers only unsaturated cells, and is logar
   expect(scales(pooling())[0]).toContain('"type":"log"');
   // If all cells are saturated, none needs to be marked.
   const busy = grid([700, 800], [1, 2]);
-  expect(titleOf(heatMap.spec(busy))).toMatch(/^The p99 latency of users is/);
+  expect(titleOf(heatMap.spec(busy))).toMatch(/^The p99 latency of users ranges/);
+});
+
+test('a heat map separates the cells that meet a bound from those that exceed it', () => {
+  const sweep = grid([80, 120], [1, 2]);
+  const spec = heatMap.spec({ ...sweep, limits: [{ client: 'users', limit_ms: 150 }] });
+  expect(titleOf(spec)).toMatch(/^The p99 latency of users is below 150 ms in [1-3] of 4 combinations$/);
+  expect(texts(spec)).toEqual(expect.arrayContaining(['below 150 ms', 'rule']));
+  expect(texts(heatMap.spec(sweep))).not.toContain('rule');
 });
 
 test('if cells are too small for numbers, cells without a value keep their mark', () => {
   const spec = heatMap.spec(grid(range(10, 10, 50), range(1, 1, 20)));
   expect(texts(spec)).toContain('×');
-  expect(subtitleOf(spec)).toContain('Pale grey cells with × have no value');
+  expect(subtitleOf(spec)).toContain('Grey cells have no value');
 });
 
 test('the scalability chart states the serial fraction, the coherency cost and the peak', () => {
   const words = (result: SweepResult) => titleOf(scalability.spec(result));
-  expect(words(threads())).toBe(
-    'Throughput of workers peaks at workers ≈ 49, near 13,804 per s: 3.1 % of the work is serial',
-  );
+  expect(words(threads())).toBe('Throughput of workers peaks near 13,804 per s, at workers ≈ 49');
   expect(words(threads({ kappa: 0 }))).toBe(
-    'Throughput of workers never falls as workers grows: 3.1 % of the work is serial, which limits it to 31,613 per s',
+    'Throughput of workers levels off towards 31,613 per s as workers grows',
   );
   expect(words(threads({ kappa: 1e-5 }))).toBe(
     'Throughput of workers still grows at workers = 96; the fitted curve peaks at workers ≈ 311',
   );
   expect(subtitleOf(scalability.spec(threads()))).toContain(
-    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair of clients (kappa 0.0004).',
+    '3.1 % of the work is serial, and coherency adds 0.04 % per pair of clients.',
   );
   expect(scalability.applies(hockeyStick())).toBe(false);
 });
@@ -248,7 +248,7 @@ test('if several stations have a theory, client latency comes first', () => {
   const spec = latencyAgainstLoad.spec(two);
   expect(titleOf(spec)).toMatch(/^The p99 latency of users/);
   expect(texts(spec)).toEqual(
-    expect.arrayContaining(['latency of users', 'response time of server', 'response time of database']),
+    expect.arrayContaining(['Latency of users', 'Response time of server', 'Response time of database']),
   );
 });
 
@@ -263,26 +263,20 @@ test('if theory gives only the mean, the measured mean is drawn with it', () => 
   const lines = (result: SweepResult) => texts(latencyAgainstLoad.spec(result));
   expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server (ms)']));
   expect(lines(small())).not.toContain('mean');
-  expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('mean');
+  expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('Mean response time');
 });
 
 test('the quorum chart states how many writes are visible immediately, and the cost of seeing all', () => {
   const spec = tVisibility.spec(quorums());
   expect(titleOf(spec)).toBe(
-    '50 % of reads see a write immediately with R = 1, W = 1; all do with R = 2, W = 2, at a latency of 24.7 ms instead of 10.6 ms',
+    '50 % of reads see a write immediately with R = 1, W = 1, and all do with R = 2, W = 2',
   );
   expect(texts(spec)).toEqual(
-    expect.arrayContaining([
-      'R = 1, W = 2',
-      '50 % immediately, 99 % by 50 ms',
-      'always visible immediately',
-      'theory',
-    ]),
+    expect.arrayContaining(['R = 1, W = 2', 'Seen immediately', 'p99.9 read latency', 'theory']),
   );
-  expect(subtitleOf(spec)).toMatch(/sum of the p99\.9 latencies of read and write/);
   const plain = tVisibility.spec(quorums({ theory: false, runs: 1, costs: false }));
   expect(texts(plain)).not.toContain('theory');
-  expect(titleOf(plain)).toBe('50 % of reads see a write immediately with R = 1, W = 1');
+  expect(texts(plain)).not.toContain('p99.9 read latency');
   expect(titleOf(tVisibility.spec(quorums({ sizes: [2, 3] })))).toMatch(
     /fastest, and every write is visible/,
   );
@@ -309,8 +303,10 @@ test('the rows of the quorum chart have times in ms, fractions with intervals, a
 
 test('moves: the title names the partitioners that move the fewest and most keys, and the chart needs moves to compare', () => {
   const spec = moves.spec(changes());
-  expect(titleOf(spec)).toBe('18.3 % of the keys move with partitioner ring, 83.3 % with partitioner modulo');
-  expect(texts(spec)).toEqual(expect.arrayContaining(['keys that moved', 'duration (ms)']));
+  expect(titleOf(spec)).toBe(
+    'The share of keys that move ranges from 18.3 % with partitioner = ring to 83.3 % with partitioner = modulo',
+  );
+  expect(texts(spec)).toEqual(expect.arrayContaining(['Keys that moved', 'Duration']));
   expect(moves.applies(variability())).toBe(false);
   expect(moves.applies(changes({ designs: ['ring'] }))).toBe(false);
 });
