@@ -301,8 +301,8 @@ test('the chart of the backlog shows the bound on the lag, and names it in the t
 test('the chart of a comparison shows the bound', async () => {
   const { json } = runCommand('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
   const chart = (await renderComparison(comparisonResult.parse(json))).files.get('charts/comparison.svg');
-  expect(chart).toContain('the expected bound of 700 ms');
-  expect(chart).toContain('mark-rect');
+  expect(chart).toContain('bound &lt; 700 ms');
+  expect(chart).toContain('stroke-dasharray');
 });
 
 test('a counterexample is printed under the expectation that it violates', () => {

@@ -110,14 +110,16 @@ describe('charts of a run', () => {
 describe('charts of a sweep', () => {
   const loads = [10, 50, 80, 90];
 
-  test('against load: states the load at which failures begin, and the highest throughput', () => {
-    const { arrows, title } = drawn(
+  test('against load: states the load at which failures begin, and draws no latency there', () => {
+    const sweep = hockeyStick({ loads });
+    const { title, spec } = drawn(
       latencyAgainstLoad,
-      overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
+      overloaded(sweep, ([at]) => at! >= 2),
     );
-    expect(title).toMatch(/; from 80 per s on, more than 1 % of operations fail/);
-    expect(title).toContain('10 per s to 50 per s;'); // no statement about a knee beyond the measured loads
-    expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
+    expect(title).toMatch(/^More than 1 % of the operations of \w+ fail at users arrivals ≥ 80 per s$/);
+    expect(texts(spec)).toContain('requests fail');
+    expect(JSON.stringify(spec)).toContain('"series":"p99","x":80,"value":null');
+    expect(texts(latencyAgainstLoad.spec(sweep))).not.toContain('requests fail');
   });
 
   test('the chart says so if most operations fail at every load', () => {
@@ -130,30 +132,27 @@ describe('charts of a sweep', () => {
       ),
     }));
     expect(drawn(latencyAgainstLoad, { ...all, points }).title).toMatch(
-      /^At any users arrivals, more than 50 % of operations fail/,
+      /^More than 50 % of the operations of \w+ fail at every tested value of users arrivals$/,
     );
   });
 
-  test('in a heat map such cells are black and explained', () => {
-    const { title, subtitle, spec } = drawn(
+  test('in a heat map such cells count as overloaded', () => {
+    const { title, spec } = drawn(
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toContain(
-      'at 1 of 72 combinations it cannot be measured, because too many operations fail',
-    );
-    expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
-    expect(JSON.stringify(spec)).toContain('"kind":"unmeasurable"');
+    expect(title).toBe('27 of 72 combinations are overloaded');
+    expect(JSON.stringify(spec)).toContain('"value":null,"kind":"overloaded"');
   });
 });
 
-test('sizing: a value at which requests are rejected has an arrow above the bound', () => {
+test('sizing: a value at which requests are rejected is shaded instead of marked', () => {
   const found = sizing();
   const steps = found.steps.map((step) =>
     step.verdict === 'fail'
       ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'failed' as const, at_least_ms: 3 }
       : step,
   );
-  const { arrows } = drawn(sizingChart, { ...found, steps });
-  expect(arrows.map(({ x }) => x).sort()).toEqual([2, 3]);
+  expect(texts(drawn(sizingChart, { ...found, steps }).spec)).toContain('requests fail');
+  expect(texts(drawn(sizingChart, found).spec)).not.toContain('requests fail');
 });
