@@ -2,7 +2,7 @@
  * The `observe` expectations of a sweep as grids: one row per design, one column per expectation, and one grid for
  * each value of the last varying parameter.
  */
-import type { Finding, InformationalResult } from '../../src/analysis/results/result.js';
+import type { InformationalResult } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { settingsText, valueText, varyingParameters } from './sweep-variants.js';
 
@@ -66,14 +66,6 @@ export const findingAt = (point: SweepPoint, expectation: GridExpectation): Info
 export const designsOf = ({ blocks }: ExpectationGrid): readonly string[] => [
   ...new Set(blocks.flatMap(({ lines }) => lines.map(({ name }) => name))),
 ];
-
-export function counts(grid: ExpectationGrid): ReadonlyMap<Finding, number> {
-  const found = new Map<Finding, number>();
-  for (const { lines } of grid.blocks)
-    for (const { point } of lines)
-      for (const { finding } of point.informational) found.set(finding, (found.get(finding) ?? 0) + 1);
-  return found;
-}
 
 function expectationsOf(texts: readonly string[]): readonly GridExpectation[] {
   const names = distinct(texts.map(nameOf), texts);

@@ -108,7 +108,9 @@ function verticalAxis({ rows, limits = [], title, log, height }: SweptPanel): Sp
   if ((log ?? spreadsWidely(metrics)) && highest(metrics) > 0) return valueScale(metrics, title, true);
   // The room at the top is for the label of a bound.
   const axis = metricsUpTo(highest(metrics), title, 1 + (limits.length > 0 ? 20 : 10) / height);
-  return { ...axis, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
+  const [, top] = (axis.scale as { domain: number[] }).domain;
+  const scale = { domain: [tidy(-highest(metrics.map((value) => -value))) || 0, top!], nice: false };
+  return { ...axis, scale, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
 }
 
 /** The axes of a panel and its size in pixels. */
