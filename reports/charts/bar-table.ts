@@ -50,10 +50,10 @@ export function barTable(
   columns: readonly BarColumn[],
   { slots = columns.length, total = WIDTH } = {},
 ): Spec {
-  const labels = names.map((name) => twoLines(name, NAME_LENGTH));
+  const labels = names.map((name) => wrapped(name, NAME_LENGTH, 2));
   const left = Math.ceil(widestOf(labels.flat())) + GAP;
   const width = Math.floor((total + GAP - left) / slots) - GAP;
-  const headings = columns.map(({ heading }) => twoLines(heading, Math.floor(width / 7.6)));
+  const headings = columns.map(({ heading }) => wrapped(heading, Math.floor(width / 7.6), 5));
   const hasBound = columns.some(({ cells }) => cells.some(({ bound }) => bound !== undefined));
   const top = LINE * (highest(headings.map(({ length }) => length)) + Number(hasBound)) + 6;
   const rowHeight = labels.some(({ length }) => length > 1) ? 34 : names.length > 6 ? 20 : 28;
@@ -85,10 +85,10 @@ export function barTable(
   };
 }
 
-/** Wraps a text. If it needs more than two lines, the middle is cut out, because names usually differ at the ends. */
-function twoLines(text: string, length: number): string[] {
+/** Wraps a text. If it needs more than `max` lines, the middle is cut out, because names usually differ at the ends. */
+function wrapped(text: string, length: number, max: number): string[] {
   const lines = wrap(text, length);
-  return lines.length <= 2 ? lines : [lines[0]!, `…${text.slice(1 - length)}`];
+  return lines.length <= max ? lines : [...lines.slice(0, max - 1), `…${text.slice(1 - length)}`];
 }
 
 function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box): Spec[] {

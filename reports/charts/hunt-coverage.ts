@@ -13,7 +13,7 @@ import { CHART_WIDTH, LABEL_SIZE, textWidth, widestOf, widthBeside } from './the
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
-const [CELL_MAX, CELL_MIN, ROW] = [92, 41, 20];
+const [CELL_MAX, CELL_MIN, ROW] = [92, 46, 20];
 const ROWS_MAX = 60;
 /** Cells with at least this share are too dark for black text. */
 const DARK = 0.6;
@@ -101,7 +101,7 @@ function spec(result: HuntResult): Spec {
       width,
       height: ROW * shown.length,
       layer: cells(
-        fits ? rows : rows.map((row) => ({ ...row, text: '' })),
+        fits ? rows : rows.map((row) => ({ ...row, text: row.share === null ? row.text : '' })),
         encoding,
         fits ? { ...color, legend: null } : color,
       ),

@@ -67,7 +67,7 @@ function limitsByVariant(view: LoadView): string | undefined {
   const curves = variants.map((variant) => placesOf(variant, view));
   if (limit === undefined || !curves.flat().some(({ is }) => is)) return undefined;
   const meets = ({ is, value }: (typeof curves)[number][number]) => !is && value !== null;
-  const below = `The ${nameOf(view)} stays below ${quantity(limit, 'ms')}`;
+  const below = `The ${levelName(view.main)} of ${view.subject.of} stays below ${quantity(limit, 'ms')}`;
   // A load meets the bound up to some value, and a size meets it from some value on.
   for (const [word, sign] of [
     ['up to', 1],
@@ -82,7 +82,8 @@ function limitsByVariant(view: LoadView): string | undefined {
     const [best, worst] = [-sign, sign].map((order) => ends.toSorted((a, b) => order * (a.x - b.x))[0]);
     if (ends.length < variants.length || best!.x === worst!.x) continue;
     const [first, second] = [best!, worst!].map(
-      ({ x, name }) => `${word} ${quantity(x, axis.parameter.unit ?? 'count')} with ${name}`,
+      ({ x, name }, i) =>
+        `${word} ${i === 0 ? setting(axis.parameter, x) : quantity(x, axis.parameter.unit ?? 'count')} with ${name}`,
     );
     return `${below} ${first}, but only ${second}`;
   }

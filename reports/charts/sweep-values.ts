@@ -100,6 +100,9 @@ export const valuesAt = (variants: readonly Variant[], rowAt: RowAt, x?: number)
     return value == null ? [] : [{ name, value }];
   });
 
+/** If the names of both extremes have more characters than this, only the highest is named, so that a title fits. */
+const NAMES_MAX = 48;
+
 /** Names the extremes, as in `from 52 ms with hedge = always to 99 ms with hedge = never`. */
 export function extremesText(values: readonly Named[], unit: string): string {
   const sorted = values.toSorted((a, b) => a.value - b.value);
@@ -109,6 +112,8 @@ export function extremesText(values: readonly Named[], unit: string): string {
   if (least === most) return text(least);
   if (measuredText(least.value, unit) === measuredText(most.value, unit))
     return `${measuredText(least.value, unit)} in ${counted(values.length, 'variant')}`;
+  if (least.name.length + most.name.length > NAMES_MAX)
+    return `from ${measuredText(least.value, unit)} to ${text(most)}`;
   return values.length === 2 ? `${text(least)} and ${text(most)}` : `from ${text(least)} to ${text(most)}`;
 }
 

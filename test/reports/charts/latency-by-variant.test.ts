@@ -11,7 +11,7 @@ import { subtitleOf, texts, titleOf } from './contract.js';
 test('variants that differ only in a non-numeric value have their own chart', () => {
   const spec = latencyByVariant.spec(variability());
   expect(titleOf(spec)).toMatch(
-    /^The p99 response time of server ranges from [\d.]+ ms with service.*constant\(10ms\).* to [\d.]+ ms with service.*hyper/,
+    /^The p99 response time of server ranges from [\d.]+ ms .*to [\d.]+ ms with service.*hyper/,
   );
   expect(subtitleOf(spec)).toContain('Diamonds show what theory predicts.');
   expect(texts(spec)).toContain('too few samples');
@@ -81,6 +81,6 @@ test('the title has the whole names of two parameters', () => {
   const p99 = { metric: 'latency', of: 'app', unit: 'ms', quantile: 0.99 };
   const points = [0, 1].map((i) => point([i, i], [row(p99, 200 + i, 0, 1)], ['1']));
   expect(titleOf(latencyByVariant.spec(sweepOf('Levels', '', parameters, points)))).toContain(
-    'isolation = serializable-snapshot, conflicts = first-committer-wins',
+    'isolation = snapshot-isolation, conflicts = ignored',
   );
 });
