@@ -4,6 +4,7 @@
  * `Result` is what `--json` prints, and has a published schema. `ReportData` adds the data from which charts are drawn.
  */
 
+import type { BoundSeries } from './bound-series.js';
 import { cause } from './cause.js';
 import type { DataTable } from './data-table.js';
 import {
@@ -224,6 +225,8 @@ export interface ReportData {
     readonly outcome: 'ok' | 'fail' | 'info';
     readonly rate_per_s: number;
   }[];
+  /** The expectations that bound a metric of a client group or of a resource. */
+  readonly bounds?: readonly BoundSeries[];
   /** Tables contributed by model families. */
   readonly tables: readonly DataTable[];
   readonly measures: readonly MeasureRow[];

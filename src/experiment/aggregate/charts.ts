@@ -10,11 +10,17 @@ import { UNEVEN } from '../../analysis/metrics/station.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioTheory } from '../theory.js';
+import { boundSeriesOf } from './bound-series.js';
 import { type Estimate, nameOfStation, partsOf } from './statistics.js';
 
 type Charts = Pick<
   ReportData,
-  'latencyOverTime' | 'throughputOverTime' | 'latencyPercentiles' | 'stationsOverTime' | 'busiestNodes'
+  | 'latencyOverTime'
+  | 'throughputOverTime'
+  | 'latencyPercentiles'
+  | 'stationsOverTime'
+  | 'busiestNodes'
+  | 'bounds'
 >;
 
 const OVER_TIME_QUANTILES = [0.5, 0.9, 0.99];
@@ -24,7 +30,7 @@ const ALL = 'all';
 
 /** Builds the chart data. A quantile is omitted if its time window, or the whole run, has too few operations. */
 export function chartsOf(
-  scenario: Pick<Scenario, 'clients'>,
+  scenario: Pick<Scenario, 'clients' | 'expect'>,
   estimates: readonly Estimate[],
   merged: Metrics,
   { predict }: ScenarioTheory,
@@ -34,6 +40,7 @@ export function chartsOf(
     throughputOverTime: throughputOverTime(scenario, merged),
     stationsOverTime: stationsOverTime(merged),
     busiestNodes: busiestNodes(merged),
+    bounds: boundSeriesOf(scenario, merged),
     latencyPercentiles: estimates.flatMap((estimate) => pointOf(estimate, scenario, predict)),
   };
 }

@@ -1,0 +1,33 @@
+/** What a chart needs in order to draw a bounded metric over time. The bound and the verdict are in the result. */
+
+import type { Measurable } from '../metrics/measure.js';
+import type { Share } from '../metrics/metrics.js';
+import type { Span } from './chart.js';
+
+export interface BoundSeries {
+  /** The text of the expectation. */
+  readonly text: string;
+  readonly statistic: Measurable;
+  /** The client group, or the name of the resource as in `stationsOverTime`. */
+  readonly of: string;
+  /** The name of an operation, or `all`. */
+  readonly operation: string;
+  /** Whether a latency is that of a client group, or the waiting time or total time at a resource. */
+  readonly measuredAt: 'client' | 'wait' | 'sojourn';
+  readonly during: Share;
+  /** The measured part of the run, which excludes the warm-up. */
+  readonly span: Span;
+  /** Length of a window. Windows are longer than in other charts if the metric needs more operations. */
+  readonly step_s: number;
+  /** The windows in which operations started, over all runs. Empty for a resource. */
+  readonly windows: readonly {
+    /** Start of the window. */
+    readonly time_s: number;
+    /** The metric in the unit of the result, or `null` if too few operations succeeded to measure it. */
+    readonly value: number | null;
+    /** Whether a percentile falls on a failed operation. */
+    readonly isUnanswered: boolean;
+    /** The share of the operations that failed or timed out. */
+    readonly failed: number;
+  }[];
+}
