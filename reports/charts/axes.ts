@@ -10,13 +10,19 @@ const LOG_FROM = 30;
 export const timeAxis = (
   span: Span,
   field: string,
-  title: string | null = 'time since the start (s)',
+  title: string | null = 'time (s)',
 ): Spec => ({
   field,
   type: 'quantitative',
   scale: { domain: [...span], nice: false, zero: false },
-  axis: { title, tickCount: 12, grid: false, labelFlush: false },
+  axis: { title, tickCount: 10, grid: false, labelFlush: false },
 });
+
+/** The position of a mark in time, for a layer that leaves the axis to the other layers of its panel. */
+export const timeScale = (span: Span, field: string): Spec => {
+  const { axis: _, ...position } = timeAxis(span, field);
+  return position;
+};
 
 /** An axis that lists the given names from top to bottom. */
 export const nameAxis = (field: string, names: readonly string[], axis: Spec = {}): Spec => ({
@@ -101,6 +107,18 @@ export const metricsUpTo = (highest: number, title: string | null, room = 1.04):
   scale: { domain: [0, tidy(room * highest || 1)], nice: false },
   axis: { title, tickCount: 5 },
 });
+
+/** A linear axis over `domain` whose title has the unit. Long durations are labelled in seconds, and ratios in percent. */
+export function unitAxis(domain: Span, name: string | null, unit: string, pixels: number): Spec {
+  const inSeconds = unit === 'ms' && domain[1] >= 3000;
+  const suffix = inSeconds ? ' (s)' : unit === 'ms' ? ' (ms)' : '';
+  const labels = unit === 'ratio' ? { format: '.4~%' } : { labelExpr: `format(datum.value${inSeconds ? ' / 1000' : ''}, ',.6~r')` };
+  return {
+    type: 'quantitative',
+    scale: { domain: [...domain], nice: false, zero: false },
+    axis: { title: name && `${name}${suffix}`, tickCount: Math.min(5, Math.max(2, Math.round(pixels / 40))), ...labels },
+  };
+}
 
 /** An axis for shares from 0 to 1. */
 export const shareAxis = (title: string): Spec => ({

@@ -3,7 +3,7 @@
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { RunDetail } from '../../src/analysis/results/result.js';
 import { joined } from '../../src/kernel/collect.js';
-import { timeAxis } from './axes.js';
+import { timeScale } from './axes.js';
 import { faultsWithin } from './fault-bands.js';
 import { group } from './marks.js';
 
@@ -21,7 +21,7 @@ export interface DrawnBound {
 /** The layers of a bound in a panel over `span`. `y` is the vertical axis of the panel. */
 export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, span: Span, y: Spec): Spec[] {
   const rows = (periods ?? [span]).map(([from_s, to_s]) => ({ from_s, to_s, bound: value }));
-  const encoding = { x: timeAxis(span, 'from_s'), y: { ...y, field: 'bound' } };
+  const encoding = { x: timeScale(span, 'from_s'), y: { ...y, field: 'bound' } };
   // The label stands at the end of the line that is nearer to an edge of the panel.
   const [start, end] = [rows[0]?.from_s ?? 0, rows.at(-1)?.to_s ?? 0];
   const isAtEnd = span[1] - end <= start - span[0] && end > (span[0] + span[1]) / 2;

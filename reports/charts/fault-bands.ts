@@ -4,7 +4,7 @@ import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { groupedBy, joined } from '../../src/kernel/collect.js';
-import { timeAxis } from './axes.js';
+import { timeScale } from './axes.js';
 import { faultText } from './fault-text.js';
 import { seconds, short } from './text.js';
 import { INK, LABEL_SIZE, textWidth, WIDTH } from './theme.js';
@@ -89,7 +89,7 @@ export function faultBands(
   // Hundreds of overlapping bands would be opaque, so they are merged.
   const many = periods.length > BANDS_MAX;
   const values = (many ? joined(periods) : periods).map(({ from, to }) => ({ from_s: from, to_s: to }));
-  const x = timeAxis(span, 'from_s');
+  const x = timeScale(span, 'from_s');
   const band: Spec = {
     data: { values },
     mark: {

@@ -1,41 +1,56 @@
 /** Prepares the latency percentile curves of a run, with one curve per client group and operation. */
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { type Latency, raised, upToNoResponse } from './lower-bounds.js';
+import { groupedBy } from '../../src/kernel/collect.js';
 import type { Row } from './marks.js';
-import { short } from './text.js';
+import { atMost, quantity, shortNames } from './text.js';
 import { SERIES } from './theme.js';
+import { type BoundedSeries, boundsOn, populationOf } from './verdicts.js';
 
 /** Maximum number of points per curve. */
 const POINTS_MAX = 500;
+const CURVES_MAX = 6;
 
-export type LatencyRow = Row & Latency & { readonly series: string; readonly quantile: number };
+export type LatencyRow = Row & { readonly series: string; readonly quantile: number; readonly latency_ms: number };
 
-export interface LatencyCurves {
-  readonly names: readonly string[];
-  /** The points of the curves, sorted by quantile. A curve ends at the first quantile that includes failed operations. */
+export interface Curve {
+  readonly name: string;
+  readonly color: string;
+  /** The measured points, sorted by quantile. */
   readonly rows: readonly LatencyRow[];
-  /** The number of curves that are omitted because there are not enough colours. */
-  readonly left: number;
+  /** If the curve ends because the higher percentiles fall on failed requests, this sentence says so. */
+  readonly ending: string | false;
+  /** The bounds on percentiles of the same operations over the whole run. */
+  readonly bounds: readonly (BoundedSeries & { readonly quantile: number })[];
 }
 
-/** Selects the curves to draw. A client with a single kind of operation gets only the curve `all`. */
-export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves {
+/**
+ * Selects the curves to draw, those with the most important bounds first. `left` counts the omitted curves. The curve of
+ * all operations of a client group is drawn if it has a bound or if there is only one kind of operation.
+ */
+export function latencyCurves(data: ReportData): { curves: readonly Curve[]; left: number } {
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
-  const all = latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
-  const several = new Set(all.map(({ client }) => client)).size > 1;
-  const curves = new Map<string, LatencyRow[]>();
-  for (const { client, operation, quantile, latency_ms, missing, ciLow_ms, ciHigh_ms, theory_ms } of all) {
-    const own = new Set(all.filter((row) => row.client === client).map((row) => row.operation));
-    if (own.size === 2 && own.has('all') && operation !== 'all') continue;
-    const series = short(several ? `${client} ${operation}` : operation, 40);
-    const metrics = { latency_ms, low: ciLow_ms, high: ciHigh_ms, theory: theory_ms ?? null };
-    const row = { series, quantile, ...metrics, ...(missing && { missing }) };
-    curves.set(series, [...(curves.get(series) ?? []), row]);
-  }
-  const names = [...curves.keys()].slice(0, SERIES.length);
-  const rows = names.flatMap((name) => {
-    const sorted = curves.get(name)!.toSorted((a, b) => a.quantile - b.quantile);
-    return upToNoResponse(sorted).slice(-POINTS_MAX);
+  const all = data.latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
+  const groups = groupedBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
+  const bounds = boundsOn(data, ({ during, measuredAt }) => during === 'always' && measuredAt !== 'wait').flatMap((bound) =>
+    bound.series.statistic.kind === 'quantile' ? [{ ...bound, quantile: bound.series.statistic.quantile }] : [],
+  );
+  const bounded = bounds.map(({ series }) => populationOf(series)).filter((name) => groups.has(name));
+  const partsOf = (client: string) => new Set(all.filter((row) => row.client === client && row.operation !== 'all').map((row) => row.operation)).size;
+  const useful = [...groups].flatMap(([name, [first]]) => ((first!.operation === 'all') === partsOf(first!.client) < 2 || !groups.has(first!.client) ? [name] : []));
+  const names = [...new Set([...bounded, ...useful])].filter((name) => groups.get(name)!.some(({ missing }) => missing === undefined));
+  const drawn = names.slice(0, CURVES_MAX);
+  const curves = shortNames(drawn, 26).map((series, i): Curve => {
+    const sorted = groups.get(drawn[i]!)!.toSorted((a, b) => a.quantile - b.quantile);
+    const open = sorted.find(({ missing }) => missing !== undefined);
+    const rows = sorted
+      .filter(({ missing }) => missing === undefined)
+      .slice(-POINTS_MAX)
+      .map(({ quantile, latency_ms, ciLow_ms: low, ciHigh_ms: high, theory_ms: theory = null }) => ({ series, quantile, latency_ms, low, high, theory }));
+    return {
+      ...{ name: series, color: SERIES[i]!, rows },
+      ending: open !== undefined && `The curve of ${series} ends early, because over ${quantity(1 - open.quantile, 'ratio')} of its requests fail.`,
+      bounds: bounds.filter((bound) => populationOf(bound.series) === drawn[i]),
+    };
   });
-  return { names, rows: raised(rows), left: curves.size - names.length };
+  return { curves, left: names.length - drawn.length };
 }

@@ -1,106 +1,84 @@
-/** Charts the cumulative distribution of latency, with a second panel that shows the tail on a logarithmic scale. */
+/** Charts the cumulative distribution of latency. A curve that ends below 100 % lacks the requests that failed. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { highest, logTicks, metricsUpTo, shareAxis, spreadsWidely, tidy } from './axes.js';
-import { byName, notDrawn, runFrame, sentences } from './frame.js';
-import { type LatencyRow, latencyCurves } from './latency-curves.js';
-import { curves, marksLegend, metricsIn } from './marks.js';
-import { quantity } from './text.js';
-import { WIDTH } from './theme.js';
+import { notDrawn, runFrame, sentences } from './frame.js';
+import { latencyCurves } from './latency-curves.js';
+import { lineLabels, widthBefore } from './line-labels.js';
+import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
+import { quantity, short } from './text.js';
+
+const HEIGHT = 260;
 
 export const latencyDistribution: Chart = {
   name: 'latency-distribution',
   title: 'Latency distribution',
-  question: 'What share of operations succeeds within a given time, and how long is the tail?',
+  question: 'What share of operations succeeds within a given time?',
   howToRead: (data) =>
     sentences(
-      'Top: the share of operations that succeed within a given latency (the cumulative distribution).',
-      'Bottom: the share that takes longer, on a logarithmic y axis. A curve that reaches far to the right has a heavy tail.',
-      ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
+      'The curve shows the share of operations that succeed within a given latency (the cumulative distribution).',
+      ...marksLegend(latencyCurves(data).curves.flatMap(({ rows }) => rows), 'Dashed', 'Shaded'),
     ),
   needs: 'enough successful operations to compute percentiles',
-  applies: (data) => new Set(latencyCurves(data).rows.map(({ quantile }) => quantile)).size > 1,
+  applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
   finding,
   spec,
 };
 
-/**
- * States the main finding, for example `Latency: half succeed within 1.2 ms, 1 in 100 takes longer than 44 ms, 1 in
- * 1,000 longer than 270 ms`.
- */
+/** For example `Of the requests of app, 50 % succeed within 1.2 ms and 99 % within 44 ms`. */
 function finding(data: ReportData): string {
-  const { names, rows } = latencyCurves(data);
-  const curve = rows.filter(({ series }) => series === names[0]);
-  const last = curve.at(-1)!;
-  const parts = [
-    [0.5, 'half succeed within'],
-    [0.99, '1 in 100 takes longer than'],
-    [0.999, '1 in 1,000 longer than'],
-  ] as const;
-  const statements = parts.flatMap(([quantile, description]) => {
-    const at = curve.find((row) => row.quantile === quantile && row.missing === undefined);
-    return at === undefined ? [] : [`${description} ${quantity(at.latency_ms, 'ms')}`];
-  });
-  if (last.missing !== undefined) statements.push(`more than ${quantity(1 - last.quantile, 'ratio')} fail`);
-  const what = names[0] === 'all' ? 'Latency' : `Latency of ${names[0]}`;
-  return `${what}: ${statements.length === 0 ? 'its distribution' : statements.join(', ')}`;
+  const { name, rows } = latencyCurves(data).curves.find((curve) => curve.rows.length > 1)!;
+  const median = rows.find(({ quantile }) => quantile === 0.5) ?? rows[0]!;
+  const tail = rows.findLast(({ quantile }) => quantile <= 0.99) ?? rows.at(-1)!;
+  const parts = [...new Set([median, tail])].map(
+    ({ quantile, latency_ms }, i) => `${quantity(quantile, 'ratio')} ${i === 0 ? `of ${name} requests succeed ` : ''}within ${quantity(latency_ms, 'ms')}`,
+  );
+  return parts.join(', and ');
 }
 
 function spec(data: ReportData): Spec {
-  const { names, rows, left } = latencyCurves(data);
-  const panel = (last: boolean, y: Spec, shareOf: (quantile: number) => number): Spec => {
-    const encoding = {
-      x: latencyAxis(rows, last ? 'latency (ms)' : null),
-      y: { ...y, field: 'share' },
-      color: byName('series', names, 'operation'),
-      order: { field: 'share', type: 'quantitative' },
-    };
-    const shares = rows.map((row) => ({ ...row, share: shareOf(row.quantile) }));
-    const layer = curves(shares, encoding, { statistic: 'latency_ms', along: 'x' });
-    return { width: WIDTH, height: 210, layer };
-  };
+  const { curves, left } = latencyCurves(data);
+  const rows = curves.flatMap((curve) => curve.rows);
+  const bounds = curves.flatMap((curve) => curve.bounds);
+  const x = latencyAxis([...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => metric.bound)]);
+  const y = { ...shareAxis('share of requests that succeed'), field: 'quantile' };
+  const named = curves.length > 1 ? curves : [];
+  const width = widthBefore(named.map(({ name }) => name));
+  const layer = [
+    ...curves.flatMap(({ rows: own, color }) =>
+      curveLayers(own, { x, y, color: { value: color }, order: { field: 'quantile', type: 'quantitative' } }, { statistic: 'latency_ms', along: 'x' }),
+    ),
+    ...bounds.flatMap(({ text, metric }, i) => {
+      const label = { type: 'text', text: short(text, 50), align: 'right', dx: -5, y: HEIGHT - 12 - 16 * i };
+      return group([{ bound: metric.bound }], { x: { ...x, field: 'bound' } }, [
+        { mark: { type: 'rule', style: 'bound' } },
+        { mark: { ...label, style: 'halo' } },
+        { mark: label },
+      ]);
+    }),
+    ...lineLabels(named.map(({ name, color, rows: own }) => ({ name, color, y: HEIGHT * (1 - own.at(-1)!.quantile) })), width, HEIGHT),
+  ];
   return runFrame(
     data,
-    { title: finding(data), subtitle: [...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')] },
-    {
-      vconcat: [
-        panel(false, shareAxis('share succeeded'), (quantile) => quantile),
-        panel(true, tailAxis(rows), (quantile) => tidy(1 - quantile)),
-      ],
-    },
+    { title: finding(data), subtitle: [...curves.map(({ ending }) => ending), ...marksLegend(rows, 'Dashed', 'Shaded'), notDrawn(left, 'more operation')] },
+    { width, height: HEIGHT, layer },
   );
 }
 
-function latencyAxis(rows: readonly LatencyRow[], title: string | null): Spec {
-  const latencies = metricsIn(rows, 'latency_ms').filter((latency) => latency > 0);
+function latencyAxis(values: readonly number[]): Spec {
+  const latencies = values.filter((latency) => latency > 0);
   const high = highest(latencies);
   if (!spreadsWidely(latencies)) {
-    const { axis, ...scale } = metricsUpTo(high, title);
-    return { ...scale, axis: { ...(axis as Spec), tickCount: 10 } };
+    const { axis, ...scale } = metricsUpTo(high, 'latency (ms)');
+    return { ...scale, axis: { ...(axis as Spec), tickCount: 8 } };
   }
   const low = latencies.reduce((a, b) => Math.min(a, b));
   const domain = [tidy(low / 1.1), tidy(high * 1.1)] as const;
-  const values = logTicks(low, high).filter((tick) => tick >= domain[0] && tick <= domain[1]);
+  const ticks = logTicks(low, high).filter((tick) => tick >= domain[0] && tick <= domain[1]);
   return {
     type: 'quantitative',
     scale: { type: 'log', domain: [...domain], nice: false, clamp: true },
-    axis: { title: title && `${title}, log scale`, values, format: ',.12~g', labelOverlap: 'greedy' },
-  };
-}
-
-/** A logarithmic axis for the tail, with the smallest share of operations at the bottom. */
-function tailAxis(rows: readonly LatencyRow[]): Spec {
-  const rarest = rows.reduce((min, { quantile }) => Math.min(min, 1 - quantile), 0.1);
-  const ticks = [1];
-  while (ticks.at(-1)! > rarest * 1.000001 && ticks.length < 13) ticks.push(tidy(ticks.at(-1)! / 10, 3));
-  return {
-    type: 'quantitative',
-    scale: { type: 'log', domain: [ticks.at(-1)!, 1], nice: false },
-    axis: {
-      title: 'share slower, log scale',
-      values: ticks,
-      labelExpr: "datum.value === 1 ? 'all' : '1 in ' + format(1 / datum.value, ',.0f')",
-    },
+    axis: { title: 'latency (ms), log scale', values: ticks, format: ',.12~g', labelOverlap: 'greedy' },
   };
 }

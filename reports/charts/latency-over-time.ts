@@ -1,110 +1,153 @@
-/** Latency over time: one panel per quantile, one line per operation. */
+/**
+ * Charts latency over time against its bound. A percentile that falls on a failed request was not measured, so the line
+ * has a gap there, and a panel below shows the error rate.
+ */
 
-import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { valueScale } from './axes.js';
-import { notDrawn, runFrame, sentences } from './frame.js';
-import { ARROWS_LEGEND, latencyText, raised, slower } from './lower-bounds.js';
-import { metricsIn } from './marks.js';
-import { atMost, listed, number, quantileName, seconds } from './text.js';
-import { SERIES } from './theme.js';
-import { timelineOf, windowPanels } from './windows.js';
+import { groupedBy, joined, sumOf } from '../../src/kernel/collect.js';
+import { tidy, timeScale } from './axes.js';
+import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors } from './error-rate.js';
+import { notDrawn, type Remarks, runFrame, sentences } from './frame.js';
+import { group } from './marks.js';
+import { quantileName, quantity, seconds, shortNames } from './text.js';
+import { FAILING, LABEL_SIZE, OKABE_ITO, SERIES, textWidth } from './theme.js';
+import { type BoundedSeries, boundsOn, intervalText, isLatency, populationOf, statisticName, verdictTitle } from './verdicts.js';
+import { atTime, type Line, type Panel, peakOf, spanOf, windowPanels, windowStep } from './windows.js';
 
 type Window = ReportData['latencyOverTime'][number];
+
+/** What the chart shows: the lines of one statistic, and the error rate of the same operations. */
+interface View {
+  readonly title: string;
+  readonly remarks: Remarks;
+  readonly statistic: string;
+  readonly lines: readonly Line[];
+  readonly errors: Line;
+  /** The start times of the windows in which the statistic falls on a failed request. */
+  readonly unanswered: readonly number[];
+}
 
 export const latencyOverTime: Chart = {
   name: 'latency-over-time',
   title: 'Latency over time',
   question: 'When was latency high, and was there a fault at that time?',
-  howToRead,
+  howToRead: (data) =>
+    sentences(
+      'Each point covers the requests that started in one time window. The line has a gap where too few requests succeeded to measure it.',
+      leadOf(data) !== undefined &&
+        'The dashed line is the bound. It applies to all requests of that period together, so a single window may exceed it.',
+    ),
   needs: 'time windows with enough operations for a percentile',
-  applies: (data) => data.latencyOverTime.length > 0,
+  applies: (data) => leadOf(data) !== undefined || data.latencyOverTime.some(isMeasured),
   spec,
 };
 
-const isMissing = ({ missing }: Window): boolean => missing !== undefined;
+const isMeasured = ({ missing }: Window): boolean => missing === undefined;
 
-/** Lists the quantiles that could be measured in at least one time window. If there are none, lists all quantiles. */
-function quantilesOf(rows: readonly Window[]): number[] {
-  const measured = rows.filter((row) => !isMissing(row));
-  const drawn = measured.length > 0 ? measured : rows;
-  return [...new Set(drawn.map((row) => row.quantile))].sort((a, b) => a - b);
-}
-
-/** Describes the quantiles that are drawn, which depend on the number of operations per window. */
-function howToRead({ latencyOverTime: rows }: ReportData): string {
-  const meanings = quantilesOf(rows).map(
-    (q) => `${quantileName(q)} (${number(100 * q)} of 100 operations were faster)`,
-  );
-  const panels = meanings.length < 2 ? 'the panel shows' : 'the panels show, from top to bottom,';
-  return sentences(
-    `Each line is one operation; ${panels} ${listed(meanings)}.`,
-    'A quantile is drawn where a window has enough operations for it. Elsewhere the line has a gap.',
-    rows.some(isMissing) && ARROWS_LEGEND,
-    'Grey bands are faults.',
-  );
-}
+const leadOf = (data: ReportData): BoundedSeries | undefined =>
+  boundsOn(data, (series) => isLatency(series) && series.windows.some((each) => each.value !== null || each.isUnanswered))[0];
 
 function spec(data: ReportData): Spec {
-  const { kept, dropped } = keepSeries(data.latencyOverTime);
-  const nameOf = seriesName(data);
-  const names = [...new Set(kept.map(nameOf))];
-  const quantiles = quantilesOf(kept);
-  const timeline = timelineOf(data, kept);
-  const panels = quantiles.map((quantile) => {
-    const rows = raised(kept.filter((row) => row.quantile === quantile)).map((row) => {
-      const { time_s, latency_ms, missing } = row;
-      return { series: nameOf(row), time_s, latency_ms, ...(missing && { missing }) };
-    });
-    return { rows, y: valueScale(metricsIn(rows, 'latency_ms'), `${quantileName(quantile)} latency (ms)`) };
-  });
-  return runFrame(
-    data,
-    {
-      title: `Latency of ${names.length === 1 ? names[0] : 'operations'} over time, by ${listed(quantiles.map(quantileName))} in windows of ${seconds(timeline.step)}`,
-      subtitle: [
-        peak(kept, quantiles.at(-1)!, nameOf, timeline.step),
-        kept.some(isMissing) && ARROWS_LEGEND,
-        notDrawn(dropped, 'more operation'),
-      ],
-      span: timeline.span,
-    },
-    windowPanels(data, timeline, panels, {
-      names,
-      legend: 'operation',
-      statistic: 'latency_ms',
-      height: 190,
-    }),
+  const lead = leadOf(data);
+  const { title, remarks, statistic, lines, errors, unanswered } = lead ? boundedView(data, lead) : plainView(data);
+  const span = spanOf(data, data.latencyOverTime);
+  const { step } = lines[0]!;
+  const latency: Panel = {
+    title: lead && lines.length > 1 ? 'latency' : `${statistic} latency`,
+    ...{ unit: 'ms', lines, height: hasErrors(errors) ? 180 : 250, bounds: lead ? [lead] : [] },
+    behind: (width) => unansweredLayers(unanswered, step, span, width),
+  };
+  const notes = [
+    `Each point covers ${seconds(step)}.`,
+    unanswered.length > 0 && `Under the red bar, too many requests fail to measure the ${statistic}.`,
+  ];
+  const panels = [latency, ...(hasErrors(errors) ? [errorPanel(data, errors, 80)] : [])];
+  return runFrame(data, { title, subtitle: remarks, notes, span }, windowPanels(data, span, panels));
+}
+
+/** The bounded statistic, and the median of the same operations for comparison. */
+function boundedView(data: ReportData, lead: BoundedSeries): View {
+  const { series, metric } = lead;
+  const statistic = statisticName(series);
+  const main: Line = { name: statistic, color: SERIES[0]!, step: series.step_s, points: series.windows };
+  const medians = data.latencyOverTime.filter(
+    ({ client, operation, quantile }) => client === series.of && operation === series.operation && quantile === 0.5,
   );
+  const median = lineOf('p50', OKABE_ITO.sky, medians, windowStep(data.latencyOverTime));
+  const errors = errorsOf(series);
+  const peak = peakOf(main.points);
+  const unanswered = series.windows.filter((each) => each.isUnanswered).map(({ time_s }) => time_s);
+  return {
+    ...{ title: verdictTitle(lead), statistic, errors, unanswered },
+    lines: statistic !== 'p50' && medians.some(isMeasured) ? [main, median] : [main],
+    remarks: [
+      sentences(
+        peak !== undefined &&
+          unanswered.length === 0 &&
+          `The ${statistic} of the worst window is ${quantity(peak.value, 'ms')}, ${atTime(peak)}.`,
+        errorText(errors),
+      ),
+      intervalText(metric, data.result.seeds.length),
+    ],
+  };
 }
 
-/** Names a series by its operation, and adds the client's name if there are several clients. */
-function seriesName(data: ReportData): (row: Window) => string {
-  const several = new Set(data.latencyOverTime.map((row) => row.client)).size > 1;
-  return (row) => (several ? `${row.client} ${row.operation}` : row.operation);
+/** One line per kind of operation, for the highest percentile that most windows can measure. */
+function plainView(data: ReportData): View {
+  const all = data.latencyOverTime;
+  const byQuantile = [...groupedBy(all, ({ quantile }) => quantile)].filter(([, rows]) => rows.some(isMeasured));
+  const most = Math.max(...byQuantile.map(([, rows]) => rows.length));
+  const [quantile, rows] = byQuantile.sort(([a], [b]) => b - a).find(([, own]) => own.length >= 0.7 * most)!;
+  const groups = [...groupedBy(rows, ({ client, operation }) => populationOf({ of: client, operation }))];
+  const kinds = groups
+    .filter(([name]) => !groups.some(([other]) => other.startsWith(`${name}.`)))
+    .filter(([, own]) => own.some(isMeasured));
+  const kept = (kinds.length > 0 ? kinds : groups)
+    .toSorted(([, a], [, b]) => sumOf(b, (row) => row.operations) - sumOf(a, (row) => row.operations))
+    .slice(0, SERIES.length);
+  const names = shortNames(kept.map(([name]) => name), 24);
+  const lines = kept.map(([, own], i) => lineOf(names[i]!, SERIES[i]!, own, windowStep(all)));
+  const shown = kept.flatMap(([, own]) => own);
+  const errors = errorsOfClients(data, [...new Set(shown.map(({ client }) => client))]);
+  const unanswered = shown.filter((row) => !isMeasured(row)).map(({ time_s }) => time_s);
+  const statistic = quantileName(quantile);
+  return {
+    ...{ title: finding(lines, statistic, unanswered), statistic, lines, errors, unanswered },
+    remarks: [errorText(errors), notDrawn(kinds.length - kept.length, 'more operation')],
+  };
 }
 
-/** Keeps the series with the most operations, as many as there are colours. */
-function keepSeries(rows: readonly Window[]): { kept: readonly Window[]; dropped: number } {
-  const counts = new Map<string, number>();
-  const key = (row: Window): string => JSON.stringify([row.client, row.operation]);
-  for (const row of rows) counts.set(key(row), (counts.get(key(row)) ?? 0) + row.operations);
-  const all = [...counts.keys()];
-  const most = all.toSorted((a, b) => counts.get(b)! - counts.get(a)! || (a < b ? -1 : 1));
-  const chosen = atMost(all, SERIES.length, most);
-  return { kept: rows.filter((row) => chosen.includes(key(row))), dropped: all.length - chosen.length };
+const lineOf = (name: string, color: string, rows: readonly Window[], step: number): Line => ({
+  ...{ name, color, step },
+  points: rows
+    .map((row) => ({ time_s: row.time_s, value: isMeasured(row) ? row.latency_ms : null }))
+    .sort((a, b) => a.time_s - b.time_s),
+});
+
+/** Describes the line with the highest peak. */
+function finding(lines: readonly Line[], statistic: string, unanswered: readonly number[]): string {
+  const top = ({ points }: Line) => peakOf(points)?.value ?? 0;
+  const { name, points } = lines.reduce((a, b) => (top(b) > top(a) ? b : a));
+  const peak = peakOf(points)!;
+  const values = points.flatMap(({ value }) => value ?? []).sort((a, b) => a - b);
+  const usual = values[Math.floor((values.length - 1) / 2)]!;
+  const subject = `The ${statistic} latency of ${name} is usually ${quantity(usual, 'ms')}`;
+  if (unanswered.length > 0) return `${subject}, but requests start to fail at ${seconds(Math.min(...unanswered))}`;
+  return `${subject}, and reaches ${quantity(peak.value, 'ms')} ${atTime(peak)}`;
 }
 
-/** Describes the time window with the highest latency. A percentile that includes failed operations counts as highest. */
-function peak(
-  rows: readonly Window[],
-  quantile: number,
-  nameOf: (row: Window) => string,
-  step: number,
-): string {
-  const own = rows.filter((row) => row.quantile === quantile);
-  const worst = own.toSorted(slower)[0]!;
-  const open = own.filter(isMissing).length;
-  const more = open > 1 ? `, and in ${open - 1} more windows` : '';
-  return `Highest ${quantileName(quantile)}: ${latencyText(worst)} (${nameOf(worst)}), between ${seconds(worst.time_s)} and ${seconds(worst.time_s + step)}${more}.`;
+/** Marks the windows without a latency by a red bar along the top of the panel, and labels the longest stretch. */
+function unansweredLayers(times: readonly number[], step: number, span: Span, width: number): Spec[] {
+  const windows = times.toSorted((a, b) => a - b).map((from) => ({ from, to: tidy(Math.min(span[1], from + step), 12) }));
+  const rows = joined(windows).map(({ from, to }) => ({ from_s: from, to_s: to, label: 'requests fail' }));
+  const longest = rows.toSorted((a, b) => b.to_s - b.from_s - (a.to_s - a.from_s)).slice(0, 1);
+  const x = timeScale(span, 'from_s');
+  const room = width * (1 - (longest[0]?.from_s ?? 0) / span[1]);
+  const dx = Math.min(3, Math.floor(room - textWidth('requests fail', LABEL_SIZE)));
+  const text = { type: 'text', align: 'left', baseline: 'top', y: 8, dx };
+  return [
+    ...group(rows, { x, x2: { field: 'to_s' } }, [{ mark: { type: 'rect', color: FAILING, stroke: null, y: 0, y2: 5 } }]),
+    ...group(longest, { x, text: { field: 'label' } }, [{ mark: { ...text, color: FAILING } }]),
+  ];
 }

@@ -1,17 +1,20 @@
 /** Charts latency by percentile, on a logarithmic axis on which p90, p99 and p99.9 are evenly spaced. */
 
-import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { tidy, valueScale } from './axes.js';
-import { byName, notDrawn, runFrame, sentences } from './frame.js';
-import { type LatencyRow, latencyCurves } from './latency-curves.js';
-import { latencyText } from './lower-bounds.js';
-import { curves, marksLegend, metricsIn } from './marks.js';
-import { quantileName } from './text.js';
-import { WIDTH } from './theme.js';
+import { log } from '../../src/kernel/math.js';
+import { highest, spreadsWidely, tidy, unitAxis, valueScale } from './axes.js';
+import { notDrawn, runFrame, sentences } from './frame.js';
+import { type Curve, latencyCurves } from './latency-curves.js';
+import { lineLabels, widthBefore } from './line-labels.js';
+import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
+import { quantileName, quantity } from './text.js';
+import { FAILING, INK } from './theme.js';
+import { verdictTitle } from './verdicts.js';
 
-/** Up to this many percentiles, all are labelled. */
-const TICKS_MAX = 8;
+const HEIGHT = 270;
+/** The values of `oneIn` at p50, p90, p99, … */
+const NINES = [2, 10, 100, 1000, 10_000, 100_000];
 
 export const latencyPercentiles: Chart = {
   name: 'latency-percentiles',
@@ -20,58 +23,77 @@ export const latencyPercentiles: Chart = {
   howToRead: (data) =>
     sentences(
       'At p99, one operation in a hundred is slower than the plotted latency. At p99.9, one in a thousand is slower.',
-      ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
+      ...marksLegend(latencyCurves(data).curves.flatMap(({ rows }) => rows), 'Dashed', 'Shaded'),
     ),
   needs: 'successful operations',
-  applies: (data) => latencyCurves(data).rows.length > 0,
+  applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
   spec,
 };
 
+/** The reciprocal of 1 - q: 2 at p50, 100 at p99. */
+const oneIn = (quantile: number): number => tidy(1 / (1 - quantile));
+
 function spec(data: ReportData): Spec {
-  const { names, rows: all, left } = latencyCurves(data);
-  // The reciprocal of 1 - q: 2 at p50, 100 at p99.
-  const rows = all.map((row) => ({ ...row, one_in: tidy(1 / (1 - row.quantile)) }));
-  const encoding = {
-    x: {
-      field: 'one_in',
-      type: 'quantitative',
-      scale: { type: 'log', nice: false },
-      axis: nines(rows.map((row) => row.one_in)),
-    },
-    y: valueScale(metricsIn(rows, 'latency_ms'), 'latency (ms)'),
-    color: byName('series', names, 'operation'),
-  };
+  const { curves, left } = latencyCurves(data);
+  const rows = curves.flatMap((curve) => curve.rows);
+  const bounds = curves.flatMap((curve) => curve.bounds.map((bound) => ({ ...bound, curve })));
+  const values = [...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => 1.15 * metric.bound)];
+  const isLog = spreadsWidely(values);
+  const y = isLog ? valueScale(values, 'latency (ms)') : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], 'latency', 'ms', HEIGHT);
+  const [low, high] = ((y.scale as Spec).domain as unknown as Span).map((end) => (isLog ? log(end) : end));
+  const top = (value: number) => (HEIGHT * (high! - (isLog ? log(Math.max(value, 1e-9)) : value))) / (high! - low!);
+  const x = nines([...rows, ...bounds].map(({ quantile }) => oneIn(quantile)));
+  const named = curves.length > 1 ? curves : [];
+  const width = widthBefore(named.map(({ name }) => name));
+  const layer = [
+    ...curves.flatMap(({ rows: own, color }) =>
+      curveLayers(own.map((row) => ({ ...row, one_in: oneIn(row.quantile) })), { x, y, color: { value: color } }, { statistic: 'latency_ms' }),
+    ),
+    ...bounds.flatMap(({ quantile, metric, verdict, curve }) => {
+      const label = `${curves.length > 1 ? `${curve.name}: ` : ''}bound ${quantity(metric.bound, 'ms')}`;
+      const text = { type: 'text', text: label, ...(quantile > 0.9 ? { align: 'right', dx: -20 } : { align: 'left', dx: 20 }) };
+      return group([{ one_in: oneIn(quantile), bound: metric.bound }], { x, y: { ...y, field: 'bound' } }, [
+        { mark: { type: 'tick', orient: 'horizontal', size: 30, thickness: 3, opacity: 1, color: curves.length > 1 ? curve.color : INK.text } },
+        { mark: { ...text, style: 'halo' } },
+        { mark: { ...text, color: verdict === 'fail' ? FAILING : INK.text } },
+      ]);
+    }),
+    ...lineLabels(named.map(({ name, color, rows: own }) => ({ name, color, y: top(own.at(-1)!.latency_ms) })), width, HEIGHT),
+  ];
   return runFrame(
     data,
     {
-      title: 'Latency by percentile',
-      subtitle: [highest(all), ...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')],
+      title: bounds[0] === undefined ? finding(curves) : verdictTitle(bounds[0]),
+      subtitle: [...curves.map(({ ending }) => ending), ...marksLegend(rows, 'Dashed', 'Shaded'), notDrawn(left, 'more operation')],
     },
-    {
-      width: WIDTH,
-      height: 300,
-      layer: curves(rows, encoding, { statistic: 'latency_ms', mark: { point: { size: 40 } } }),
-    },
+    { width, height: HEIGHT, layer },
   );
 }
 
 /** Ticks at p50, p90, p99, … as far as the data goes. */
 function nines(values: readonly number[]): Spec {
   const all = [...new Set(values)].sort((a, b) => a - b);
-  const usual = all.filter((value) => [2, 10, 100, 1000, 10_000, 100_000].includes(value));
+  const usual = NINES.filter((value) => value >= all[0]! && value <= all.at(-1)!);
   return {
-    title: 'percentile of operations, slowest to the right',
-    values: all.length > TICKS_MAX && usual.length > 1 ? usual : all,
-    // Hides the rounding error of the reciprocal.
-    labelExpr: "'p' + format(100 - 100 / datum.value, '.3~f')",
-    labelFlush: false,
+    field: 'one_in',
+    type: 'quantitative',
+    scale: { type: 'log', nice: false, domain: [all[0]!, tidy(1.25 * all.at(-1)!)] },
+    axis: {
+      title: 'percentile',
+      values: all.length > 5 && usual.length > 1 ? usual : all,
+      // Hides the rounding error of the reciprocal.
+      labelExpr: "'p' + format(100 - 100 / datum.value, '.3~f')",
+      labelFlush: false,
+      labelOverlap: 'greedy',
+    },
   };
 }
 
-/** Summarises the highest percentile, for example `p99: read 4.1 ms, write 7.9 ms.` */
-function highest(rows: readonly LatencyRow[]): string | false {
-  const at = [0.99, 0.95, 0.9, 0.5].find((quantile) => rows.some((row) => row.quantile === quantile));
-  if (at === undefined) return false;
-  const parts = rows.filter((row) => row.quantile === at).slice(0, 4);
-  return `${quantileName(at)}: ${parts.map((row) => `${row.series} ${latencyText(row)}`).join(', ')}.`;
+/** Compares the median with the tail of the slowest curve: `Latency of app.write rises from 2 ms at p50 to 8 ms at p99`. */
+function finding(curves: readonly Curve[]): string {
+  const tail = ({ rows }: Curve) => rows.findLast(({ quantile }) => quantile <= 0.99) ?? rows[0]!;
+  const slowest = curves.filter(({ rows }) => rows.length > 1).reduce((a, b) => (tail(b).latency_ms > tail(a).latency_ms ? b : a));
+  const median = slowest.rows.find(({ quantile }) => quantile === 0.5) ?? slowest.rows[0]!;
+  const points = [...new Set([median, tail(slowest)])].map(({ latency_ms, quantile }) => `${quantity(latency_ms, 'ms')} at ${quantileName(quantile)}`);
+  return `The latency of ${slowest.name} is ${points.join(' and ')}`;
 }

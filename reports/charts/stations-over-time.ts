@@ -1,111 +1,108 @@
-/** Charts the utilisation and queue length of each resource over time. */
+/** Charts the utilisation and queue length of the busiest resources over time. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { shareAxis, tidy, valueScale } from './axes.js';
-import { runFrame, sentences } from './frame.js';
-import { atMost, counted, number, quantity, seconds, short, shortNames } from './text.js';
+import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { highest } from './axes.js';
+import { notDrawn, runFrame } from './frame.js';
+import { counted, number, quantity, seconds, short, shortNames } from './text.js';
 import { SERIES } from './theme.js';
-import { timelineOf, windowPanels, windowStep } from './windows.js';
+import { boundsOn, verdictTitle } from './verdicts.js';
+import { atTime, type Line, type Panel, spanOf, windowPanels, windowStep } from './windows.js';
 
 type Window = ReportData['stationsOverTime'][number];
 
-const NAME_LENGTH = 36;
+const LINES_MAX = 5;
+const NAME_LENGTH = 28;
+/** A queue is drawn if its mean length reaches this value in some window. */
+const WAITING_MIN = 0.1;
+/** A resource without a queue is drawn if its utilisation reaches this value in some window. */
+const UTILISATION_MIN = 0.02;
 
 export const stationsOverTime: Chart = {
   name: 'stations-over-time',
   title: 'Utilisation and queue length over time',
   question: 'When were the servers busy, and when did a queue build up?',
-  howToRead: (data) => {
-    const { stationsOverTime: windows } = data;
-    return sentences(
-      windows.some(isLimited) &&
-        'The first panel shows the utilisation of each resource. At 100 %, its queue grows.',
-      !windows.every(isLimited) &&
-        'Resources without a limit have no queue. A separate panel shows their requests in service.',
-      'The last panel shows the queue length.',
-      'Values cover all nodes of a group, are averaged over the runs and include the warm-up. Grey bands are faults.',
-    );
-  },
-  needs: 'resources whose queues were measured over time',
-  applies: (data) => data.stationsOverTime.length > 0,
+  howToRead: () =>
+    'At a utilisation of 100 %, the queue of a resource grows. Values cover all nodes of a group, are averaged over the runs and include the warm-up.',
+  needs: 'resources that were busy or had a queue',
+  applies: (data) => stationsOf(data).length > 0,
   finding,
   spec,
 };
 
-const stationsOf = (data: ReportData): readonly string[] => [
-  ...new Set(data.stationsOverTime.map(({ station }) => station)),
-];
+const boundsOfStations = (data: ReportData) =>
+  boundsOn(data, ({ statistic, of }) => ['utilisation', 'queue'].includes(statistic.kind) && data.stationsOverTime.some(({ station }) => station === of));
 
-/** Whether the resource has a finite capacity, and therefore a utilisation. */
-const isLimited = ({ utilisation }: Window): boolean => utilisation !== null;
+const peak = (rows: readonly Window[], metric: 'utilisation' | 'waiting'): number =>
+  highest(rows.map((row) => row[metric] ?? 0));
+const meanUtilisation = (rows: readonly Window[]): number => sumOf(rows, (row) => row.utilisation ?? 0) / rows.length;
+const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= WAITING_MIN;
 
-/** Describes the window with the longest queue, and the busiest node if it differs much from the others. */
-function finding({ stationsOverTime: windows, busiestNodes = [] }: ReportData): string {
-  const worst = windows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
-  if (!(worst.waiting > 0)) return 'No request waited in any queue';
-  const own = windows.filter(({ station }) => station === worst.station);
-  const name = short(worst.station, 40);
-  const mean = (metric: 'busy' | 'utilisation') =>
-    own.reduce((sum, row) => sum + (row[metric] ?? 0), 0) / own.length;
-  const busy = isLimited(worst)
-    ? `was ${share(mean('utilisation'))} busy`
-    : `had ${number(mean('busy'))} requests in service`;
-  const uneven = busiestNodes.find(({ station }) => station === worst.station);
-  const about =
-    uneven === undefined || uneven.utilisation === null
-      ? `${name} ${busy} on average; its queue`
-      : `${uneven.node ?? `The busiest node of ${name}`} was ${share(uneven.utilisation)} busy, ${name} as a whole ${share(mean('utilisation'))}; the queue`;
-  const end = tidy(worst.time_s + windowStep(windows), 12);
-  return `${about} was longest from ${seconds(worst.time_s)} to ${seconds(end)}: ${number(worst.waiting)} waiting`;
+/** The windows of each resource that has something to show: first bounded ones, then by queue, then by utilisation. */
+function stationsOf(data: ReportData): (readonly Window[])[] {
+  const bounded = boundsOfStations(data).map(({ series }) => series.of);
+  const rank = (rows: readonly Window[]) => (bounded.indexOf(rows[0]!.station) + 1 || bounded.length + 1) - 1;
+  const queue = (rows: readonly Window[]) => (hasQueue(rows) ? peak(rows, 'waiting') : 0);
+  return [...groupedBy(data.stationsOverTime, ({ station }) => station).values()]
+    .filter((rows) => rank(rows) < bounded.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN)
+    .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a));
 }
 
-const share = (value: number): string => quantity(Number(value.toFixed(3)), 'ratio');
+/** Describes the resource with the longest queue, or the busiest one if no queue builds up. */
+function finding(data: ReportData): string {
+  const stations = stationsOf(data);
+  const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
+  const score = (rows: readonly Window[]) => (queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows));
+  const rows = stations.reduce((a, b) => (score(b) > score(a) ? b : a));
+  const worst = rows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
+  const name = short(worst.station, 40);
+  const uneven = data.busiestNodes?.find(({ station }) => station === worst.station);
+  const node = uneven?.utilisation == null ? '' : ` (${uneven.node ?? 'its busiest node'}: ${share(uneven.utilisation)})`;
+  const busy = `${share(meanUtilisation(rows))} busy on average${node}`;
+  const queue = `reaches ${number(worst.waiting)} ${atTime({ ...worst, value: worst.waiting })}`;
+  if (worst.utilisation === null) return `The queue of ${name} ${queue}`;
+  if (queued.length > 0) return `${name} is ${busy}, and its queue ${queue}`;
+  return stations.length > 1 ? `The busiest resource is ${name}, which is ${busy}` : `${name} is ${busy}, and no queue builds up`;
+}
+
+const share = (value: number): string => quantity(Number(value.toFixed(value < 0.1 || value > 0.99 ? 3 : 2)), 'ratio');
 
 function spec(data: ReportData): Spec {
-  const all = stationsOf(data);
-  const sums = new Map<string, number>();
-  for (const { station, waiting } of data.stationsOverTime)
-    sums.set(station, (sums.get(station) ?? 0) + waiting);
-  const stations = atMost(
-    all,
-    SERIES.length,
-    all.toSorted((a, b) => sums.get(b)! - sums.get(a)!),
-  );
-  const windows = data.stationsOverTime.filter(({ station }) => stations.includes(station));
-  const names = shortNames(stations, NAME_LENGTH);
-  const timeline = timelineOf(data, windows);
-  const rows = (some: readonly Window[], metric: 'busy' | 'utilisation' | 'waiting') =>
-    some.map((row) => ({
-      series: names[stations.indexOf(row.station)]!,
-      time_s: row.time_s,
-      value: row[metric],
-    }));
-  const shares = rows(windows.filter(isLimited), 'utilisation');
-  const numbers = rows(
-    windows.filter((row) => !isLimited(row)),
-    'busy',
-  );
-  const waiting = windows.map((row) => row.waiting);
-  // The scale starts at 0, because queues are usually empty at times. It may be logarithmic only if no queue is ever
-  // empty.
-  const log = waiting.every((value) => value > 0) ? undefined : false;
-  const panels = [
-    { rows: shares, y: shareAxis('utilisation') },
-    { rows: numbers, y: valueScale([1], 'in service (no limit)') },
-    { rows: rows(windows, 'waiting'), y: valueScale(waiting, 'queue length', log) },
-  ].filter((panel) => panel.rows.length > 0);
-  const left = all.length - stations.length;
+  const stations = stationsOf(data).slice(0, LINES_MAX);
+  const names = shortNames(stations.map((rows) => rows[0]!.station), NAME_LENGTH);
+  const step = windowStep(data.stationsOverTime);
+  const bounds = boundsOfStations(data);
+  const panelOf = (kind: 'utilisation' | 'queue', shows: (rows: readonly Window[]) => boolean) => {
+    const own = bounds.filter(({ series }) => series.statistic.kind === kind && stations.some((rows) => rows[0]!.station === series.of));
+    const lines = stations.flatMap((rows, i): Line[] => {
+      if (!shows(rows) && !own.some(({ series }) => series.of === rows[0]!.station)) return [];
+      const points = rows.map(({ time_s, utilisation, waiting }) => ({ time_s, value: kind === 'queue' ? waiting : utilisation }));
+      return [{ name: names[i]!, color: SERIES[i]!, step, points }];
+    });
+    const labelled = own
+      .filter((each, i) => own.findIndex(({ metric }) => metric.bound === each.metric.bound) === i)
+      .map((each) => ({ ...each, label: short(each.text, 50) }));
+    return { lines, bounds: labelled, isNamed: stations.length > 1 };
+  };
+  const both = [
+    { title: 'utilisation', unit: 'ratio', domain: [0, 1] as const, ...panelOf('utilisation', (rows) => rows[0]!.utilisation !== null) },
+    { title: 'queue length', unit: 'count', ...panelOf('queue', hasQueue) },
+  ].filter(({ lines }) => lines.length > 0);
+  const panels = both.map((panel): Panel => ({ ...panel, height: both.length > 1 ? 135 : 230 }));
+  const left = new Set(data.stationsOverTime.map(({ station }) => station)).size - stations.length;
+  const span = spanOf(data, data.stationsOverTime);
   return runFrame(
     data,
     {
-      title: finding(data),
-      subtitle: [
-        `In windows of ${seconds(timeline.step)}, means over ${counted(data.result.seeds.length, 'run')}.`,
-        left > 0 && `Not shown: ${counted(left, 'more resource')} with shorter queues.`,
+      title: bounds[0] === undefined ? finding(data) : verdictTitle(bounds[0]),
+      subtitle: [bounds.length > 0 && `${finding(data)}.`],
+      notes: [
+        `Each point is the mean over ${seconds(step)} of ${counted(data.result.seeds.length, 'run')}.`,
+        notDrawn(left, 'less busy resource'),
       ],
-      span: timeline.span,
+      span,
     },
-    windowPanels(data, timeline, panels, { names, legend: 'resource', statistic: 'value', height: 170 }),
+    windowPanels(data, span, panels),
   );
 }

@@ -21,7 +21,7 @@ export const widthBeside = (names: readonly string[]): number =>
 export const widestOf = (texts: readonly string[]): number =>
   texts.reduce((max, text) => Math.max(max, textWidth(text, LABEL_SIZE)), 0);
 
-export const INK = { text: '#222222', soft: '#4a4a4a', line: '#8a8a8a', grid: '#e4e4e4', band: '#000000' };
+export const INK = { text: '#222222', soft: '#4a4a4a', line: '#8a8a8a', grid: '#e8e8e8', band: '#000000' };
 
 export const OKABE_ITO = {
   blue: '#0072B2',
@@ -34,15 +34,15 @@ export const OKABE_ITO = {
   yellow: '#F0E442',
 };
 
-/** The colours of series, in order of use. Yellow is omitted, because it is too faint on white. */
+/** The colours of series, in order of use. Yellow is too faint on white, and vermillion would look like a failure. */
 export const SERIES: readonly string[] = [
   OKABE_ITO.blue,
-  OKABE_ITO.vermillion,
+  OKABE_ITO.orange,
   OKABE_ITO.green,
   OKABE_ITO.purple,
-  OKABE_ITO.orange,
   OKABE_ITO.sky,
   OKABE_ITO.black,
+  '#8C6D31',
 ];
 
 /** Colours and shapes of percentiles in all charts; `null` is the mean. */
@@ -51,7 +51,7 @@ export const LEVELS = [
   { level: 0.5, color: OKABE_ITO.sky, shape: 'circle' },
   { level: 0.9, color: OKABE_ITO.green, shape: 'square' },
   { level: 0.99, color: OKABE_ITO.blue, shape: 'triangle-up' },
-  { level: 0.999, color: OKABE_ITO.vermillion, shape: 'diamond' },
+  { level: 0.999, color: OKABE_ITO.purple, shape: 'diamond' },
 ];
 
 /** The legend label and the colour of each operation outcome. */
@@ -97,7 +97,7 @@ export const alignAt = (at: number, half: number): 'left' | 'center' | 'right' =
 export const CONFIG: Spec = {
   font: FONT,
   aria: false,
-  view: { stroke: '#c8c8c8' },
+  view: { stroke: null },
   concat: { spacing: 18 },
   area: { opacity: 0.2 },
   point: { filled: true, size: 70, opacity: 1 },

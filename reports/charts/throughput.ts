@@ -1,116 +1,100 @@
-/** Throughput: operations per second by outcome, one panel per client group. */
+/** Charts throughput and the error rate over time, with the bounds on throughput and availability. */
 
+import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { highest, tidy, timeAxis } from './axes.js';
-import { timePanel } from './fault-bands.js';
-import { byName, notDrawn, runFrame } from './frame.js';
-import { number, seconds } from './text.js';
-import { OUTCOMES } from './theme.js';
-import { timelineOf } from './windows.js';
+import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors, isOfErrors } from './error-rate.js';
+import { notDrawn, runFrame } from './frame.js';
+import { number, seconds, short, shortNames } from './text.js';
+import { INK, SERIES } from './theme.js';
+import { boundsOn, intervalText, populationOf, verdictTitle } from './verdicts.js';
+import { atTime, type Line, type Panel, spanOf, windowPanels, windowStep } from './windows.js';
 
-const PANELS_MAX = 6;
-
-/** The legend label of each outcome. A negative result, such as a failed compare-and-set, counts as a success. */
-const REPORTED = { ok: 'succeeded', fail: 'rejected or failed', info: 'outcome unknown' } as const;
-const KINDS = ['ok', 'fail', 'info'] as const;
+/** Throughput has dropped or risen if it differs from its median by more than this share. */
+const CHANGE_MIN = 0.3;
 
 type Window = ReportData['throughputOverTime'][number];
 
 export const throughput: Chart = {
   name: 'throughput',
-  title: 'Throughput',
-  question: 'How many operations succeeded per second, and when did that drop?',
+  title: 'Throughput and error rate',
+  question: 'How many requests succeeded per second, and when did requests fail?',
   howToRead: () =>
-    'The height is the number of operations that ended per second, stacked by outcome. Where it falls to 0, no operation ended.',
+    'Throughput counts successful requests per second. The error rate is the share of requests that were rejected, failed or timed out. A dashed line is a bound, which applies to the whole run and not to each window.',
   needs: 'operations that ended',
-  applies: (data) => data.throughputOverTime.length > 0,
+  applies: (data) => data.throughputOverTime.some(({ rate_per_s }) => rate_per_s > 0),
   spec,
 };
 
+const isOfThroughput = ({ statistic, measuredAt }: BoundSeries): boolean =>
+  measuredAt === 'client' && statistic.kind === 'throughput';
+
 function spec(data: ReportData): Spec {
   const all = data.throughputOverTime;
-  const clients = [...new Set(all.map((row) => row.client))];
-  const drawn = clients.slice(0, PANELS_MAX);
-  const { step, span } = timelineOf(data, all);
-  const several = drawn.length > 1;
-  const panels = drawn.map((client, i): Spec => {
-    const x = timeAxis(span, 'from_s', i === drawn.length - 1 ? undefined : null);
-    const rows = all.filter((row) => row.client === client);
-    const title = several ? 'per second' : 'operations per second';
-    const body = timePanel(data, span, several ? 140 : 220, i === 0, [bars(rows, step, x, title)]);
-    // Raise the title of the first panel to leave room for the fault numbers.
-    return several ? { ...body, title: { text: `clients ${client}`, offset: i === 0 ? 22 : 6 } } : body;
+  const [lead] = boundsOn(data, (series) => isOfErrors(series) || isOfThroughput(series));
+  const clients = [...new Set(all.map(({ client }) => client))];
+  const drawn = lead === undefined ? clients.slice(0, SERIES.length) : [lead.series.of];
+  const step = windowStep(all);
+  const own = all.filter(({ client }) => drawn.includes(client));
+  const errors = lead === undefined ? errorsOfClients(data, drawn) : errorsOf(lead.series);
+  const isAboutErrors = lead !== undefined && isOfErrors(lead.series);
+  const who = drawn.length === 1 ? short(drawn[0]!, 40) : 'all clients';
+  const succeeded = own.filter(({ outcome }) => outcome === 'ok');
+  const lines = shortNames(drawn, 22).map((name, i): Line => {
+    const rows = succeeded.filter(({ client }) => client === drawn[i]);
+    return { name: drawn.length > 1 ? name : 'succeeded', color: SERIES[i]!, step, points: totals(rows) };
   });
+  const [bound] = boundsOn(data, (series) => isOfThroughput(series) && series.of === drawn[0]).filter(
+    (each) => each.text === lead?.text || each.series.operation === 'all',
+  );
+  const isOfOperation = bound !== undefined && bound.series.operation !== 'all';
+  if (isOfOperation) lines[0] = { ...lines[0]!, step: bound.series.step_s, points: bound.series.windows };
+  else if (drawn.length === 1 && hasErrors(errors))
+    lines.push({ name: 'all requests', color: INK.line, step, points: totals(own) });
+  const rates: Panel = {
+    ...{ title: 'requests per s', unit: '1/s', lines, bounds: bound ? [bound] : [] },
+    height: isAboutErrors ? 110 : hasErrors(errors) ? 170 : 240,
+  };
+  const panels = isAboutErrors
+    ? [errorPanel(data, errors, hasErrors(errors) ? 170 : 80), rates]
+    : [rates, ...(hasErrors(errors) ? [errorPanel(data, errors, 90)] : [])];
+  const span = spanOf(data, all);
   return runFrame(
     data,
     {
-      title: `Operations that ended per second, by outcome, in windows of ${seconds(step)}`,
-      subtitle: [
-        ...drawn.slice(0, 2).map((client) => summary(all, client, step)),
+      title: lead === undefined ? finding(who, totals(succeeded)) : verdictTitle(lead),
+      subtitle: [errorText(errors), lead !== undefined && intervalText(lead.metric, data.result.seeds.length)],
+      notes: [
+        `Each point covers ${seconds(step)}.`,
+        lead !== undefined && lead.series.operation !== 'all' && !isOfOperation &&
+          `The error rate is that of ${populationOf(lead.series)}, and the throughput that of all operations of ${who}.`,
         notDrawn(clients.length - drawn.length, 'more client group'),
       ],
       span,
     },
-    { vconcat: panels },
+    windowPanels(data, span, panels),
   );
 }
 
-/** Returns the highest total rate in any time window, or 1 if no operation ended. */
-export function highestRate(rows: readonly Window[]): number {
-  const totals = new Map<number, number>();
-  for (const row of rows) totals.set(row.time_s, (totals.get(row.time_s) ?? 0) + row.rate_per_s);
-  return highest([...totals.values()]) || 1;
-}
+const totals = (rows: readonly Window[]): { time_s: number; value: number }[] =>
+  [...groupedBy(rows, ({ time_s }) => time_s)]
+    .map(([time_s, same]) => ({ time_s, value: sumOf(same, ({ rate_per_s }) => rate_per_s) }))
+    .sort((a, b) => a.time_s - b.time_s);
 
-/** Draws stacked bars of the outcomes. The y axis ends at `top` operations per second. */
-export function bars(
-  rows: readonly Window[],
-  step: number,
-  x: Spec,
-  title: string,
-  top = highestRate(rows),
-): Spec {
-  const values = rows
-    .filter((row) => row.rate_per_s > 0)
-    .map((row) => ({
-      from_s: row.time_s,
-      to_s: tidy(row.time_s + step, 12),
-      outcome: REPORTED[row.outcome],
-      order: KINDS.indexOf(row.outcome),
-      rate_per_s: row.rate_per_s,
-    }));
-  const [names, colors] = [KINDS.map((kind) => REPORTED[kind]), KINDS.map((kind) => OUTCOMES[kind].color)];
-  return {
-    data: { values },
-    mark: { type: 'bar', binSpacing: 0, stroke: null },
-    encoding: {
-      x: { ...x, bin: 'binned' },
-      x2: { field: 'to_s' },
-      y: {
-        field: 'rate_per_s',
-        type: 'quantitative',
-        stack: 'zero',
-        // The domain is set explicitly, because a client group may have no completed operations.
-        scale: { domain: [0, top], nice: true },
-        axis: { title, tickCount: 5 },
-      },
-      order: { field: 'order', type: 'quantitative' },
-      color: byName('outcome', names, 'outcome', colors),
-    },
-  };
-}
-
-/**
- * Summarises throughput, as in `app: 198 successes per second in the median window; minimum 0, between 10 s and 11 s.`
- */
-function summary(all: readonly Window[], client: string, step: number): string {
-  const ok = all.filter((row) => row.client === client && row.outcome === 'ok');
-  if (ok.length === 0) return `${client}: no operation succeeded.`;
-  const sorted = ok.map((row) => row.rate_per_s).sort((a, b) => a - b);
-  const median = sorted[Math.floor(sorted.length / 2)]!;
-  // Ignores the first and last windows, in which the load starts and ends.
-  const inner = ok.length > 4 ? ok.slice(1, -2) : ok;
-  const low = inner.reduce((a, b) => (b.rate_per_s < a.rate_per_s ? b : a));
-  return `${client}: ${number(median)} successes per second in the median time window; the minimum was ${number(low.rate_per_s)}, between ${seconds(low.time_s)} and ${seconds(low.time_s + step)}.`;
+/** For example `Throughput of app drops from 198 to 0 per s at 10 s`. */
+function finding(who: string, points: readonly { time_s: number; value: number }[]): string {
+  // The load starts and ends in the first and last windows.
+  const inner = points.length > 4 ? points.slice(1, -2) : points;
+  const sorted = inner.toSorted((a, b) => a.value - b.value);
+  const [low, high] = [sorted[0], sorted.at(-1)];
+  if (low === undefined || !high?.value) return `No request of ${who} succeeds`;
+  const before = inner.filter(({ time_s }) => time_s < low.time_s).map(({ value }) => value);
+  const median = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+  const [usual, earlier] = [median(inner.map(({ value }) => value)), median(before)];
+  if (low.value < (1 - CHANGE_MIN) * earlier)
+    return `Throughput of ${who} drops from ${number(earlier)} to ${number(low.value)} per s ${atTime(low)}`;
+  if (high.value - low.value > 2 * CHANGE_MIN * usual)
+    return `Throughput of ${who} varies between ${number(low.value)} and ${number(high.value)} per s`;
+  return `Throughput of ${who} stays near ${number(usual)} per s`;
 }

@@ -1,36 +1,55 @@
-/** Draws line charts over the time windows of a run. A line has a gap where a window has no value. */
+/**
+ * Draws panels of lines over the time windows of a run. The panels share the time axis, and all scales are linear. A line
+ * has a gap where a window has no value.
+ */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { tidy, timeAxis } from './axes.js';
+import { highest, tidy, timeAxis, unitAxis } from './axes.js';
+import { boundLine, periodsOf } from './bound.js';
 import { timePanel } from './fault-bands.js';
-import { byName } from './frame.js';
-import { curves, type Row } from './marks.js';
+import { lineLabels, widthBefore } from './line-labels.js';
+import { group } from './marks.js';
+import { quantity, seconds } from './text.js';
+import { type BoundedSeries } from './verdicts.js';
 
-/** Maximum number of windows per line, to limit memory if the step is wrong. */
-const WINDOWS_MAX = 5000;
-/**
- * With more windows than this, points are drawn smaller. They cannot be omitted, because an isolated value has no line
- * and would be invisible.
- */
-const POINTS_UP_TO = 90;
-
-export interface WindowRow extends Row {
-  readonly series: string;
+export interface Point {
   /** Start of the window. */
   readonly time_s: number;
+  readonly value: number | null;
 }
 
-export interface Timeline {
-  /** Length of a window. */
+export interface Line {
+  readonly name: string;
+  readonly color: string;
+  /** Length of a window, in seconds. */
   readonly step: number;
-  /** The whole time span drawn. */
-  readonly span: Span;
+  /** The points in the order of time. */
+  readonly points: readonly Point[];
+  /** Whether the area under the line is shaded. */
+  readonly isFilled?: boolean;
 }
 
-export function timelineOf({ detail }: ReportData, rows: readonly { readonly time_s: number }[]): Timeline {
-  const step = windowStep(rows);
-  return { step, span: [0, rows.reduce((max, row) => Math.max(max, row.time_s + step), detail.duration_s)] };
+export interface Panel {
+  /** The title of the vertical axis. */
+  readonly title: string;
+  /** The unit of the values: `ms`, `ratio`, `1/s` or `count`. */
+  readonly unit: string;
+  readonly height: number;
+  readonly lines: readonly Line[];
+  /** Whether a single line is named too. */
+  readonly isNamed?: boolean;
+  /** The range of the vertical axis. The default is from 0 to slightly above all values and bounds. */
+  readonly domain?: Span | undefined;
+  /** The bounds to draw. `value` replaces the bound if the panel shows the complement of the metric. */
+  readonly bounds?: readonly (BoundedSeries & { readonly value?: number; readonly label?: string })[];
+  /** Further layers behind the lines, for a panel of the given width. */
+  readonly behind?: (width: number) => readonly Spec[];
+}
+
+/** The whole time of a run, including the windows in `rows`. */
+export function spanOf({ detail }: ReportData, rows: readonly { readonly time_s: number }[]): Span {
+  return [0, rows.reduce((max, row) => Math.max(max, row.time_s), detail.duration_s)];
 }
 
 /** The smallest distance between windows; 1 s if there is only one. */
@@ -45,57 +64,63 @@ export function windowStep(rows: readonly { readonly time_s: number }[]): number
       );
 }
 
-export interface WindowPanel {
-  readonly rows: readonly WindowRow[];
-  /** The vertical axis. */
-  readonly y: Spec;
-}
+/** The window with the highest value, if any window has a value. */
+export const peakOf = (points: readonly Point[]): Point | undefined =>
+  points.reduce<Point | undefined>((a, b) => (b.value !== null && b.value > (a?.value ?? -Infinity) ? b : a), undefined);
 
-/** Panels from top to bottom with a common time axis. `statistic` names the column with the values. */
-export function windowPanels(
-  data: ReportData,
-  { step, span }: Timeline,
-  panels: readonly WindowPanel[],
-  {
-    names,
-    legend,
-    statistic: metric,
-    height,
-  }: { names: readonly string[]; legend: string; statistic: string; height: number },
-): Spec {
-  const size = span[1] / step <= POINTS_UP_TO ? 22 : 9;
-  return {
-    vconcat: panels.map(({ rows, y }, i) => {
-      const x = timeAxis(span, 'time_s', i === panels.length - 1 ? undefined : null);
-      const encoding = { x, y, color: byName('series', names, legend) };
-      const lines = curves(withGaps(rows, step, metric), encoding, {
-        statistic: metric,
-        mark: { point: { size } },
-      });
-      return timePanel(data, span, height, i === 0, lines);
-    }),
-  };
-}
+/** Names a window by its start, such as `at 31 s`. */
+export const atTime = ({ time_s }: Point): string => `at ${seconds(time_s)}`;
 
-/** Creates one point in the middle of each window. A window without a value gets `null`, which leaves a gap in the line. */
-function withGaps(rows: readonly WindowRow[], step: number, metric: string): Row[] {
-  const indexOf = ({ time_s }: WindowRow): number => Math.round(time_s / step);
-  const known = new Map(rows.map((row) => [`${indexOf(row)} ${row.series}`, row]));
-  const first = rows.reduce((min, row) => Math.min(min, indexOf(row)), WINDOWS_MAX);
-  const last = rows.reduce((max, row) => Math.max(max, indexOf(row)), 0);
-  const count = Math.max(0, Math.min(WINDOWS_MAX, last - first + 1));
-  return [...new Set(rows.map(({ series }) => series))].flatMap((series) =>
-    Array.from(
-      { length: count },
-      (_, i): Row => ({
-        ...{ series, time_s: tidy((first + i + 0.5) * step, 12), [metric]: null },
-        ...withoutTime(known.get(`${first + i} ${series}`)),
+/** Stacks the panels from top to bottom. Lines are named on the right if a panel has several. */
+export function windowPanels(data: ReportData, span: Span, panels: readonly Panel[]): Spec {
+  const named = panels.map(({ lines, isNamed }) => (lines.length > 1 || isNamed ? lines : []));
+  const width = widthBefore(named.flat().map(({ name }) => name));
+  const vconcat = panels.map((panel, i) => {
+    const { title, unit, height, lines, bounds = [], behind } = panel;
+    const [low, high] = panel.domain ?? domainOf(panel);
+    const y = unitAxis([low, high], title, unit, height);
+    const x = timeAxis(span, 'time_s', i === panels.length - 1 ? undefined : null);
+    const ends = named[i]!.map(({ name, color, points }) => {
+      const last = points.findLast(({ value }) => value !== null)?.value ?? low;
+      return { name, color, y: (height * (high - last)) / (high - low) };
+    });
+    const layers = [
+      ...(behind?.(width) ?? []),
+      ...lines.toReversed().flatMap((line) => lineLayers(line, span, { x, y })),
+      ...bounds.flatMap(({ metric, series, value = metric.bound, label }) => {
+        const periods = periodsOf(series.during, data.detail.faults, series.span);
+        const text = label ?? `${metric.better === 'lower' ? 'bound' : 'minimum'} ${quantity(value, unit)}`;
+        return boundLine({ value, label: text, periods, isLabelBelow: value > high - ((high - low) * 16) / height }, span, y);
       }),
-    ),
-  );
+      ...lineLabels(ends, width, height),
+    ];
+    return timePanel(data, span, height, i === 0, layers, { width });
+  });
+  return { vconcat, spacing: 10 };
 }
 
-const withoutTime = (row: WindowRow | undefined): Row => {
-  const { time_s: _, ...rest } = row ?? { time_s: 0 };
-  return rest;
-};
+function domainOf({ lines, bounds = [], unit }: Panel): Span {
+  const values = lines.flatMap(({ points }) => points.map(({ value }) => value ?? 0));
+  const top = Math.max(1.08 * highest(values), 1.2 * highest(bounds.map(({ metric, value }) => value ?? metric.bound)));
+  return [0, tidy(unit === 'ratio' ? Math.min(1, top) : top, 3) || (unit === 'ratio' ? 0.01 : 1)];
+}
+
+/** Draws one point in the middle of each window. A value without neighbours gets a dot, because it has no line. */
+function lineLayers({ name, color, step, points, isFilled }: Line, span: Span, axes: { x: Spec; y: Spec }): Spec[] {
+  const rows = points.flatMap(({ time_s, value }, i) => {
+    const own = { series: name, time_s: tidy((time_s + Math.min(span[1], time_s + step)) / 2, 12), value };
+    const isAfterGap = i > 0 && time_s - points[i - 1]!.time_s > 1.5 * step;
+    return isAfterGap ? [{ ...own, time_s, value: null }, own] : [own];
+  });
+  if (rows.every(({ value }) => value === null)) return group([{ time_s: 0, value: 0 }], encodingOf(axes), [{ mark: { type: 'line' } }]);
+  const alone = rows.filter(({ value }, i) => value !== null && rows[i - 1]?.value == null && rows[i + 1]?.value == null);
+  return [
+    ...group(rows, encodingOf(axes), [
+      isFilled === true && { mark: { type: 'area', color, opacity: 0.18 } },
+      { mark: { type: 'line', color, strokeWidth: rows.length > 150 ? 1.4 : 2, strokeJoin: 'round' } },
+    ]),
+    ...group(alone, encodingOf(axes), [{ mark: { type: 'point', color, size: 24 } }]),
+  ];
+}
+
+const encodingOf = ({ x, y }: { x: Spec; y: Spec }): Spec => ({ x, y: { ...y, field: 'value' } });

@@ -1,0 +1,52 @@
+/** The panel that shows the share of requests that failed or timed out, with the bound on availability if there is one. */
+
+import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
+import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { quantity } from './text.js';
+import { FAILING } from './theme.js';
+import { boundsOn, populationOf } from './verdicts.js';
+import { atTime, type Line, type Panel, type Point, peakOf, windowStep } from './windows.js';
+
+const ERRORS = { color: FAILING, isFilled: true };
+
+export const isOfErrors = ({ statistic, measuredAt }: BoundSeries): boolean =>
+  measuredAt === 'client' && (statistic.kind === 'availability' || statistic.kind === 'errors');
+
+/** The error rate of the operations that a bound is about, by the time at which they started. */
+export const errorsOf = (series: BoundSeries): Line => ({
+  ...{ ...ERRORS, name: populationOf(series), step: series.step_s },
+  points: series.windows.map(({ time_s, failed }) => ({ time_s, value: failed })),
+});
+
+/** The error rate of these client groups together, by the time at which operations ended. */
+export function errorsOfClients({ throughputOverTime: all }: ReportData, clients: readonly string[]): Line {
+  const own = all.filter(({ client }) => clients.includes(client));
+  const points = [...groupedBy(own, ({ time_s }) => time_s)].map(([time_s, rows]): Point => {
+    const ended = sumOf(rows, (row) => row.rate_per_s);
+    const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
+    return { time_s, value: ended === 0 ? null : failed / ended };
+  });
+  return { ...ERRORS, name: clients.join(', '), step: windowStep(all), points: points.sort((a, b) => a.time_s - b.time_s) };
+}
+
+export const hasErrors = ({ points }: Line): boolean => points.some(({ value }) => (value ?? 0) > 0);
+
+export function errorPanel(data: ReportData, line: Line, height: number): Panel {
+  const bounds = boundsOn(data, (series) => isOfErrors(series) && populationOf(series) === line.name)
+    .slice(0, 1)
+    .map((bound) => {
+      if (bound.series.statistic.kind === 'errors') return bound;
+      const value = 1 - bound.metric.bound;
+      const label = `bound ${quantity(value, 'ratio')} (${quantity(bound.metric.bound, 'ratio')} availability)`;
+      return { ...bound, value, label };
+    });
+  return { title: 'error rate', unit: 'ratio', height, lines: [line], bounds };
+}
+
+/** For example `The error rate peaks at 42 % at 31 s.` */
+export function errorText(line: Line): string {
+  const peak = peakOf(line.points);
+  if (!peak?.value) return 'No request fails.';
+  return `The error rate reaches ${quantity(Number(peak.value.toPrecision(2)), 'ratio')} ${atTime(peak)}.`;
+}
