@@ -10,8 +10,8 @@ import { group } from './marks.js';
 export interface DrawnBound {
   /** The bound in the unit of the axis. The scale must include it. */
   readonly value: number;
-  /** The text beside the line, such as `bound: 500 ms`. */
-  readonly label: string;
+  /** The text above the line, such as `bound 500 ms`. */
+  readonly label?: string;
   /** The periods in which the bound applies. The default is the whole span. */
   readonly periods?: readonly Span[];
   /** Whether the label stands below the line rather than above it. */
@@ -30,7 +30,10 @@ export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, s
     ...(isAtEnd ? { align: 'right', dx: -4 } : { align: 'left', dx: 4 }),
     ...(isLabelBelow ? { baseline: 'top', dy: 4 } : { baseline: 'bottom', dy: -3 }),
   };
-  const labels = rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
+  const labels =
+    label === undefined
+      ? []
+      : rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
   return [
     ...group(rows, encoding, [
       { mark: { type: 'rule', style: 'bound' }, encoding: { x2: { field: 'to_s' } } },

@@ -5,7 +5,7 @@ import type { MetricResult, ReportData } from '../../src/analysis/results/result
 import { highest, tidy, unitAxis } from './axes.js';
 import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
-import { MAXIMUM_REPORTED, quantity, short } from './text.js';
+import { brief, MAXIMUM_REPORTED, short } from './text.js';
 import { alignAt, FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 import { type Bounded, boundsOf, intervalText, verdictTitle } from './verdicts.js';
 
@@ -33,7 +33,10 @@ function spec(data: ReportData): Spec {
     {
       title: verdictTitle(all[0]!),
       subtitle: [intervalText(all[0]!.metric, data.result.seeds.length)],
-      notes: [drawn.some(({ metric }) => metric.maximum) && MAXIMUM_REPORTED, notDrawn(all.length - drawn.length, 'more bound')],
+      notes: [
+        drawn.some(({ metric }) => metric.maximum) && MAXIMUM_REPORTED,
+        notDrawn(all.length - drawn.length, 'more bound'),
+      ],
     },
     { vconcat: drawn.map(row), spacing: 14 },
   );
@@ -42,7 +45,8 @@ function spec(data: ReportData): Spec {
 /** A share near 100 %, such as availability, gets a scale that ends at 100 % and is long enough to show the margin. */
 function domainOf({ value, ciLow, ciHigh, bound, unit }: MetricResult): Span {
   const values = [value, ciLow, ciHigh, bound].filter((each) => each !== null);
-  if (unit === 'ratio' && bound >= 0.9) return [tidy(Math.max(0, 1 - (1.5 * (1 - Math.min(...values)) || 0.01)), 9), 1];
+  if (unit === 'ratio' && bound >= 0.9)
+    return [tidy(Math.max(0, 1 - (1.5 * (1 - Math.min(...values)) || 0.01)), 9), 1];
   const top = tidy(1.3 * highest(values), 3) || 1;
   return [Math.min(0, ...values), unit === 'ratio' ? Math.min(1, top) : top];
 }
@@ -56,13 +60,16 @@ function row({ text, verdict, observed, metric }: Bounded): Spec {
   const labels = suffix === '' ? {} : { labelExpr: `${axis.labelExpr} + '${suffix}'` };
   const x = { ...scale, field: 'value', axis: { ...axis, ...labels, grid: false } };
   const color = COLORS[verdict];
-  const shown = quantity(value, unit);
+  const shown = brief(value, unit);
   const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / WIDTH);
   const label = { type: 'text', y: 8, align, fontWeight: 'bold' };
   const to = { x2: { field: 'to' } };
   return {
     title: {
-      text: short(`${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${observed}` : ''}`, 96),
+      text: short(
+        `${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${observed.split(';')[0]}` : ''}`,
+        96,
+      ),
       fontWeight: 'normal',
       color: verdict === 'fail' ? FAILING : INK.text,
       offset: 4,
@@ -71,7 +78,10 @@ function row({ text, verdict, observed, metric }: Bounded): Spec {
     height: HEIGHT,
     layer: [
       ...group([{ value: bound, to: better === 'lower' ? high : low }], { x }, [
-        { mark: { type: 'rect', color: verdict === 'fail' ? FAILING : INK.band, opacity: 0.08, stroke: null }, encoding: to },
+        {
+          mark: { type: 'rect', color: verdict === 'fail' ? FAILING : INK.band, opacity: 0.08, stroke: null },
+          encoding: to,
+        },
         { mark: { type: 'rule', style: 'bound' } },
       ]),
       ...group(value === null ? [] : [{ value: ciLow ?? value, to: ciHigh ?? value }], { x, ...to }, [

@@ -4,7 +4,7 @@ import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { quantity } from './text.js';
-import { FAILING } from './theme.js';
+import { FAILING, SERIES } from './theme.js';
 import { boundsOn, populationOf } from './verdicts.js';
 import { atTime, type Line, type Panel, type Point, peakOf, windowStep } from './windows.js';
 
@@ -15,8 +15,8 @@ export const isOfErrors = ({ statistic, measuredAt }: BoundSeries): boolean =>
 
 /** The error rate of the operations that a bound is about, by the time at which they started. */
 export const errorsOf = (series: BoundSeries): Line => ({
-  ...{ ...ERRORS, name: populationOf(series), step: series.step_s },
-  points: series.windows.map(({ time_s, failed }) => ({ time_s, value: failed })),
+  ...{ ...ERRORS, name: populationOf(series), step: windowStep(series.errors) },
+  points: series.errors,
 });
 
 /** The error rate of these client groups together, by the time at which operations ended. */
@@ -27,7 +27,12 @@ export function errorsOfClients({ throughputOverTime: all }: ReportData, clients
     const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
     return { time_s, value: ended === 0 ? null : failed / ended };
   });
-  return { ...ERRORS, name: clients.join(', '), step: windowStep(all), points: points.sort((a, b) => a.time_s - b.time_s) };
+  return {
+    ...ERRORS,
+    name: clients.join(', '),
+    step: windowStep(all),
+    points: points.sort((a, b) => a.time_s - b.time_s),
+  };
 }
 
 export const hasErrors = ({ points }: Line): boolean => points.some(({ value }) => (value ?? 0) > 0);
@@ -38,13 +43,18 @@ export function errorPanel(data: ReportData, line: Line, height: number): Panel 
     .map((bound) => {
       if (bound.series.statistic.kind === 'errors') return bound;
       const value = 1 - bound.metric.bound;
-      const label = `bound ${quantity(value, 'ratio')} (${quantity(bound.metric.bound, 'ratio')} availability)`;
-      return { ...bound, value, label };
+      return { ...bound, value, label: `bound ${quantity(value, 'ratio')}` };
     });
-  return { title: 'error rate', unit: 'ratio', height, lines: [line], bounds };
+  return {
+    title: 'error rate',
+    unit: 'ratio',
+    height,
+    lines: [hasErrors(line) ? line : { ...line, color: SERIES[0]! }],
+    bounds,
+  };
 }
 
-/** For example `The error rate peaks at 42 % at 31 s.` */
+/** For example `The error rate reaches 42 % at 31 s.` */
 export function errorText(line: Line): string {
   const peak = peakOf(line.points);
   if (!peak?.value) return 'No request fails.';

@@ -81,8 +81,14 @@ function longestStart(text: string, separator: RegExp, fits: (start: string) => 
 function fitTitle(title: string): { lines: string[]; rest: string | false } {
   const fits = (text: string) => textWidth(text, TITLE_SIZE, 'bold') <= LINE_WIDTH;
   const linesOf = (text: string): string[] => {
-    const first = longestStart(text, / /g, fits) || longestStart(text, /./gu, fits);
-    return present([first, text.slice(first.length).trim()]);
+    if (fits(text)) return [text];
+    // A line ends at a clause if possible, and never between a number and its unit.
+    const clause = longestStart(text, /(?<=[,:;]) /g, fits);
+    const first =
+      clause !== '' && fits(text.slice(clause.length + 1))
+        ? clause
+        : longestStart(text, /(?<!\d) /g, fits) || longestStart(text, /./gu, fits);
+    return [first, text.slice(first.length).trim()];
   };
   const head = longestStart(title, /[;.:] /g, (text) => linesOf(text).every(fits));
   if (head === title) return { lines: linesOf(title), rest: false };

@@ -11,10 +11,15 @@ export interface LaneRow extends Spec {
   readonly what: string;
 }
 
-export const laneEncoding = (span: Span, lanes: readonly string[], title: string | null): Spec => ({
-  x: timeAxis(span, 'from_s'),
+export const laneEncoding = (
+  span: Span,
+  lanes: readonly string[],
+  title: string | null,
+  isLast = true,
+): Spec => ({
+  x: timeAxis(span, 'from_s', isLast ? undefined : null),
   x2: { field: 'to_s' },
-  y: nameAxis('lane', lanes, { title, domain: false }),
+  y: nameAxis('lane', lanes, { title, domain: false, labelPadding: 6 }),
   description: { field: 'what' },
 });
 

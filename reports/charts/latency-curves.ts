@@ -2,7 +2,7 @@
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy } from '../../src/kernel/collect.js';
 import type { Row } from './marks.js';
-import { atMost, quantity, shortNames } from './text.js';
+import { quantity, shortNames } from './text.js';
 import { SERIES } from './theme.js';
 import { type BoundedSeries, boundsOn, populationOf } from './verdicts.js';
 
@@ -10,12 +10,16 @@ import { type BoundedSeries, boundsOn, populationOf } from './verdicts.js';
 const POINTS_MAX = 500;
 const CURVES_MAX = 6;
 
-export type LatencyRow = Row & { readonly series: string; readonly quantile: number; readonly latency_ms: number };
+export type LatencyRow = Row & {
+  readonly series: string;
+  readonly quantile: number;
+  readonly latency_ms: number;
+};
 
 export interface Curve {
   readonly name: string;
   readonly color: string;
-  /** The measured points, sorted by quantile. */
+  /** The measured points, sorted by quantile. Only a single curve has confidence intervals, because they would overlap. */
   readonly rows: readonly LatencyRow[];
   /** If the curve ends because the higher percentiles fall on failed requests, this sentence says so. */
   readonly ending: string | false;
@@ -31,13 +35,24 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
   const all = data.latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
   const groups = groupedBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
-  const bounds = boundsOn(data, ({ during, measuredAt }) => during === 'always' && measuredAt !== 'wait').flatMap((bound) =>
-    bound.series.statistic.kind === 'quantile' ? [{ ...bound, quantile: bound.series.statistic.quantile }] : [],
+  const bounds = boundsOn(
+    data,
+    ({ during, measuredAt }) => during === 'always' && measuredAt !== 'wait',
+  ).flatMap((bound) =>
+    bound.series.statistic.kind === 'quantile'
+      ? [{ ...bound, quantile: bound.series.statistic.quantile }]
+      : [],
   );
   const bounded = bounds.map(({ series }) => populationOf(series)).filter((name) => groups.has(name));
-  const partsOf = (client: string) => new Set(all.filter((row) => row.client === client && row.operation !== 'all').map((row) => row.operation)).size;
-  const useful = [...groups].flatMap(([name, [first]]) => ((first!.operation === 'all') === partsOf(first!.client) < 2 || !groups.has(first!.client) ? [name] : []));
-  const names = [...new Set([...bounded, ...useful])].filter((name) => groups.get(name)!.some(({ missing }) => missing === undefined));
+  const partsOf = (client: string) =>
+    new Set(all.filter((row) => row.client === client && row.operation !== 'all').map((row) => row.operation))
+      .size;
+  const useful = [...groups].flatMap(([name, [first]]) =>
+    (first!.operation === 'all') === partsOf(first!.client) < 2 || !groups.has(first!.client) ? [name] : [],
+  );
+  const names = [...new Set([...bounded, ...useful])].filter((name) =>
+    groups.get(name)!.some(({ missing }) => missing === undefined),
+  );
   const drawn = names.slice(0, CURVES_MAX);
   const curves = shortNames(drawn, 26).map((series, i): Curve => {
     const sorted = groups.get(drawn[i]!)!.toSorted((a, b) => a.quantile - b.quantile);
@@ -45,10 +60,18 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
     const rows = sorted
       .filter(({ missing }) => missing === undefined)
       .slice(-POINTS_MAX)
-      .map(({ quantile, latency_ms, ciLow_ms: low, ciHigh_ms: high, theory_ms: theory = null }) => ({ series, quantile, latency_ms, low, high, theory }));
+      .map(({ quantile, latency_ms, ciLow_ms: low, ciHigh_ms: high, theory_ms: theory = null }) => ({
+        series,
+        quantile,
+        latency_ms,
+        theory,
+        ...(drawn.length === 1 && { low, high }),
+      }));
     return {
       ...{ name: series, color: SERIES[i]!, rows },
-      ending: open !== undefined && `The curve of ${series} ends early, because over ${quantity(1 - open.quantile, 'ratio')} of its requests fail.`,
+      ending:
+        open !== undefined &&
+        `The curve of ${series} ends early, because over ${quantity(1 - open.quantile, 'ratio')} of its requests fail.`,
       bounds: bounds.filter((bound) => populationOf(bound.series) === drawn[i]),
     };
   });

@@ -7,7 +7,7 @@ import { notDrawn, runFrame, sentences } from './frame.js';
 import { latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
 import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
-import { quantity, short } from './text.js';
+import { brief, short } from './text.js';
 
 const HEIGHT = 260;
 
@@ -18,7 +18,11 @@ export const latencyDistribution: Chart = {
   howToRead: (data) =>
     sentences(
       'The curve shows the share of operations that succeed within a given latency (the cumulative distribution).',
-      ...marksLegend(latencyCurves(data).curves.flatMap(({ rows }) => rows), 'Dashed', 'Shaded'),
+      ...marksLegend(
+        latencyCurves(data).curves.flatMap(({ rows }) => rows),
+        'Dashed',
+        'Shaded',
+      ),
     ),
   needs: 'enough successful operations to compute percentiles',
   applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
@@ -26,13 +30,14 @@ export const latencyDistribution: Chart = {
   spec,
 };
 
-/** For example `Of the requests of app, 50 % succeed within 1.2 ms and 99 % within 44 ms`. */
+/** For example `50 % of requests of app succeed within 1.2 ms, and 99 % within 44 ms`. */
 function finding(data: ReportData): string {
   const { name, rows } = latencyCurves(data).curves.find((curve) => curve.rows.length > 1)!;
   const median = rows.find(({ quantile }) => quantile === 0.5) ?? rows[0]!;
   const tail = rows.findLast(({ quantile }) => quantile <= 0.99) ?? rows.at(-1)!;
   const parts = [...new Set([median, tail])].map(
-    ({ quantile, latency_ms }, i) => `${quantity(quantile, 'ratio')} ${i === 0 ? `of ${name} requests succeed ` : ''}within ${quantity(latency_ms, 'ms')}`,
+    ({ quantile, latency_ms }, i) =>
+      `${brief(quantile, 'ratio')} ${i === 0 ? `of requests of ${name} succeed ` : ''}within ${brief(latency_ms, 'ms')}`,
   );
   return parts.join(', and ');
 }
@@ -47,7 +52,11 @@ function spec(data: ReportData): Spec {
   const width = widthBefore(named.map(({ name }) => name));
   const layer = [
     ...curves.flatMap(({ rows: own, color }) =>
-      curveLayers(own, { x, y, color: { value: color }, order: { field: 'quantile', type: 'quantitative' } }, { statistic: 'latency_ms', along: 'x' }),
+      curveLayers(
+        own,
+        { x, y, color: { value: color }, order: { field: 'quantile', type: 'quantitative' } },
+        { statistic: 'latency_ms', along: 'x' },
+      ),
     ),
     ...bounds.flatMap(({ text, metric }, i) => {
       const label = { type: 'text', text: short(text, 50), align: 'right', dx: -5, y: HEIGHT - 12 - 16 * i };
@@ -57,11 +66,22 @@ function spec(data: ReportData): Spec {
         { mark: label },
       ]);
     }),
-    ...lineLabels(named.map(({ name, color, rows: own }) => ({ name, color, y: HEIGHT * (1 - own.at(-1)!.quantile) })), width, HEIGHT),
+    ...lineLabels(
+      named.map(({ name, color, rows: own }) => ({ name, color, y: HEIGHT * (1 - own.at(-1)!.quantile) })),
+      width,
+      HEIGHT,
+    ),
   ];
   return runFrame(
     data,
-    { title: finding(data), subtitle: [...curves.map(({ ending }) => ending), ...marksLegend(rows, 'Dashed', 'Shaded'), notDrawn(left, 'more operation')] },
+    {
+      title: finding(data),
+      subtitle: [
+        ...curves.map(({ ending }) => ending),
+        sentences(...marksLegend(rows, 'Dashed', 'Shaded')),
+        notDrawn(left, 'more operation'),
+      ],
+    },
     { width, height: HEIGHT, layer },
   );
 }

@@ -10,9 +10,18 @@ import { tidy, timeScale } from './axes.js';
 import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors } from './error-rate.js';
 import { notDrawn, type Remarks, runFrame, sentences } from './frame.js';
 import { group } from './marks.js';
-import { quantileName, quantity, seconds, shortNames } from './text.js';
+import { brief, quantileName, seconds, shortNames } from './text.js';
 import { FAILING, LABEL_SIZE, OKABE_ITO, SERIES, textWidth } from './theme.js';
-import { type BoundedSeries, boundsOn, intervalText, isLatency, populationOf, statisticName, verdictTitle } from './verdicts.js';
+import {
+  type BoundedSeries,
+  boundsOn,
+  intervalText,
+  isLatency,
+  populationOf,
+  statisticName,
+  verdictTitle,
+  violates,
+} from './verdicts.js';
 import { atTime, type Line, type Panel, peakOf, spanOf, windowPanels, windowStep } from './windows.js';
 
 type Window = ReportData['latencyOverTime'][number];
@@ -46,12 +55,20 @@ export const latencyOverTime: Chart = {
 const isMeasured = ({ missing }: Window): boolean => missing === undefined;
 
 const leadOf = (data: ReportData): BoundedSeries | undefined =>
-  boundsOn(data, (series) => isLatency(series) && series.windows.some((each) => each.value !== null || each.isUnanswered))[0];
+  boundsOn(
+    data,
+    (series) => isLatency(series) && series.windows.some((each) => each.value !== null || each.isUnanswered),
+  )[0];
 
 function spec(data: ReportData): Spec {
   const lead = leadOf(data);
-  const { title, remarks, statistic, lines, errors, unanswered } = lead ? boundedView(data, lead) : plainView(data);
-  const span = spanOf(data, data.latencyOverTime);
+  const { title, remarks, statistic, lines, errors, unanswered } = lead
+    ? boundedView(data, lead)
+    : plainView(data);
+  const span = spanOf(
+    data,
+    [...lines, errors].flatMap(({ points }) => points),
+  );
   const { step } = lines[0]!;
   const latency: Panel = {
     title: lead && lines.length > 1 ? 'latency' : `${statistic} latency`,
@@ -72,7 +89,8 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
   const statistic = statisticName(series);
   const main: Line = { name: statistic, color: SERIES[0]!, step: series.step_s, points: series.windows };
   const medians = data.latencyOverTime.filter(
-    ({ client, operation, quantile }) => client === series.of && operation === series.operation && quantile === 0.5,
+    ({ client, operation, quantile }) =>
+      client === series.of && operation === series.operation && quantile === 0.5,
   );
   const median = lineOf('p50', OKABE_ITO.sky, medians, windowStep(data.latencyOverTime));
   const errors = errorsOf(series);
@@ -83,9 +101,12 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
     lines: statistic !== 'p50' && medians.some(isMeasured) ? [main, median] : [main],
     remarks: [
       sentences(
+        lead.verdict === 'pass' &&
+          violates(metric, peak?.value ?? 0) &&
+          'The bound applies to all requests together, not to each window.',
         peak !== undefined &&
           unanswered.length === 0 &&
-          `The ${statistic} of the worst window is ${quantity(peak.value, 'ms')}, ${atTime(peak)}.`,
+          `The ${statistic} of the worst window is ${brief(peak.value, 'ms')}, ${atTime(peak)}.`,
         errorText(errors),
       ),
       intervalText(metric, data.result.seeds.length),
@@ -96,7 +117,9 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
 /** One line per kind of operation, for the highest percentile that most windows can measure. */
 function plainView(data: ReportData): View {
   const all = data.latencyOverTime;
-  const byQuantile = [...groupedBy(all, ({ quantile }) => quantile)].filter(([, rows]) => rows.some(isMeasured));
+  const byQuantile = [...groupedBy(all, ({ quantile }) => quantile)].filter(([, rows]) =>
+    rows.some(isMeasured),
+  );
   const most = Math.max(...byQuantile.map(([, rows]) => rows.length));
   const [quantile, rows] = byQuantile.sort(([a], [b]) => b - a).find(([, own]) => own.length >= 0.7 * most)!;
   const groups = [...groupedBy(rows, ({ client, operation }) => populationOf({ of: client, operation }))];
@@ -106,7 +129,10 @@ function plainView(data: ReportData): View {
   const kept = (kinds.length > 0 ? kinds : groups)
     .toSorted(([, a], [, b]) => sumOf(b, (row) => row.operations) - sumOf(a, (row) => row.operations))
     .slice(0, SERIES.length);
-  const names = shortNames(kept.map(([name]) => name), 24);
+  const names = shortNames(
+    kept.map(([name]) => name),
+    24,
+  );
   const lines = kept.map(([, own], i) => lineOf(names[i]!, SERIES[i]!, own, windowStep(all)));
   const shown = kept.flatMap(([, own]) => own);
   const errors = errorsOfClients(data, [...new Set(shown.map(({ client }) => client))]);
@@ -132,22 +158,28 @@ function finding(lines: readonly Line[], statistic: string, unanswered: readonly
   const peak = peakOf(points)!;
   const values = points.flatMap(({ value }) => value ?? []).sort((a, b) => a - b);
   const usual = values[Math.floor((values.length - 1) / 2)]!;
-  const subject = `The ${statistic} latency of ${name} is usually ${quantity(usual, 'ms')}`;
-  if (unanswered.length > 0) return `${subject}, but requests start to fail at ${seconds(Math.min(...unanswered))}`;
-  return `${subject}, and reaches ${quantity(peak.value, 'ms')} ${atTime(peak)}`;
+  const subject = `${statistic} latency of ${name}`;
+  if (unanswered.length > 0)
+    return `${subject} is ${brief(usual, 'ms')} until requests fail at ${seconds(Math.min(...unanswered))}`;
+  if (peak.value! <= 1.5 * usual) return `${subject} stays near ${brief(usual, 'ms')}`;
+  return `${subject} rises from ${brief(usual, 'ms')} to ${brief(peak.value, 'ms')} ${atTime(peak)}`;
 }
 
 /** Marks the windows without a latency by a red bar along the top of the panel, and labels the longest stretch. */
 function unansweredLayers(times: readonly number[], step: number, span: Span, width: number): Spec[] {
-  const windows = times.toSorted((a, b) => a - b).map((from) => ({ from, to: tidy(Math.min(span[1], from + step), 12) }));
+  const windows = times
+    .toSorted((a, b) => a - b)
+    .map((from) => ({ from, to: tidy(Math.min(span[1], from + step), 12) }));
   const rows = joined(windows).map(({ from, to }) => ({ from_s: from, to_s: to, label: 'requests fail' }));
   const longest = rows.toSorted((a, b) => b.to_s - b.from_s - (a.to_s - a.from_s)).slice(0, 1);
   const x = timeScale(span, 'from_s');
-  const room = width * (1 - (longest[0]?.from_s ?? 0) / span[1]);
+  const room = (width * (span[1] - (longest[0]?.from_s ?? 0))) / (span[1] - span[0]);
   const dx = Math.min(3, Math.floor(room - textWidth('requests fail', LABEL_SIZE)));
   const text = { type: 'text', align: 'left', baseline: 'top', y: 8, dx };
   return [
-    ...group(rows, { x, x2: { field: 'to_s' } }, [{ mark: { type: 'rect', color: FAILING, stroke: null, y: 0, y2: 5 } }]),
+    ...group(rows, { x, x2: { field: 'to_s' } }, [
+      { mark: { type: 'rect', color: FAILING, stroke: null, y: 0, y2: 5 } },
+    ]),
     ...group(longest, { x, text: { field: 'label' } }, [{ mark: { ...text, color: FAILING } }]),
   ];
 }

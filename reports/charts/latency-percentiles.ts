@@ -8,7 +8,7 @@ import { notDrawn, runFrame, sentences } from './frame.js';
 import { type Curve, latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
 import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
-import { quantileName, quantity } from './text.js';
+import { brief, quantileName } from './text.js';
 import { FAILING, INK } from './theme.js';
 import { verdictTitle } from './verdicts.js';
 
@@ -23,7 +23,11 @@ export const latencyPercentiles: Chart = {
   howToRead: (data) =>
     sentences(
       'At p99, one operation in a hundred is slower than the plotted latency. At p99.9, one in a thousand is slower.',
-      ...marksLegend(latencyCurves(data).curves.flatMap(({ rows }) => rows), 'Dashed', 'Shaded'),
+      ...marksLegend(
+        latencyCurves(data).curves.flatMap(({ rows }) => rows),
+        'Dashed',
+        'Shaded',
+      ),
     ),
   needs: 'successful operations',
   applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
@@ -33,38 +37,73 @@ export const latencyPercentiles: Chart = {
 /** The reciprocal of 1 - q: 2 at p50, 100 at p99. */
 const oneIn = (quantile: number): number => tidy(1 / (1 - quantile));
 
+/** Cuts off the percentiles below the median, unless hardly anything would remain. */
+function fromMedian(curve: Curve): Curve {
+  const rows = curve.rows.filter(({ quantile }) => quantile >= 0.5);
+  return rows.length > 1 ? { ...curve, rows } : curve;
+}
+
 function spec(data: ReportData): Spec {
-  const { curves, left } = latencyCurves(data);
+  const { curves: whole, left } = latencyCurves(data);
+  const curves = whole.map(fromMedian);
   const rows = curves.flatMap((curve) => curve.rows);
   const bounds = curves.flatMap((curve) => curve.bounds.map((bound) => ({ ...bound, curve })));
   const values = [...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => 1.15 * metric.bound)];
   const isLog = spreadsWidely(values);
-  const y = isLog ? valueScale(values, 'latency (ms)') : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], 'latency', 'ms', HEIGHT);
+  const y = isLog
+    ? valueScale(values, 'latency (ms)')
+    : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], 'latency', 'ms', HEIGHT);
   const [low, high] = ((y.scale as Spec).domain as unknown as Span).map((end) => (isLog ? log(end) : end));
-  const top = (value: number) => (HEIGHT * (high! - (isLog ? log(Math.max(value, 1e-9)) : value))) / (high! - low!);
+  const top = (value: number) =>
+    (HEIGHT * (high! - (isLog ? log(Math.max(value, 1e-9)) : value))) / (high! - low!);
   const x = nines([...rows, ...bounds].map(({ quantile }) => oneIn(quantile)));
   const named = curves.length > 1 ? curves : [];
   const width = widthBefore(named.map(({ name }) => name));
   const layer = [
     ...curves.flatMap(({ rows: own, color }) =>
-      curveLayers(own.map((row) => ({ ...row, one_in: oneIn(row.quantile) })), { x, y, color: { value: color } }, { statistic: 'latency_ms' }),
+      curveLayers(
+        own.map((row) => ({ ...row, one_in: oneIn(row.quantile) })),
+        { x, y, color: { value: color } },
+        { statistic: 'latency_ms' },
+      ),
     ),
     ...bounds.flatMap(({ quantile, metric, verdict, curve }) => {
-      const label = `${curves.length > 1 ? `${curve.name}: ` : ''}bound ${quantity(metric.bound, 'ms')}`;
-      const text = { type: 'text', text: label, ...(quantile > 0.9 ? { align: 'right', dx: -20 } : { align: 'left', dx: 20 }) };
+      const label = `${curves.length > 1 ? `${curve.name}: ` : ''}bound ${brief(metric.bound, 'ms')}`;
+      const text = {
+        type: 'text',
+        text: label,
+        ...(quantile > 0.9 ? { align: 'right', dx: -20 } : { align: 'left', dx: 20 }),
+      };
       return group([{ one_in: oneIn(quantile), bound: metric.bound }], { x, y: { ...y, field: 'bound' } }, [
-        { mark: { type: 'tick', orient: 'horizontal', size: 30, thickness: 3, opacity: 1, color: curves.length > 1 ? curve.color : INK.text } },
+        {
+          mark: {
+            type: 'tick',
+            orient: 'horizontal',
+            size: 30,
+            thickness: 3,
+            opacity: 1,
+            color: curves.length > 1 ? curve.color : INK.text,
+          },
+        },
         { mark: { ...text, style: 'halo' } },
         { mark: { ...text, color: verdict === 'fail' ? FAILING : INK.text } },
       ]);
     }),
-    ...lineLabels(named.map(({ name, color, rows: own }) => ({ name, color, y: top(own.at(-1)!.latency_ms) })), width, HEIGHT),
+    ...lineLabels(
+      named.map(({ name, color, rows: own }) => ({ name, color, y: top(own.at(-1)!.latency_ms) })),
+      width,
+      HEIGHT,
+    ),
   ];
   return runFrame(
     data,
     {
       title: bounds[0] === undefined ? finding(curves) : verdictTitle(bounds[0]),
-      subtitle: [...curves.map(({ ending }) => ending), ...marksLegend(rows, 'Dashed', 'Shaded'), notDrawn(left, 'more operation')],
+      subtitle: [
+        ...curves.map(({ ending }) => ending),
+        sentences(...marksLegend(rows, 'Dashed', 'Shaded')),
+        notDrawn(left, 'more operation'),
+      ],
     },
     { width, height: HEIGHT, layer },
   );
@@ -92,8 +131,12 @@ function nines(values: readonly number[]): Spec {
 /** Compares the median with the tail of the slowest curve: `Latency of app.write rises from 2 ms at p50 to 8 ms at p99`. */
 function finding(curves: readonly Curve[]): string {
   const tail = ({ rows }: Curve) => rows.findLast(({ quantile }) => quantile <= 0.99) ?? rows[0]!;
-  const slowest = curves.filter(({ rows }) => rows.length > 1).reduce((a, b) => (tail(b).latency_ms > tail(a).latency_ms ? b : a));
+  const slowest = curves
+    .filter(({ rows }) => rows.length > 1)
+    .reduce((a, b) => (tail(b).latency_ms > tail(a).latency_ms ? b : a));
   const median = slowest.rows.find(({ quantile }) => quantile === 0.5) ?? slowest.rows[0]!;
-  const points = [...new Set([median, tail(slowest)])].map(({ latency_ms, quantile }) => `${quantity(latency_ms, 'ms')} at ${quantileName(quantile)}`);
-  return `The latency of ${slowest.name} is ${points.join(' and ')}`;
+  const points = [...new Set([median, tail(slowest)])].map(
+    ({ latency_ms, quantile }) => `${brief(latency_ms, 'ms')} at ${quantileName(quantile)}`,
+  );
+  return `Latency of ${slowest.name} is ${points.join(' and ')}`;
 }

@@ -6,18 +6,19 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
+import { groupedBy } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
 import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
-import { atMost, capital, listed, number, seconds, shortNames } from './text.js';
-import { INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
+import { atMost, capital, counted, number, seconds, shortNames } from './text.js';
+import { INK, LABEL_SIZE, OKABE_ITO, SERIES, textWidth, WIDTH, widthBeside } from './theme.js';
 
 type Point = RunDetail['series'][number];
 
 const NODES_MAX = 24;
-const SERIES_MAX = 6;
+const SERIES_MAX = 3;
 /** If not all nodes can be drawn, up to this many nodes affected by each fault are given priority. */
 const HIT_MAX = 6;
 /** With more changes per node than this, numbers are drawn as lines. */
@@ -25,7 +26,7 @@ const CHANGES_WRITTEN_MAX = 14;
 const NAMES_MAX = 9;
 /** If a series has more points than this, it is thinned to one point per node and pixel. */
 const POINTS_MAX = 3000;
-const LINES_HEIGHT = 220;
+const LINES_HEIGHT = 130;
 
 const DOWN = '#333333';
 
@@ -52,12 +53,21 @@ export const leadership: Chart = {
       ? 'One lane per node. The colour is the node’s own view of its role; numbers are tracked values, such as the term. If two nodes are leader at the same time, one has not yet detected the other. Black means that the node was down.'
       : 'Each lane shows the state of one node over time. Black means that the node was down.',
   needs: 'node states that a model tracks over time',
-  applies: (data) => data.detail.series.some((row) => row.to_s > row.from_s),
+  applies: (data) => changing(data).length > 0,
   spec,
 };
 
+/** The points of the series in which the value of some node changes. */
+function changing({ detail }: ReportData): Point[] {
+  const rows = detail.series.filter((row) => row.to_s > row.from_s);
+  const byNode = groupedBy(rows, ({ series, node }) => JSON.stringify([series, node]));
+  const changed = [...byNode.values()].filter((own) => own.some(({ value }) => value !== own[0]!.value));
+  const names = new Set(changed.map((own) => own[0]!.series));
+  return rows.filter(({ series }) => names.has(series));
+}
+
 function spec(data: ReportData): Spec {
-  const rows = data.detail.series.filter((row) => row.to_s > row.from_s);
+  const rows = changing(data);
   const nodes = [...new Set(rows.map((row) => row.node))];
   // If there are too many nodes, prefer those that were leader or were hit by a fault.
   const drawn = atMost(nodes, NODES_MAX, [
@@ -69,18 +79,19 @@ function spec(data: ReportData): Spec {
   const label = new Map(drawn.map((node, i) => [node, labels[i]!]));
   const names = [...new Set(rows.map((row) => row.series))];
   const span: Span = [0, rows.reduce((max, row) => Math.max(max, row.to_s), data.detail.duration_s)];
-  const panels = names.slice(0, SERIES_MAX).map((name, i) => {
+  const width = widthBeside(labels) - 24;
+  const panels = names.slice(0, SERIES_MAX).map((name, i, all) => {
     const own = rows
       .filter((row) => row.series === name && label.has(row.node))
       .map((row) => ({ ...row, node: label.get(row.node)! }));
-    const { height, layers } = layersOf(own, name, labels, span);
-    return timePanel(data, span, height, i === 0, layers);
+    const { height, layers } = layersOf(own, name, labels, { span, width, isLast: i === all.length - 1 });
+    return timePanel(data, span, height, i === 0, layers, { width, oneRun: true });
   });
   const lines = panels.some(({ height }) => height === LINES_HEIGHT) && drawn.length > SERIES.length;
   return runFrame(
     data,
     {
-      title: `${capital(listed(names.slice(0, 3)))} of each node over time`,
+      title: finding(rows, names[0]!),
       subtitle: [
         ...leaderTexts(rows),
         total > drawn.length && `${drawn.length} of ${number(total)} nodes are drawn.`,
@@ -94,8 +105,41 @@ function spec(data: ReportData): Spec {
       span,
       oneRun: true,
     },
-    { vconcat: panels, spacing: 26, resolve: { scale: { color: 'independent' } } },
+    { vconcat: panels, spacing: 12, resolve: { scale: { color: 'independent' } } },
   );
+}
+
+/** States how leadership changed, or how often the first series changed if no node is ever in charge. */
+function finding(rows: readonly Point[], name: string): string {
+  const taken = takeovers(rows);
+  const changes = taken.filter(({ node }, i) => i > 0 && node !== taken[i - 1]!.node);
+  const groups = new Set(taken.map(({ node }) => node.split('/')[0]));
+  if (groups.size === 1) {
+    const [{ node, value, from_s }, [next]] = [taken[0]!, changes];
+    if (next === undefined) return `${node} is the only ${value}, from ${seconds(from_s, 2)} on`;
+    if (changes.length === 1)
+      return `${next.node} takes over from ${node} as ${value} at ${seconds(next.from_s, 2)}`;
+    return `The ${value} changes ${changes.length === 2 ? 'twice' : counted(changes.length, 'time')}, first at ${seconds(next.from_s, 2)}`;
+  }
+  const byNode = groupedBy(
+    rows.filter(({ series }) => series === name),
+    ({ node }) => node,
+  );
+  const changed = [...byNode.values()].flatMap((own) =>
+    own.filter(({ value }, i) => i > 0 && value !== own[i - 1]!.value),
+  );
+  const first = changed.reduce((a, b) => (b.from_s < a.from_s ? b : a));
+  return `${capital(name)} changes ${counted(changed.length, 'time')}, first on ${first.node} at ${seconds(first.from_s, 2)}`;
+}
+
+const takeovers = (rows: readonly Point[]): Point[] =>
+  rows.filter((row) => IN_CHARGE.includes(String(row.value))).sort((a, b) => a.from_s - b.from_s);
+
+interface Place {
+  readonly span: Span;
+  readonly width: number;
+  /** Whether the panel is at the bottom, and so has the title of the time axis. */
+  readonly isLast: boolean;
 }
 
 /** Chooses coloured lanes, labelled lanes or lines for a series. */
@@ -103,8 +147,9 @@ function layersOf(
   rows: readonly Point[],
   name: string,
   nodes: readonly string[],
-  span: Span,
+  place: Place,
 ): { readonly height: number; readonly layers: readonly Spec[] } {
+  const { span, isLast } = place;
   const words = [...new Set(rows.flatMap(({ value }) => (typeof value === 'string' ? [value] : [])))];
   const numeric = rows.some(({ value }) => typeof value === 'number');
   // A numeric series has text values such as `down` while its node is down. These do not make it categorical.
@@ -112,14 +157,12 @@ function layersOf(
   const seen = visible(rows, span);
   const perNode = rows.length / Math.max(1, new Set(rows.map((row) => row.node)).size);
   if (categories.length === 0 && perNode > CHANGES_WRITTEN_MAX)
-    return { height: LINES_HEIGHT, layers: stepLines(seen, name, nodes, span) };
-  const encoding = laneEncoding(span, nodes, name);
+    return { height: LINES_HEIGHT, layers: stepLines(seen, name, nodes, place) };
+  const encoding = laneEncoding(span, nodes, name, isLast);
   return {
-    height: Math.max(90, nodes.length * 26),
+    height: Math.max(60, nodes.length * 21),
     layers:
-      categories.length > 0
-        ? categoryLanes(seen, categories, name, encoding)
-        : numberLanes(seen, encoding, span),
+      categories.length > 0 ? categoryLanes(seen, categories, encoding) : numberLanes(seen, encoding, place),
   };
 }
 
@@ -141,19 +184,14 @@ const laneRow = ({ node, series, value, from_s, to_s }: Point): LaneRow => ({
   what: `${node}: ${series} ${value}, ${seconds(from_s)} to ${seconds(to_s)}`,
 });
 
-function categoryLanes(
-  rows: readonly Point[],
-  categories: readonly string[],
-  name: string,
-  encoding: Spec,
-): Spec[] {
+function categoryLanes(rows: readonly Point[], categories: readonly string[], encoding: Spec): Spec[] {
   const named = categories.slice(0, NAMES_MAX);
   const domain = named.length < categories.length ? [...named, 'other'] : named;
   const values = rows.map((row) => ({
     ...laneRow(row),
     value: named.includes(String(row.value)) ? String(row.value) : 'other',
   }));
-  const color = byName('value', domain, name, categoryColors(domain));
+  const color = byName('value', domain, null, categoryColors(domain));
   return group(values, { ...encoding, color }, [{ mark: laneBar(16) }]);
 }
 
@@ -165,13 +203,13 @@ export function categoryColors(names: readonly string[]): string[] {
   return names.map((name) => COLORS.get(name) ?? free[next++ % Math.max(1, free.length)] ?? INK.line);
 }
 
-function numberLanes(rows: readonly Point[], encoding: Spec, span: Span): Spec[] {
-  const perSecond = WIDTH / (span[1] - span[0]);
+function numberLanes(rows: readonly Point[], encoding: Spec, { span, width }: Place): Spec[] {
+  const perSecond = width / (span[1] - span[0]);
   const [present, absent] = ['number', 'string'].map((type) =>
     rows.filter(({ value }) => typeof value === type).map(laneRow),
   );
   const fits = present!.filter(
-    ({ value, from_s, to_s }) => textWidth(String(value), 11) + 6 < (to_s - from_s) * perSecond,
+    ({ value, from_s, to_s }) => textWidth(String(value), LABEL_SIZE) + 6 < (to_s - from_s) * perSecond,
   );
   const { x, y } = encoding as { x: Spec; y: Spec };
   return [
@@ -184,7 +222,12 @@ function numberLanes(rows: readonly Point[], encoding: Spec, span: Span): Spec[]
 }
 
 /** Draws a step line for each node. */
-function stepLines(rows: readonly Point[], name: string, nodes: readonly string[], span: Span): Spec[] {
+function stepLines(
+  rows: readonly Point[],
+  name: string,
+  nodes: readonly string[],
+  { span, isLast }: Place,
+): Spec[] {
   const shown = nodes.slice(0, SERIES.length);
   const points = shown.flatMap((node) => {
     const own = rows.filter((row) => row.node === node);
@@ -194,20 +237,18 @@ function stepLines(rows: readonly Point[], name: string, nodes: readonly string[
     return [...own.map((row) => ({ node, from_s: row.from_s, value: value(row) })), ...ends];
   });
   const encoding = {
-    x: timeAxis(span, 'from_s'),
+    x: timeAxis(span, 'from_s', isLast ? undefined : null),
     y: { field: 'value', type: 'quantitative', axis: { title: name, tickCount: 5 } },
-    color: byName('node', shown, 'node'),
+    color: byName('node', shown, null),
   };
   return group(points, encoding, [{ mark: { type: 'line', interpolate: 'step-after' } }]);
 }
 
 /** Lists which node became leader at what time. Returns an empty list if no series contains a leader role. */
 function leaderTexts(rows: readonly Point[]): string[] {
-  const taken = rows
-    .filter((row) => IN_CHARGE.includes(String(row.value)))
-    .sort((a, b) => a.from_s - b.from_s);
+  const taken = takeovers(rows);
   if (taken.length === 0) return [];
-  const parts = taken.slice(0, 5).map((row) => `${row.node} from ${seconds(row.from_s)}`);
+  const parts = taken.slice(0, 4).map((row) => `${row.node} from ${seconds(row.from_s, 2)}`);
   const more = taken.length > parts.length ? `, and ${taken.length - parts.length} more` : '';
   return [`Leaders: ${parts.join(', ')}${more}.`];
 }

@@ -10,7 +10,8 @@ const INDENT = 20;
 
 export interface LineEnd {
   readonly name: string;
-  readonly color: string;
+  /** The colour of the dot before the name. A line without a colour, such as a bound, has no dot. */
+  readonly color?: string;
   /** The distance of the line's end from the top of the panel, in pixels. */
   readonly y: number;
 }
@@ -25,12 +26,20 @@ export function lineLabels(ends: readonly LineEnd[], width: number, height: numb
   const places: number[] = [];
   for (const [i, { y }] of sorted.entries()) {
     const lowest = height - 2 - (sorted.length - 1 - i) * LINE_HEIGHT;
-    places.push(Math.round(Math.max((places.at(-1) ?? -Infinity) + LINE_HEIGHT, Math.min(Math.max(4, y), lowest))));
+    places.push(
+      Math.round(Math.max((places.at(-1) ?? -Infinity) + LINE_HEIGHT, Math.min(Math.max(4, y), lowest))),
+    );
   }
-  const rows = sorted.map(({ name, color }, i) => ({ name, color, y: places[i]! }));
+  const rows = sorted.map(({ y: _, ...end }, i): Spec => ({ ...end, y: places[i]! }));
   const y = { expr: 'datum.y' };
   return [
-    ...group(rows, {}, [{ mark: { type: 'point', size: 60, x: width + 11, y, color: colorIn('color') } }]),
-    ...group(rows, { text: { field: 'name' } }, [{ mark: { type: 'text', align: 'left', x: width + INDENT, y } }]),
+    ...group(
+      rows.filter(({ color }) => color !== undefined),
+      {},
+      [{ mark: { type: 'point', size: 60, x: width + 11, y, color: colorIn('color') } }],
+    ),
+    ...group(rows, { text: { field: 'name' } }, [
+      { mark: { type: 'text', align: 'left', x: { expr: `${width} + (datum.color ? ${INDENT} : 7)` }, y } },
+    ]),
   ];
 }

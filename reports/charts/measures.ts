@@ -2,11 +2,18 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
-import { highest, shareAxis, tidy, valueScale } from './axes.js';
-import { byName, runFrame } from './frame.js';
-import { dots, metricsIn } from './marks.js';
-import { capital, quantity } from './text.js';
-import { OKABE_ITO, SERIES, WIDTH } from './theme.js';
+import { groupedBy } from '../../src/kernel/collect.js';
+import { highest, logTicks, shareAxis, spreadsWidely, tidy, unitAxis } from './axes.js';
+import { dotPanel } from './dot-panel.js';
+import { byName, notDrawn, runFrame } from './frame.js';
+import { group, metricsIn } from './marks.js';
+import { brief, capital, short, shortNames } from './text.js';
+import { SERIES, WIDTH } from './theme.js';
+import { type Bounded, boundsOf } from './verdicts.js';
+
+const PANELS_MAX = 2;
+
+type Rows = readonly MeasureRow[];
 
 export const measures: Chart = {
   name: 'measures',
@@ -14,91 +21,127 @@ export const measures: Chart = {
   question: 'How do the groups of nodes compare?',
   howToRead: () =>
     'A curve shows the share of samples at or below each value (the cumulative distribution). Dots are shares, with the 95 % confidence interval over the runs.',
-  needs: 'model metrics with enough samples',
-  applies: (data) => data.measures.some((row) => isOnCurve(row) || row.unit === 'ratio'),
+  needs: 'model metrics with enough samples that differ',
+  applies: (data) => measuresOf(data).length > 0,
   spec,
 };
 
 /** Whether a row is a quantile with a value. Quantiles that include unfinished work have none, so the curve ends there. */
 const isOnCurve = ({ quantile, value }: MeasureRow): boolean => quantile !== null && value !== null;
 
+/** The bounds on a measure. An expectation names the measure by its key, and is in the same unit. */
+const boundsOn = (data: ReportData, rows: Rows): Bounded[] =>
+  boundsOf(data).filter(
+    ({ metric, series }) =>
+      series === undefined &&
+      rows.some(
+        ({ key, of, unit }) =>
+          metric.row.of === of && metric.unit === unit && metric.name.split(/[^\w-]+/).includes(key),
+      ),
+  );
+
+/** The rows of each measure that is worth a panel, those with a bound first. A single number is not worth one. */
+function measuresOf(data: ReportData): Rows[] {
+  const all = [...groupedBy(data.measures, ({ measure }) => measure).values()];
+  const drawn = (rows: Rows) => (rows[0]!.unit === 'ratio' ? rows : rows.filter(isOnCurve));
+  const isBounded = (rows: Rows) => Number(boundsOn(data, rows).length > 0);
+  return all
+    .filter((rows) => new Set(drawn(rows).map(({ value }) => value)).size > 1)
+    .sort((a, b) => isBounded(b) - isBounded(a));
+}
+
 function spec(data: ReportData): Spec {
-  const names = [...new Set(data.measures.map((row) => row.measure))];
-  const all = names.map((name) => data.measures.filter((row) => row.measure === name));
-  const panels = all.flatMap((rows) => {
-    if (rows[0]!.unit === 'ratio') return [shares(rows)];
-    const curve = rows.filter(isOnCurve);
-    return curve.length === 0 ? [] : [distribution(curve)];
+  const all = measuresOf(data);
+  const drawn = all.slice(0, PANELS_MAX);
+  const isLog = drawn.every((rows) => rows[0]!.unit !== 'ratio' && spreadsWidely(valuesOf(rows)));
+  const panels = drawn.map((rows) => {
+    const bounds = boundsOn(data, rows);
+    const { measure, unit } = rows[0]!;
+    const isShare = unit === 'ratio';
+    const dots = rows.map(({ of, value, ciLow, ciHigh }) => ({
+      series: of,
+      value,
+      low: ciLow,
+      high: ciHigh,
+    }));
+    const values = [
+      ...(isShare ? metricsIn(dots) : valuesOf(rows)),
+      ...bounds.map(({ metric }) => metric.bound),
+    ];
+    const x = isLog
+      ? logAxis(values, measure, unit)
+      : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], measure, unit, WIDTH);
+    const panel = isShare
+      ? dotPanel({ rows: dots, names: rows.map(({ of }) => of), x })
+      : distribution(rows.filter(isOnCurve), x, drawn.length > 1 ? 130 : 250);
+    return {
+      ...panel,
+      layer: [...(panel.layer as Spec[]), ...bounds.slice(0, 1).flatMap((bound) => boundRule(bound, x))],
+    };
   });
+  const [first, ...others] = drawn.map(finding);
   return runFrame(
     data,
-    { title: 'Model metrics by node group', subtitle: all.map(finding) },
+    {
+      title: first!,
+      subtitle: [...others.map((text) => `${text}.`), notDrawn(all.length - drawn.length, 'more metric')],
+    },
     { vconcat: panels, resolve: { scale: { color: 'independent' } } },
   );
 }
 
+const valuesOf = (rows: Rows): number[] => rows.filter(isOnCurve).map(({ value }) => value!);
+
 /** The empirical distribution function of each group. */
-function distribution(rows: readonly MeasureRow[]): Spec {
+function distribution(rows: Rows, x: Spec, height: number): Spec {
   const groups = [...new Set(rows.map((row) => row.of))].slice(0, SERIES.length);
-  const { measure, unit } = rows[0]!;
-  const title = `${measure}${unit === 'ms' ? ' (ms)' : ''}, log scale`;
-  return {
-    width: WIDTH,
-    height: 300,
-    data: {
-      values: rows
-        .filter((row) => groups.includes(row.of))
-        .map(({ of, quantile, value }) => ({ group: of, share: quantile, value })),
-    },
-    mark: { type: 'line', interpolate: 'step-after' },
-    encoding: {
-      x: {
-        field: 'value',
-        type: 'quantitative',
-        scale: {
-          type: 'log',
-          domain: logDomain(rows.flatMap((row) => row.value ?? [])),
-          nice: false,
-          clamp: true,
-        },
-        axis: { title, tickCount: 10, format: '~g' },
-      },
-      y: { ...shareAxis('share at or below'), field: 'share' },
-      color: byName('group', groups, 'group'),
-      order: { field: 'share' },
-    },
-  };
-}
-
-/** One dot per group, with its interval. */
-function shares(rows: readonly MeasureRow[]): Spec {
-  const values = rows.map(({ of, value, ciLow, ciHigh }) => ({ group: of, value, low: ciLow, high: ciHigh }));
-  const { axis, ...y } = valueScale(metricsIn(values), rows[0]!.measure, false);
+  const names = shortNames(groups, 30);
+  const values = rows
+    .filter((row) => groups.includes(row.of))
+    .map(({ of, quantile, value }) => ({ group: names[groups.indexOf(of)]!, share: quantile, value }));
   const encoding = {
-    x: { field: 'group', type: 'nominal', sort: null },
-    y: { ...y, axis: { ...(axis as Spec), format: '.0%' } },
-    color: { value: OKABE_ITO.blue },
+    x: { ...x, field: 'value' },
+    y: { ...shareAxis('share at or below'), field: 'share' },
+    color: byName('group', names, null),
+    order: { field: 'share' },
   };
-  return { width: WIDTH, height: 260, layer: dots(values, encoding, { along: 'y' }) };
+  return { width: WIDTH, height, layer: group(values, encoding, [{ mark: { type: 'line' } }]) };
 }
 
-/** States the main finding, such as `Median election time: db 180 ms, log 210 ms.` */
-function finding(rows: readonly MeasureRow[]): string | false {
+const boundRule = ({ text, metric }: Bounded, x: Spec): Spec[] =>
+  group([{ bound: metric.bound }], { x: { ...x, field: 'bound' } }, [
+    { mark: { type: 'rule', style: 'bound' } },
+    { mark: { type: 'text', text: short(text, 50), align: 'right', baseline: 'bottom', y: -3 } },
+  ]);
+
+/** States the main finding, such as `Median election time: 180 ms for db, 210 ms for log`. With many groups, it gives the range. */
+function finding(rows: Rows): string {
   const { measure, unit } = rows[0]!;
-  const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5)).slice(0, 8);
-  const parts = typical
-    .map(({ of, value, samples: metrics, unfinished }) => {
+  const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5));
+  const sorted = typical.toSorted((a, b) => (a.value ?? Infinity) - (b.value ?? Infinity));
+  const parts = (typical.length > 2 ? [sorted[0]!, sorted.at(-1)!] : typical).map(
+    ({ of, value, samples, unfinished }) => {
       const lost =
-        unfinished === undefined ? '' : ` (${quantity(unfinished / metrics, 'ratio')} never finished)`;
-      return `${of} ${value === null ? 'none' : quantity(value, unit)}${lost}`;
-    })
-    .join(', ');
-  return typical.length > 0 && `${capital(unit === 'ratio' ? measure : `median ${measure}`)}: ${parts}.`;
+        unfinished === undefined ? '' : ` (${brief(unfinished / samples, 'ratio')} never finished)`;
+      return `${value === null ? 'none' : brief(value, unit)} for ${of}${lost}`;
+    },
+  );
+  if (parts.length === 0) return `The distribution of ${measure}`;
+  const name = capital(unit === 'ratio' ? measure : `median ${measure}`);
+  return `${name}: ${typical.length > 2 ? `from ${parts.join(' to ')}` : parts.join(', ')}`;
 }
 
-/** The domain with padding, so that curves stay away from the frame. 0 is drawn at the edge. */
-function logDomain(values: readonly number[]): [number, number] {
+/** A logarithmic axis with padding, so that curves stay away from its ends. 0 is drawn at the edge. */
+function logAxis(values: readonly number[], measure: string, unit: string): Spec {
   const positive = values.filter((value) => value > 0);
-  if (positive.length === 0) return [0.1, 1];
-  return [tidy(Math.min(...positive) / 1.1, 3), tidy(highest(positive) * 1.1, 3)];
+  const [low, high] = [tidy(Math.min(...positive) / 1.1, 3), tidy(highest(positive) * 1.1, 3)];
+  return {
+    type: 'quantitative',
+    scale: { type: 'log', domain: [low, high], nice: false, clamp: true },
+    axis: {
+      title: `${measure}${unit === 'ms' ? ' (ms)' : ''}, log scale`,
+      values: logTicks(low, high).filter((tick) => tick >= low && tick <= high),
+      format: ',.12~g',
+    },
+  };
 }

@@ -1,6 +1,6 @@
 /**
- * Charts operations on a timeline with one lane per client process. Operations involved in a failure also get a row each
- * in a separate panel. If there is no failure, the chart shows the period around the first fault.
+ * Charts operations on a timeline. If some operations show a failure, each of them gets a row. Otherwise the chart shows
+ * the period around the first fault, with one lane per client process.
  */
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
@@ -9,14 +9,14 @@ import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
-import { operationText, processName, seconds, short, shortNames } from './text.js';
-import { FAILING, INK, OUTCOMES, WIDTH } from './theme.js';
+import { counted, operationText, processName, seconds, short, shortNames } from './text.js';
+import { FAILING, INK, OUTCOMES, WIDTH, widthBeside } from './theme.js';
 
 const BARS_MAX = 400;
-/** The maximum number of operations to draw. Beyond it, operations that are not part of the failure are sampled. */
+/** The maximum number of operations to draw. Beyond it, they are sampled. */
 const BARS_OF_WINDOW_MAX = 1500;
-const LANES_MAX = 40;
-const FAILING_MAX = 30;
+const LANES_MAX = 18;
+const FAILING_MAX = 16;
 const HALVINGS_MAX = 30;
 
 export const operations: Chart = {
@@ -36,43 +36,42 @@ function spec(data: ReportData): Spec {
   const shown = failing.slice(0, FAILING_MAX);
   const span = operationSpan(data);
   const inside = within(all, span);
-  const processes = [...new Set([...failing, ...inside].map(processName))];
+  const processes = [...new Set(inside.map(processName))];
   const lanes = processes.slice(0, LANES_MAX).sort(byNumber);
   const drawn = thinned(inside.filter((row) => lanes.includes(processName(row))));
   const counts = KINDS.map((kind) => `${inside.filter((row) => kindOf(row) === kind).length} ${kind}`)
     .filter((text) => text !== '0 no')
     .join(', ');
   const period = `${seconds(span[0])} to ${seconds(span[1])}`;
-  const top = timePanel(data, span, shown.length * 30, true, failingRows(shown, span));
-  const bottom = timePanel(
-    data,
-    span,
-    Math.max(60, lanes.length * 20),
-    shown.length === 0,
-    laneRows(drawn, lanes, span),
-  );
+  const panel = (names: readonly string[], height: number, layers: readonly Spec[]) =>
+    timePanel(data, span, height, true, layers, { width: widthBeside(names) - 8, oneRun: true });
+  const outcomes = `In this part of the run: ${counts}${sampled ? ' (of a sample of the history)' : ''}.`;
+  if (shown.length > 0) {
+    const names = failingNames(shown);
+    const subtitle = [
+      failure?.explanation ?? false,
+      shown.length < failing.length &&
+        `The first ${shown.length} of ${failing.length} failing operations are shown.`,
+    ];
+    const title = failure?.title ?? `The operations from ${period} have no valid order`;
+    const body = panel(names, shown.length * 30, failingRows(shown, names, span, outcomeColors(shown)));
+    return runFrame(data, { title, subtitle, notes: [outcomes], span, oneRun: true }, body);
+  }
+  const unsuccessful = inside.filter(({ outcome }) => outcome !== 'ok').length;
   return runFrame(
     data,
     {
-      title:
-        failing.length > 0
-          ? `Operations that have no valid order, ${period}`
-          : `Operations of each client process, ${period}`,
+      title: `${unsuccessful || 'None'} of the ${counted(inside.length, sampled ? 'sampled operation' : 'operation')} from ${period} failed or timed out`,
       subtitle: [
-        failure !== undefined && `${failure.title}. The operations involved are outlined in red.`,
-        shown.length < failing.length &&
-          `The first ${shown.length} of ${failing.length} failing operations are shown.`,
         lanes.length < processes.length &&
           `${lanes.length} of ${processes.length} client processes are shown.`,
         drawn.length < inside.length &&
           lanes.length === processes.length &&
           `${drawn.length} of the operations are drawn.`,
-        `In this part of the run: ${counts}${sampled ? ' (of a sample of the history)' : ''}.`,
       ],
-      span,
-      oneRun: true,
+      ...{ notes: [outcomes], span, oneRun: true },
     },
-    { vconcat: shown.length > 0 ? [top, bottom] : [bottom], spacing: 26 },
+    panel(lanes, Math.max(48, lanes.length * 16), laneRows(drawn, lanes, span, outcomeColors(drawn))),
   );
 }
 
@@ -80,10 +79,10 @@ const KINDS = ['ok', 'no', 'fail', 'info'] as const;
 /** The outcome for the client; `no` is a valid negative result, such as a failed compare-and-set. */
 const kindOf = ({ outcome, no }: OperationRow): (typeof KINDS)[number] => (no === true ? 'no' : outcome);
 
-/** All failing operations, and an evenly spaced selection of the others. */
+/** An evenly spaced selection of the operations. */
 function thinned(rows: readonly OperationRow[]): OperationRow[] {
   const every = Math.ceil(rows.length / BARS_OF_WINDOW_MAX);
-  return rows.filter((row, i) => row.failing || i % every === 0);
+  return rows.filter((_, i) => i % every === 0);
 }
 
 /** The part of the run to draw: the failing operations with their surroundings, or the time around the first fault. */
@@ -145,42 +144,54 @@ function bar(row: OperationRow, lane: string, [from, to]: Span): Bar {
   };
 }
 
-function failingRows(rows: readonly OperationRow[], span: Span): Spec[] {
+function failingNames(rows: readonly OperationRow[]): string[] {
   const texts = rows.map((row) => {
     const by = row.node === null ? '' : ` (by ${shortNames([row.node], 16)[0]})`;
     return `${processName(row)}: ${short(operationText(row), 34)}${by}`;
   });
   // Ids distinguish operations with the same text.
-  const lanes = texts.map((text, i) =>
+  return texts.map((text, i) =>
     texts.indexOf(text) === texts.lastIndexOf(text) ? text : `${text} #${rows[i]!.id}`,
   );
+}
+
+function failingRows(
+  rows: readonly OperationRow[],
+  lanes: readonly string[],
+  span: Span,
+  color: Spec,
+): Spec[] {
   const values = rows.map((row, i) => bar(row, lanes[i]!, span));
-  return bars(values, laneEncoding(span, lanes, null), 15);
+  return bars(values, laneEncoding(span, lanes, null), 15, color);
 }
 
 /** Minimum height of a bar, so that its colour is visible. */
 const THINNEST_PX = 3;
 
-function laneRows(rows: readonly OperationRow[], lanes: readonly string[], span: Span): Spec[] {
+function laneRows(rows: readonly OperationRow[], lanes: readonly string[], span: Span, color: Spec): Spec[] {
   const thinnest = ((span[1] - span[0]) * THINNEST_PX) / WIDTH;
   const values = rows.map((row): Bar => {
     const it = bar(row, processName(row), span);
     return { ...it, to_s: Math.max(it.to_s, Math.min(span[1], it.from_s + thinnest)) };
   });
-  return bars(values, laneEncoding(span, lanes, 'client process'), 13);
+  return bars(values, laneEncoding(span, lanes, null), 11, color);
 }
 
-function bars(values: readonly Bar[], encoding: Spec, height: number): Spec[] {
-  const kinds = Object.values(OUTCOMES).filter(
-    (kind) => kind !== OUTCOMES.no || values.some(({ outcome }) => outcome === kind.label),
+/** The colours of the outcomes that occur. */
+function outcomeColors(rows: readonly OperationRow[]): Spec {
+  const kinds = KINDS.filter((kind) => rows.some((row) => kindOf(row) === kind)).map(
+    (kind) => OUTCOMES[kind],
   );
-  const color = byName(
+  return byName(
     'outcome',
-    kinds.map((kind) => kind.label),
-    'outcome',
-    kinds.map((kind) => kind.color),
+    kinds.map(({ label }) => label),
+    null,
+    kinds.map(({ color }) => color),
   );
-  const outline = laneBar(height, { filled: false, stroke: FAILING, strokeWidth: 3 });
+}
+
+function bars(values: readonly Bar[], encoding: Spec, height: number, color: Spec): Spec[] {
+  const outline = laneBar(height, { filled: false, stroke: FAILING, strokeWidth: 2 });
   return [
     ...group(values, encoding, [
       { mark: laneBar(height, { strokeWidth: 0.5, stroke: INK.soft }), encoding: { color } },

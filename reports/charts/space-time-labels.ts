@@ -4,7 +4,7 @@
  */
 import type { Arrow, Grid } from './space-time-arrows.js';
 import { short } from './text.js';
-import { textWidth } from './theme.js';
+import { LABEL_SIZE, textWidth } from './theme.js';
 
 interface Mark {
   readonly node: string;
@@ -22,9 +22,8 @@ export interface PlacedMark extends Record<string, string | number> {
   readonly align: 'left' | 'right';
 }
 
-const MARK_SIZE = 11;
 const LEVEL_PX = 14;
-const widthOf = (text: string): number => textWidth(text, MARK_SIZE) * 1.1 + 8;
+const widthOf = (text: string): number => textWidth(text, LABEL_SIZE, 'bold') + 8;
 
 /** Combines simultaneous events of a node, and stacks labels on levels to avoid overlaps. */
 export function placeMarks(marks: readonly Mark[], grid: Grid): PlacedMark[] {
@@ -58,14 +57,15 @@ function joined(marks: readonly Mark[]): readonly { time_s: number; text: string
 
 const listOf = (marks: readonly Mark[]): string => marks.map(({ text }) => text).join(', ');
 
-export const MESSAGE_LABEL_SIZE = 9;
 /** Maximum number of labels. */
-const LABELS_MAX = 40;
+const LABELS_MAX = 12;
 /**
  * The positions to try for a label, as shares of the arrow's length. Positions closer to the receiver are preferred.
  */
 const PLACES = [0.6, 0.45, 0.75, 0.3, 0.85, 0.15];
 const GAP = 4;
+/** Maximum number of arrows that a label may cover. */
+const CROSSINGS_MAX = 2;
 /** Maximum length of a label. The tooltip shows the whole text. */
 const TEXT_MAX = 44;
 
@@ -95,7 +95,7 @@ export function placeMessageLabels(
   const taken = marks.map((mark): Box => {
     const width = widthOf(mark.text);
     const left = mark.align === 'left' ? x(mark.time_s) : x(mark.time_s) - width;
-    return { left, right: left + width, top: y(mark.at) + mark.dy - MARK_SIZE, bottom: y(mark.at) + 5 };
+    return { left, right: left + width, top: y(mark.at) + mark.dy - LABEL_SIZE, bottom: y(mark.at) + 5 };
   });
   for (let lane = 0; lane < grid.nodes.length; lane++)
     taken.push({ left: 0, right: grid.width, top: y(lane) - 1, bottom: y(lane) + 1 });
@@ -103,21 +103,27 @@ export function placeMessageLabels(
   const byWeight = drawn
     .filter(({ says }) => says !== '')
     .toSorted((a, b) => Math.abs(a.to_s - last) - Math.abs(b.to_s - last));
+  const crosses = (arrow: Arrow, box: Box) => {
+    const share = ((box.top + box.bottom) / 2 - y(arrow.from)) / (y(arrow.to) - y(arrow.from));
+    const at = x(arrow.from_s + share * (arrow.to_s - arrow.from_s));
+    return share > 0 && share < 1 && at > box.left && at < box.right;
+  };
   const labels: MessageLabel[] = [];
   for (const { says, kind, from_s, to_s, from, to } of byWeight) {
     const text = short(says, TEXT_MAX);
     if (labels.length === LABELS_MAX) break;
-    const width = textWidth(text, MESSAGE_LABEL_SIZE) * 1.1 + GAP;
+    const width = textWidth(text, LABEL_SIZE) + GAP;
     for (const share of PLACES) {
       const [time, lane] = [from_s + (to_s - from_s) * share, from + (to - from) * share];
       const left = x(time) + GAP;
       const box = {
         left,
         right: left + width,
-        top: y(lane) - MESSAGE_LABEL_SIZE / 2,
-        bottom: y(lane) + MESSAGE_LABEL_SIZE / 2,
+        top: y(lane) - LABEL_SIZE / 2,
+        bottom: y(lane) + LABEL_SIZE / 2,
       };
       if (box.right > grid.width || taken.some((other) => overlap(box, other))) continue;
+      if (drawn.filter((arrow) => crosses(arrow, box)).length > CROSSINGS_MAX) continue;
       taken.push(box);
       labels.push({ time_s: time, at: lane, text, kind });
       break;

@@ -8,13 +8,7 @@ import { faultBands } from './fault-bands.js';
 import { byName } from './frame.js';
 import { group } from './marks.js';
 import type { Arrow, Grid } from './space-time-arrows.js';
-import {
-  MESSAGE_LABEL_SIZE,
-  type MessageLabel,
-  type PlacedMark,
-  placeMarks,
-  placeMessageLabels,
-} from './space-time-labels.js';
+import { type MessageLabel, type PlacedMark, placeMarks, placeMessageLabels } from './space-time-labels.js';
 import { shortNames } from './text.js';
 import { FAILING, INK, SERIES } from './theme.js';
 
@@ -35,7 +29,7 @@ export function diagram(
 ): Spec {
   const marks = placeMarks(window.marks, grid);
   const layer: Spec[] = [
-    ...faultBands(data.detail.faults, grid.span, true),
+    ...faultBands(data.detail.faults, grid.span, true, { width: grid.width, oneRun: true }),
     ...hitLanes(data, grid),
     ...lifelines(grid),
     ...messageLayers(drawn, kinds, grid),
@@ -53,7 +47,8 @@ function lane(grid: Grid, field: string): Spec {
     type: 'quantitative',
     scale: { domain: [-0.5, grid.nodes.length - 0.5], reverse: true, nice: false, zero: false },
     axis: {
-      title: 'node',
+      title: null,
+      labelPadding: 6,
       values: names.map((_, i) => i),
       labelExpr: `${JSON.stringify(names)}[datum.value]`,
       grid: false,
@@ -112,7 +107,7 @@ function messageLayers(drawn: readonly Arrow[], kinds: readonly string[], grid: 
   const shafts = arrows.map(({ arrow }) => arrow);
   const heads = arrows.flatMap(({ arrow: { kind }, barbs }) => barbs.map((barb) => ({ ...barb, kind })));
   const lost = shafts.filter((arrow) => arrow.lost);
-  const byKind = byName('kind', kinds, 'message');
+  const byKind = byName('kind', kinds, null);
   const legend = byKind.legend === null ? null : { ...(byKind.legend as Spec), symbolType: 'stroke' };
   const encoding = { ...stroke(grid), color: { ...byKind, legend } };
   const mark = { type: 'rule', strokeWidth: 1.4, opacity: 0.9 };
@@ -143,7 +138,7 @@ function messageLayers(drawn: readonly Arrow[], kinds: readonly string[], grid: 
 function messageLabelLayers(labels: readonly MessageLabel[], kinds: readonly string[], grid: Grid): Spec[] {
   const colorOf = (kind: string) => SERIES[kinds.indexOf(kinds.includes(kind) ? kind : 'other')]!;
   const values = labels.map(({ kind, ...each }) => ({ ...each, color: colorOf(kind) }));
-  const mark = { type: 'text', align: 'left', dx: 4, fontSize: MESSAGE_LABEL_SIZE };
+  const mark = { type: 'text', align: 'left', dx: 4 };
   return group(values, { ...point(grid), text: { field: 'text' } }, [
     { mark: { ...mark, style: 'halo' } },
     { mark: { ...mark, color: colorIn('color') } },

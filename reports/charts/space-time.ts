@@ -8,14 +8,14 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import { runFrame } from './frame.js';
 import { type Arrow, arrows, type Grid, medianLatency, nearest } from './space-time-arrows.js';
 import { diagram } from './space-time-layers.js';
-import { atMost, number, seconds } from './text.js';
-import { WIDTH } from './theme.js';
+import { atMost, counted, number, seconds, shortNames } from './text.js';
+import { widthBeside } from './theme.js';
 
 const MESSAGES_MAX = 160;
 const NODES_MAX = 14;
 const KINDS_MAX = 6;
 /** The length of the close-up, as a multiple of the median message latency. */
-const CLOSE_UP_FLIGHTS = 50;
+const CLOSE_UP_FLIGHTS = 25;
 
 type Window = NonNullable<ReportData['detail']['window']>;
 
@@ -50,25 +50,34 @@ function spec(data: ReportData): Spec {
   const whole: Span = [window.from_s, window.to_s];
   const close = closeUp(window, between, whole);
   const spans = close === undefined ? [whole] : [whole, close];
-  const laneHeight = nodes.length > 6 ? 56 : close === undefined ? 92 : 74;
-  const parts = spans.map((span) => part(window, { nodes, span, width: WIDTH, laneHeight }));
+  const laneHeight = nodes.length > 6 ? 42 : close === undefined ? 64 : 54;
+  const width = widthBeside(shortNames(nodes, 22)) - 8;
+  const parts = spans.map((span) => part(window, { nodes, span, width, laneHeight }));
   const kinds = kindNames(parts.flatMap((it) => it.drawn));
   const panels = parts.map((it, i) =>
     diagram(data, window, it.drawn, kinds, it.grid, i === parts.length - 1),
   );
   const lost = between.filter((message) => message.received_s === null).length;
   const dropped = parts.some((it) => it.dropped > 0);
-  const subtitle = [
+  const notes = [
     `Reason for showing this period: ${whatFailed(data.detail.failure) ?? window.why}.`,
-    `${between.length} messages, of which ${lost} never arrived.`,
-    ...(close === undefined
-      ? []
-      : [`Below, a close-up of ${seconds(close[0], 4)} to ${seconds(close[1], 4)}.`]),
     ...(dropped ? [`Only the ${MESSAGES_MAX} messages nearest to the marked events are drawn.`] : []),
     ...(nodes.length < total ? [`${nodes.length} of ${number(total)} nodes are drawn.`] : []),
   ];
-  const title = `Messages between nodes, ${seconds(whole[0])} to ${seconds(whole[1])}`;
-  return runFrame(data, { title, subtitle, span: whole, oneRun: true }, { vconcat: panels, spacing: 34 });
+  const { failure } = data.detail;
+  const period = `from ${seconds(whole[0])} to ${seconds(whole[1])}`;
+  const title = failure?.operations.length
+    ? `${failure.title}; the messages ${period}`
+    : `${lost === 0 ? 'None' : lost} of the ${counted(between.length, 'message')} ${period} ${lost > 1 ? 'are' : 'is'} lost`;
+  const subtitle = [
+    close !== undefined &&
+      `The lower panel is a close-up of ${seconds(close[0], 4)} to ${seconds(close[1], 4)}.`,
+  ];
+  return runFrame(
+    data,
+    { title, subtitle, notes, span: whole, oneRun: true },
+    { vconcat: panels, spacing: 16 },
+  );
 }
 
 /** The first sentence of the explanation, without its full stop, if the failure has witness operations. */

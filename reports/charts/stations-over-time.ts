@@ -32,11 +32,17 @@ export const stationsOverTime: Chart = {
 };
 
 const boundsOfStations = (data: ReportData) =>
-  boundsOn(data, ({ statistic, of }) => ['utilisation', 'queue'].includes(statistic.kind) && data.stationsOverTime.some(({ station }) => station === of));
+  boundsOn(
+    data,
+    ({ statistic, of }) =>
+      ['utilisation', 'queue'].includes(statistic.kind) &&
+      data.stationsOverTime.some(({ station }) => station === of),
+  );
 
 const peak = (rows: readonly Window[], metric: 'utilisation' | 'waiting'): number =>
   highest(rows.map((row) => row[metric] ?? 0));
-const meanUtilisation = (rows: readonly Window[]): number => sumOf(rows, (row) => row.utilisation ?? 0) / rows.length;
+const meanUtilisation = (rows: readonly Window[]): number =>
+  sumOf(rows, (row) => row.utilisation ?? 0) / rows.length;
 const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= WAITING_MIN;
 
 /** The windows of each resource that has something to show: first bounded ones, then by queue, then by utilisation. */
@@ -45,7 +51,9 @@ function stationsOf(data: ReportData): (readonly Window[])[] {
   const rank = (rows: readonly Window[]) => (bounded.indexOf(rows[0]!.station) + 1 || bounded.length + 1) - 1;
   const queue = (rows: readonly Window[]) => (hasQueue(rows) ? peak(rows, 'waiting') : 0);
   return [...groupedBy(data.stationsOverTime, ({ station }) => station).values()]
-    .filter((rows) => rank(rows) < bounded.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN)
+    .filter(
+      (rows) => rank(rows) < bounded.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN,
+    )
     .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a));
 }
 
@@ -53,40 +61,68 @@ function stationsOf(data: ReportData): (readonly Window[])[] {
 function finding(data: ReportData): string {
   const stations = stationsOf(data);
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
-  const score = (rows: readonly Window[]) => (queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows));
+  const score = (rows: readonly Window[]) =>
+    queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows);
   const rows = stations.reduce((a, b) => (score(b) > score(a) ? b : a));
   const worst = rows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
   const name = short(worst.station, 40);
   const uneven = data.busiestNodes?.find(({ station }) => station === worst.station);
-  const node = uneven?.utilisation == null ? '' : ` (${uneven.node ?? 'its busiest node'}: ${share(uneven.utilisation)})`;
+  const node =
+    uneven?.utilisation == null
+      ? ''
+      : ` (${uneven.node ?? 'its busiest node'}: ${share(uneven.utilisation)})`;
   const busy = `${share(meanUtilisation(rows))} busy on average${node}`;
-  const queue = `reaches ${number(worst.waiting)} ${atTime({ ...worst, value: worst.waiting })}`;
+  const usual = sumOf(rows, ({ waiting }) => waiting) / rows.length;
+  const queue =
+    worst.waiting <= 1.5 * usual
+      ? `stays near ${number(usual)}`
+      : `reaches ${number(worst.waiting)} ${atTime(worst)}`;
   if (worst.utilisation === null) return `The queue of ${name} ${queue}`;
   if (queued.length > 0) return `${name} is ${busy}, and its queue ${queue}`;
-  return stations.length > 1 ? `The busiest resource is ${name}, which is ${busy}` : `${name} is ${busy}, and no queue builds up`;
+  return stations.length > 1
+    ? `The busiest resource is ${name}, which is ${busy}`
+    : `${name} is ${busy}, and no queue builds up`;
 }
 
-const share = (value: number): string => quantity(Number(value.toFixed(value < 0.1 || value > 0.99 ? 3 : 2)), 'ratio');
+const share = (value: number): string =>
+  quantity(Number(value.toFixed(value < 0.1 || value > 0.99 ? 3 : 2)), 'ratio');
 
 function spec(data: ReportData): Spec {
   const stations = stationsOf(data).slice(0, LINES_MAX);
-  const names = shortNames(stations.map((rows) => rows[0]!.station), NAME_LENGTH);
+  const names = shortNames(
+    stations.map((rows) => rows[0]!.station),
+    NAME_LENGTH,
+  );
   const step = windowStep(data.stationsOverTime);
   const bounds = boundsOfStations(data);
   const panelOf = (kind: 'utilisation' | 'queue', shows: (rows: readonly Window[]) => boolean) => {
-    const own = bounds.filter(({ series }) => series.statistic.kind === kind && stations.some((rows) => rows[0]!.station === series.of));
+    const own = bounds.filter(
+      ({ series }) =>
+        series.statistic.kind === kind && stations.some((rows) => rows[0]!.station === series.of),
+    );
     const lines = stations.flatMap((rows, i): Line[] => {
       if (!shows(rows) && !own.some(({ series }) => series.of === rows[0]!.station)) return [];
-      const points = rows.map(({ time_s, utilisation, waiting }) => ({ time_s, value: kind === 'queue' ? waiting : utilisation }));
+      const points = rows.map(({ time_s, utilisation, waiting }) => ({
+        time_s,
+        value: kind === 'queue' ? waiting : utilisation,
+      }));
       return [{ name: names[i]!, color: SERIES[i]!, step, points }];
     });
     const labelled = own
       .filter((each, i) => own.findIndex(({ metric }) => metric.bound === each.metric.bound) === i)
-      .map((each) => ({ ...each, label: short(each.text, 50) }));
+      .map((each) => ({
+        ...each,
+        label: `bound ${quantity(each.metric.bound, each.metric.unit)}${stations.length > 1 ? ` (${short(each.series.of, 14)})` : ''}`,
+      }));
     return { lines, bounds: labelled, isNamed: stations.length > 1 };
   };
   const both = [
-    { title: 'utilisation', unit: 'ratio', domain: [0, 1] as const, ...panelOf('utilisation', (rows) => rows[0]!.utilisation !== null) },
+    {
+      title: 'utilisation',
+      unit: 'ratio',
+      domain: [0, 1] as const,
+      ...panelOf('utilisation', (rows) => rows[0]!.utilisation !== null),
+    },
     { title: 'queue length', unit: 'count', ...panelOf('queue', hasQueue) },
   ].filter(({ lines }) => lines.length > 0);
   const panels = both.map((panel): Panel => ({ ...panel, height: both.length > 1 ? 135 : 230 }));

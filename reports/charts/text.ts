@@ -34,6 +34,12 @@ export function quantity(value: number | null, unit: string): string {
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
 }
 
+/** Like `quantity`, but durations of a second or more are in seconds. */
+export const brief = (value: number | null, unit: string): string =>
+  unit === 'ms' && value !== null && value >= 1000 && value < LONG_MS
+    ? `${number(value / 1000)} s`
+    : quantity(value, unit);
+
 /** The title of an axis on which ratios are drawn in percent: `lag(worker) (ms)`. */
 export const withUnit = (name: string, unit: string): string =>
   unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;

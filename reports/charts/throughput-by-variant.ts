@@ -5,9 +5,9 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { highest, timeAxis } from './axes.js';
 import { frame, notDrawn } from './frame.js';
+import { bars, highestRate } from './outcome-bars.js';
 import { settingsText, varyingParameters } from './sweep-variants.js';
 import { WIDTH } from './theme.js';
-import { bars, highestRate } from './throughput.js';
 import { windowStep } from './windows.js';
 
 const PANELS_MAX = 24;

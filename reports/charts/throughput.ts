@@ -5,7 +5,7 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors, isOfErrors } from './error-rate.js';
-import { notDrawn, runFrame } from './frame.js';
+import { notDrawn, runFrame, sentences } from './frame.js';
 import { number, seconds, short, shortNames } from './text.js';
 import { INK, SERIES } from './theme.js';
 import { boundsOn, intervalText, populationOf, verdictTitle } from './verdicts.js';
@@ -59,15 +59,26 @@ function spec(data: ReportData): Spec {
   const panels = isAboutErrors
     ? [errorPanel(data, errors, hasErrors(errors) ? 170 : 80), rates]
     : [rates, ...(hasErrors(errors) ? [errorPanel(data, errors, 90)] : [])];
-  const span = spanOf(data, all);
+  const span = spanOf(data, own);
   return runFrame(
     data,
     {
       title: lead === undefined ? finding(who, totals(succeeded)) : verdictTitle(lead),
-      subtitle: [errorText(errors), lead !== undefined && intervalText(lead.metric, data.result.seeds.length)],
+      subtitle: [
+        sentences(
+          errorText(errors),
+          isAboutErrors &&
+            lead.verdict === 'pass' &&
+            hasErrors(errors) &&
+            'The bound applies to all requests together.',
+        ),
+        lead !== undefined && intervalText(lead.metric, data.result.seeds.length),
+      ],
       notes: [
         `Each point covers ${seconds(step)}.`,
-        lead !== undefined && lead.series.operation !== 'all' && !isOfOperation &&
+        lead !== undefined &&
+          lead.series.operation !== 'all' &&
+          !isOfOperation &&
           `The error rate is that of ${populationOf(lead.series)}, and the throughput that of all operations of ${who}.`,
         notDrawn(clients.length - drawn.length, 'more client group'),
       ],

@@ -3,7 +3,7 @@
 import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
 import { tightestFirst } from '../../src/analysis/results/subject.js';
-import { counted, quantileName, quantity, range } from './text.js';
+import { brief, capital, counted, quantileName, range } from './text.js';
 
 export interface Bounded extends ExpectationResult {
   readonly metric: MetricResult;
@@ -16,21 +16,24 @@ export type BoundedSeries = Bounded & { readonly series: BoundSeries };
 const RANK = { fail: 0, inconclusive: 1, pass: 2 };
 const NAMES: Readonly<Partial<Record<BoundSeries['statistic']['kind'], string>>> = {
   availability: 'Availability',
-  errors: 'The error rate',
+  errors: 'Error rate',
   throughput: 'Throughput',
   utilisation: 'Utilisation',
-  queue: 'The mean queue length',
+  queue: 'Mean queue length',
 };
 
 /** The bounded expectations: first those that fail, then inconclusive ones, then the others from the tightest on. */
 export function boundsOf({ result, detail, bounds = [] }: ReportData): Bounded[] {
   const passing = tightestFirst(result.expectations.filter(({ verdict }) => verdict === 'pass'));
-  const rank = ({ text, verdict }: ExpectationResult) => (text === detail.failure?.expectation ? -1 : RANK[verdict]);
+  const rank = ({ text, verdict }: ExpectationResult) =>
+    text === detail.failure?.expectation ? -1 : RANK[verdict];
   const others = result.expectations.filter((each) => !passing.includes(each));
   return [...passing, ...others]
     .sort((a, b) => rank(a) - rank(b))
     .flatMap(({ metric, ...rest }) =>
-      metric === undefined ? [] : [{ ...rest, metric, series: bounds.find(({ text }) => text === rest.text) }],
+      metric === undefined
+        ? []
+        : [{ ...rest, metric, series: bounds.find(({ text }) => text === rest.text) }],
     );
 }
 
@@ -46,25 +49,31 @@ export const populationOf = ({ of, operation }: Pick<BoundSeries, 'of' | 'operat
 export const statisticName = ({ statistic }: BoundSeries): string =>
   statistic.kind === 'quantile' ? quantileName(statistic.quantile) : statistic.kind;
 
-export const isLatency = ({ statistic }: BoundSeries): boolean => ['quantile', 'mean', 'max'].includes(statistic.kind);
+export const isLatency = ({ statistic }: BoundSeries): boolean =>
+  ['quantile', 'mean', 'max'].includes(statistic.kind);
 
 /** Whether a value is on the wrong side of the bound. */
 export const violates = ({ better, bound }: MetricResult, value: number): boolean =>
   better === 'lower' ? value > bound : value < bound;
 
-/** For example `The p99 latency of shoppers is 412 ms, within the bound of 500 ms`. */
+/** For example `p99 latency of shoppers is 412 ms, within the bound of 500 ms`. */
 export function verdictTitle(bounded: Bounded): string {
   const { text, verdict, observed, metric, series } = bounded;
   const { value, unit, better, missing } = metric;
-  const [subject, bound] = [subjectOf(bounded), quantity(metric.bound, unit)];
-  const stated = `${subject} is ${quantity(value, unit)}`;
+  const [subject, bound] = [subjectOf(bounded), brief(metric.bound, unit)];
+  const stated = `${subject} is ${brief(value, unit)}`;
   if (value !== null && verdict === 'pass')
     return `${stated}, ${better === 'lower' ? 'within the bound' : 'above the minimum'} of ${bound}`;
   if (value !== null && verdict === 'fail' && violates(metric, value))
     return `${stated}, ${better === 'lower' ? 'above the bound' : 'below the minimum'} of ${bound}`;
-  if (verdict === 'fail' && series?.statistic.kind === 'quantile' && (missing === 'timeout' || missing === 'failed'))
-    return `${subject} misses the bound of ${bound}: over ${quantity(1 - series.statistic.quantile, 'ratio')} of requests fail`;
-  if (verdict === 'fail' && missing === 'growing') return `${subject} keeps growing, and misses the bound of ${bound}`;
+  if (
+    verdict === 'fail' &&
+    series?.statistic.kind === 'quantile' &&
+    (missing === 'timeout' || missing === 'failed')
+  )
+    return `${subject} misses the bound of ${bound}: over ${brief(1 - series.statistic.quantile, 'ratio')} of requests fail`;
+  if (verdict === 'fail' && missing === 'growing')
+    return `${subject} keeps growing, and misses the bound of ${bound}`;
   return `${text} ${verdict === 'inconclusive' ? 'is inconclusive' : verdict === 'fail' ? 'fails' : 'holds'}: ${observed}`;
 }
 
@@ -76,7 +85,7 @@ export function intervalText({ ciLow, ciHigh, unit, maximum }: MetricResult, run
 
 function subjectOf({ metric, series }: Bounded): string {
   if (series === undefined) return metric.name;
-  const latency = `The ${statisticName(series)} ${series.measuredAt === 'wait' ? 'waiting time' : 'latency'}`;
+  const latency = `${series.statistic.kind === 'quantile' ? statisticName(series) : capital(statisticName(series))} ${series.measuredAt === 'wait' ? 'waiting time' : 'latency'}`;
   const name = isLatency(series) ? latency : NAMES[series.statistic.kind];
   if (name === undefined) return metric.name;
   return `${name} of ${populationOf(series)}${series.during === 'always' ? '' : ` ${series.during}`}`;

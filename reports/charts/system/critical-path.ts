@@ -6,17 +6,18 @@ import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
 import { highest, metricsUpTo, nameAxis } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
-import { number, percent, type Source } from '../text.js';
+import { percent, type Source } from '../text.js';
+import { CHART_WIDTH, PADDING, widestOf } from '../theme.js';
 import { longestHop, ms, PARTS, partColors, pathName, type Variant } from './text.js';
 
 const PANELS_MAX = 12;
 /** Maximum number of kinds of operations that get a panel each. */
-const KINDS_MAX = 4;
-const HOPS_MAX = 12;
-/** A hop pathName share of every path is below this is counted under "other". */
+const KINDS_MAX = 3;
+const HOPS_MAX = 8;
+/** A hop whose share of every path is below this is counted under "other". */
 const SHARE_MIN = 0.02;
 const REST = 'other';
-const [ROW_HEIGHT, BARS, NAMES] = [20, 690, 270];
+const [ROW_HEIGHT, NAMES_MAX, GAP] = [20, 250, 10];
 const AMONG = { all: 'all', slowest: 'slowest 1 %', failed: 'failed' };
 
 interface Panel {
@@ -29,7 +30,11 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
   const panels = [...groupedBy(all, (each) => pathName(each.paths[0]!)).values()].flat().slice(0, PANELS_MAX);
   const paths = panels.flatMap((each) => each.paths);
   const color = partColors(panels.flatMap(hopsOf).map(({ part }) => ({ part: PARTS[part].label })));
-  const width = BARS / new Set(paths.map(({ among }) => among)).size;
+  const names = Math.ceil(
+    Math.min(NAMES_MAX, widestOf([REST, ...panels.flatMap(hopsOf).map(({ hop }) => hop)])),
+  );
+  const columns = new Set(paths.map(({ among }) => among)).size;
+  const width = Math.floor((CHART_WIDTH - 2 * PADDING - names - 6) / columns) - GAP;
   // Use the same scale for a client's operations in all variants, so that the variants can be compared.
   const top = (path: CriticalPath) =>
     highest(
@@ -37,21 +42,30 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
         .filter((each) => each.among === path.among && pathName(each) === pathName(path))
         .map(({ hops }) => hops[0]?.mean_ms ?? 0),
     );
-  const slowest = variants[0]!.system.paths.find(({ among }) => among === 'slowest');
   return frame(
     source,
     {
-      title:
-        variants.length > 1 || slowest === undefined
-          ? 'Latency breakdown'
-          : `The longest hop of the slowest 1 % of ${slowest.client}: ${longestHop(slowest)}`,
+      title: finding(variants),
       subtitle: [
-        'Mean time on the critical path. The slowest 1 % are taken from the successful operations. Columns have their own scales.',
+        'Each bar is the mean time that a request spends in one hop of its critical path.',
+        'The slowest 1 % are taken from the successful requests. Each column has its own scale.',
         notDrawn(all.length - panels.length, 'more panel'),
       ],
     },
-    { vconcat: panels.map((each) => panel(each, { color, width, top })) },
+    { vconcat: panels.map((each) => panel(each, { color, names, width, top })) },
   );
+}
+
+/** Names the hop in which the slowest requests spend the most time. With several variants, it describes the slowest. */
+function finding(variants: readonly Variant[]): string {
+  const all = variants.flatMap(({ name, system: { paths } }) => {
+    const path = paths.find(({ among }) => among === 'slowest') ?? paths[0];
+    return path?.hops[0] === undefined ? [] : [{ name, path }];
+  });
+  if (all.length === 0) return 'No request spends measurable time in any hop';
+  const { name, path } = all.reduce((a, b) => (b.path.mean_ms > a.path.mean_ms ? b : a));
+  const who = path.among === 'slowest' ? 'the slowest 1 %' : `${AMONG[path.among]} requests`;
+  return `The longest hop of ${who} of ${pathName(path)}${name === '' ? '' : ` (${name})`}: ${longestHop(path)}`;
 }
 
 /** Creates one panel per kind of operation if they all fit, and otherwise one panel per client group. */
@@ -74,37 +88,49 @@ function hopsOf({ paths }: Panel): CriticalPath['hops'] {
 
 interface Scales {
   readonly color: Spec;
+  /** The widths of the column of names and of each column of bars. */
+  readonly names: number;
   readonly width: number;
   readonly top: (path: CriticalPath) => number;
 }
 
-function panel(of: Panel, { color, width, top }: Scales): Spec {
-  const names = [...hopsOf(of).map(({ hop }) => hop), REST];
+function panel(of: Panel, { color, names: room, width, top }: Scales): Spec {
+  const large = hopsOf(of).map(({ hop }) => hop);
+  const restOf = ({ hops }: CriticalPath) =>
+    sumOf(hops, ({ hop, mean_ms }) => (large.includes(hop) ? 0 : mean_ms));
+  const hasRest = large.length === 0 || of.paths.some((path) => restOf(path) >= SHARE_MIN * path.mean_ms);
+  const names = hasRest ? [...large, REST] : large;
+  const hasShares = width >= 180;
   const columns = of.paths.map((path, i): Spec => {
-    const text = (time: number) => (time === 0 ? '0' : `${ms(time)}, ${percent(time / path.mean_ms)}`);
+    const text = (time: number) =>
+      time === 0 ? '0' : `${ms(time)}${hasShares ? ` (${percent(time / path.mean_ms)})` : ''}`;
     const bars = path.hops
       .filter(({ hop }) => names.includes(hop))
       .map(({ hop, part, mean_ms }) => ({ hop, part: PARTS[part].label, mean_ms, text: text(mean_ms) }));
-    const rest = sumOf(path.hops, ({ hop, mean_ms }) => (names.includes(hop) ? 0 : mean_ms));
-    const labels = i === 0 ? { minExtent: NAMES, maxExtent: NAMES, labelLimit: NAMES } : { labels: false };
+    const rest = hasRest ? [{ hop: REST, mean_ms: 0, text: text(restOf(path)) }] : [];
+    const labels = i === 0 ? { minExtent: room, maxExtent: room, labelLimit: room + 4 } : { labels: false };
     const at = {
-      x: { ...metricsUpTo(top(path), null, width / (width - 115)), field: 'mean_ms', axis: null },
+      x: {
+        ...metricsUpTo(top(path), null, width / (width - (hasShares ? 112 : 66))),
+        field: 'mean_ms',
+        axis: null,
+      },
       y: nameAxis('hop', names, { grid: false, labelPadding: 6, ...labels }),
     };
     return {
       title: {
-        text: `${AMONG[path.among]} (${number(path.operations)}): ${ms(path.mean_ms)}`,
+        text: `${AMONG[path.among]}: ${ms(path.mean_ms)}`,
         fontWeight: 'normal',
       },
       width,
       height: ROW_HEIGHT * names.length,
       layer: [
         ...group(bars, { ...at, color }, [{ mark: { type: 'bar', height: 14 } }]),
-        ...group([...bars, { hop: REST, mean_ms: 0, text: text(rest) }], { ...at, text: { field: 'text' } }, [
+        ...group([...bars, ...rest], { ...at, text: { field: 'text' } }, [
           { mark: { type: 'text', align: 'left', dx: 4 } },
         ]),
       ],
     };
   });
-  return { title: { text: of.title, frame: 'bounds', fontSize: 13 }, hconcat: columns, spacing: 10 };
+  return { title: { text: of.title, frame: 'bounds', fontSize: 13 }, hconcat: columns, spacing: GAP };
 }

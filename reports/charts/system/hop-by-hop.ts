@@ -1,18 +1,26 @@
 /** Draws traces of single operations as waterfall charts, with the critical path in colour. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import type { OperationTrace, SpanRow } from '../../../src/analysis/results/system.js';
-import { sumOf } from '../../../src/kernel/collect.js';
+import type { OperationTrace, Part, SpanRow } from '../../../src/analysis/results/system.js';
+import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
 import { highest, metricsUpTo } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
-import { atMost, listed, type Source, seconds, short } from '../text.js';
-import { FAILING, INK } from '../theme.js';
+import { atMost, listed, percent, type Source, seconds, short, wrap } from '../text.js';
+import { CHART_WIDTH, FAILING, INK, LABEL_SIZE, PADDING, textWidth, widestOf } from '../theme.js';
 import { ms, PARTS, partColors } from './text.js';
 
-const PANELS_MAX = 8;
-const ROWS_MAX = 30;
-const [ROW_HEIGHT, BARS, NAMES, INDENT, DEPTH_MAX] = [18, 470, 290, 8, 12];
+const PANELS_MAX = 4;
+const ROWS_MAX = 20;
+const [ROW_HEIGHT, INDENT, DEPTH_MAX] = [18, 7, 10];
+const SPENT: Readonly<Record<Part, string>> = {
+  work: 'being worked on',
+  queue: 'in a queue',
+  pool: 'waiting for a connection',
+  backoff: 'in backoff',
+  network: 'in the network',
+  silence: 'waiting for a response',
+};
 
 interface Row {
   readonly span: SpanRow;
@@ -25,17 +33,39 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
   const traces = all.slice(0, PANELS_MAX);
   const periods = traces.flatMap(({ spans }) => spans.flatMap(({ critical }) => critical));
   const color = partColors(periods.map(({ part }) => ({ part: PARTS[part].label })));
+  const rows = traces.flatMap(rowsOf);
+  const names =
+    Math.ceil(highest(rows.map((row) => indentOf(row) + textWidth(labelOf(row), LABEL_SIZE)))) + 8;
+  const width = Math.floor(
+    CHART_WIDTH - 2 * PADDING - names - 6 - widestOf(rows.map(({ span }) => endOf(span))),
+  );
   return frame(
     source,
     {
-      title: 'Traces of single operations',
+      title: finding(traces),
       subtitle: [
         'Milliseconds since the start of each operation. The critical path is in colour.',
         notDrawn(all.length - traces.length, 'more operation'),
       ],
     },
-    { vconcat: traces.map((trace) => panel(trace, color)) },
+    { vconcat: traces.map((trace) => panel(trace, color, names, width)) },
   );
+}
+
+/** States what the slowest of the traced requests spends most of its time on. */
+function finding(traces: readonly OperationTrace[]): string {
+  const { client, operation, spans } = traces.reduce((a, b) =>
+    b.spans[0]!.duration_ms > a.spans[0]!.duration_ms ? b : a,
+  );
+  const whole = spans[0]!.duration_ms;
+  const periods = spans.flatMap(({ critical }) => critical);
+  const [longest] = [...groupedBy(periods, ({ part }) => part)]
+    .map(([part, own]) => ({ part, time: sumOf(own, ({ duration_ms }) => duration_ms) }))
+    .sort((a, b) => b.time - a.time);
+  const head = `A slow ${client}.${operation} takes ${ms(whole)}`;
+  return longest === undefined || whole === 0
+    ? head
+    : `${head}, ${percent(longest.time / whole)} of it ${SPENT[longest.part]}`;
 }
 
 /** Converts spans to rows. A step, or a call's only attempt, is merged into the row of its parent span. */
@@ -57,7 +87,7 @@ function rowsOf({ spans }: OperationTrace): readonly Row[] {
   return [...new Set(rows)];
 }
 
-function panel(trace: OperationTrace, color: Spec): Spec {
+function panel(trace: OperationTrace, color: Spec, names: number, width: number): Spec {
   const { client, operation, roles, start_s, spans } = trace;
   const all = rowsOf(trace);
   const weight = ({ critical }: Row) => sumOf(critical, ({ duration_ms }) => duration_ms);
@@ -71,26 +101,37 @@ function panel(trace: OperationTrace, color: Spec): Spec {
     to_ms: Math.min(start_ms + duration_ms, end),
   });
   const y = { field: 'row', type: 'ordinal', axis: null };
-  const between = { y, x: { ...metricsUpTo(end, null, 1), field: 'from_ms' }, x2: { field: 'to_ms' } };
+  const between = {
+    y,
+    x: {
+      ...metricsUpTo(end, null, 1),
+      field: 'from_ms',
+      axis: { title: null, tickCount: 4, labelFlush: false },
+    },
+    x2: { field: 'to_ms' },
+  };
   const path = rows.flatMap(({ critical }, i) =>
     critical.map((each) => ({ ...bar(each, i), part: PARTS[each.part].label })),
   );
   const texts = rows.flatMap(({ span, depth }, row) => [
     {
       row,
-      dx: INDENT * Math.min(depth, DEPTH_MAX) - NAMES,
-      text: short(nameOf(span), 44 - Math.min(depth, DEPTH_MAX)),
+      dx: indentOf({ depth }) - names,
+      text: labelOf({ span, depth }),
       ink: INK.text,
     },
-    { row, dx: BARS + 6, text: short(endOf(span), 50), ink: span.error === undefined ? INK.text : FAILING },
+    { row, dx: width + 6, text: endOf(span), ink: span.error === undefined ? INK.text : FAILING },
   ]);
   const cut = all.length > rows.length ? ` (${rows.length} of ${all.length} rows)` : '';
   return {
     title: {
-      text: `The ${listed(roles)}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+      text: wrap(
+        `The ${listed(roles)}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+        88,
+      ),
       frame: 'bounds',
     },
-    width: BARS,
+    width,
     height: ROW_HEIGHT * rows.length,
     layer: [
       ...group(
@@ -106,8 +147,13 @@ function panel(trace: OperationTrace, color: Spec): Spec {
   };
 }
 
+const indentOf = ({ depth }: Pick<Row, 'depth'>): number => INDENT * Math.min(depth, DEPTH_MAX);
+
+const labelOf = ({ span, depth }: Pick<Row, 'span' | 'depth'>): string =>
+  short(nameOf(span), 38 - Math.min(depth, DEPTH_MAX));
+
 const nameOf = ({ kind, name, node, omitted }: SpanRow): string =>
   `${kind === 'visit' ? `at ${node}` : name}${omitted === undefined ? '' : ` (${omitted} more calls)`}`;
 
 const endOf = ({ duration_ms, outcome, error }: SpanRow): string =>
-  `${ms(duration_ms)}${outcome === 'ok' ? '' : `, ${error ?? outcome}`}`;
+  `${ms(duration_ms)}${outcome === 'ok' ? '' : `, ${short(error ?? outcome, 20)}`}`;

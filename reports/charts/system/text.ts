@@ -15,13 +15,13 @@ export interface Variant {
 export const PARTS: Readonly<Record<Part, { readonly label: string; readonly color: string }>> = {
   work: { label: 'working', color: OKABE_ITO.blue },
   queue: { label: 'waiting in a queue', color: OKABE_ITO.orange },
-  pool: { label: 'waiting for a connection', color: OKABE_ITO.vermillion },
+  pool: { label: 'waiting for a connection', color: OKABE_ITO.sky },
   backoff: { label: 'backoff', color: OKABE_ITO.green },
   network: { label: 'network', color: INK.soft },
   silence: { label: 'no response', color: OKABE_ITO.purple },
 };
 
-/** The colour scale for rows pathName `part` is one of these labels. */
+/** The colour scale for rows whose `part` is one of these labels. */
 export function partColors(rows: readonly { readonly part: string }[]): Spec {
   const used = Object.values(PARTS).filter(({ label }) => rows.some(({ part }) => part === label));
   return byName(

@@ -27,7 +27,7 @@ export interface BoundSeries {
     readonly value: number | null;
     /** Whether a percentile falls on a failed operation. */
     readonly isUnanswered: boolean;
-    /** The share of the operations that failed or timed out. */
-    readonly failed: number;
   }[];
+  /** The share of the operations that failed or timed out, by the window in which they started. These windows are never merged. */
+  readonly errors: readonly { readonly time_s: number; readonly value: number }[];
 }

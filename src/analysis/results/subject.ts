@@ -36,6 +36,19 @@ export const boundedSubjectOf = (variants: Variants, differs?: (metric: MetricRe
     differs,
   );
 
+/** The expectations whose metric has a value, starting with the one that uses the largest share of its bound. */
+export const tightestFirst = (expectations: readonly ExpectationResult[]): ExpectationResult[] =>
+  expectations
+    .filter(({ metric }) => metric?.value != null)
+    .sort((a, b) => usedShare(b.metric!) - usedShare(a.metric!));
+
+/** For a share such as availability, this is the part of the error budget that is used. */
+function usedShare({ value, bound, better, unit }: MetricResult): number {
+  const [used, allowed] =
+    better === 'lower' ? [value!, bound] : unit === 'ratio' ? [1 - value!, 1 - bound] : [bound, value!];
+  return allowed > 0 ? used / allowed : 0;
+}
+
 /** Finds the matching expectation in another variant, where it may have a different bound. */
 export const counterpart = (
   { text, metric }: ExpectationResult,

@@ -36,14 +36,14 @@ export function boundSeriesOf({ expect }: Pick<Scenario, 'expect'>, merged: Metr
         span: [merged.warmUp / NS_PER_S, merged.duration / NS_PER_S],
         ...(station === undefined
           ? seriesOf(bound, merged)
-          : { step_s: merged.step / NS_PER_S, windows: [] }),
+          : { step_s: merged.step / NS_PER_S, windows: [], errors: [] }),
       },
     ];
   });
 }
 
 /** Uses the shortest windows that have enough operations for the metric. */
-function seriesOf(bound: Bound, merged: Metrics): Series {
+function seriesOf(bound: Bound, merged: Metrics): Series & Pick<BoundSeries, 'errors'> {
   const all = windowsOf(merged, bound.of, bound.operation);
   let series = measuredIn(all, 1, bound, merged);
   for (const size of MERGED) {
@@ -51,7 +51,13 @@ function seriesOf(bound: Bound, merged: Metrics): Series {
     if (known.length >= KNOWN_MIN * series.windows.length || all.length / size < WINDOWS_MIN) break;
     series = measuredIn(all, size, bound, merged);
   }
-  return series;
+  const errors = all.flatMap(({ latency }, i) => {
+    const started = countOf(latency);
+    return started === 0
+      ? []
+      : { time_s: (i * merged.step) / NS_PER_S, value: 1 - finiteCountOf(latency) / started };
+  });
+  return { ...series, errors };
 }
 
 function measuredIn(all: readonly OperationStats[], size: number, bound: Bound, merged: Metrics): Series {
@@ -74,7 +80,6 @@ function measuredIn(all: readonly OperationStats[], size: number, bound: Bound, 
       time_s: (i * step) / NS_PER_S,
       value: measured.kind === 'measured' ? measured.value / scale : none,
       isUnanswered: measured.kind === 'no response',
-      failed: started === 0 ? 0 : 1 - finiteCountOf(stats.latency) / started,
     };
   });
   return { step_s: step / NS_PER_S, windows: windows.flat() };
