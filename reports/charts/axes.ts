@@ -7,15 +7,11 @@ const TICKS_MAX = 20;
 const LOG_FROM = 30;
 
 /** The axis of virtual time over `span`. All layers of a panel use the same axis. */
-export const timeAxis = (
-  span: Span,
-  field: string,
-  title: string | null = 'time (s)',
-): Spec => ({
+export const timeAxis = (span: Span, field: string, title: string | null = 'time (s)'): Spec => ({
   field,
   type: 'quantitative',
   scale: { domain: [...span], nice: false, zero: false },
-  axis: { title, tickCount: 10, grid: false, labelFlush: false },
+  axis: { title, tickCount: 8, grid: false, labelFlush: false },
 });
 
 /** The position of a mark in time, for a layer that leaves the axis to the other layers of its panel. */
@@ -112,11 +108,18 @@ export const metricsUpTo = (highest: number, title: string | null, room = 1.04):
 export function unitAxis(domain: Span, name: string | null, unit: string, pixels: number): Spec {
   const inSeconds = unit === 'ms' && domain[1] >= 3000;
   const suffix = inSeconds ? ' (s)' : unit === 'ms' ? ' (ms)' : '';
-  const labels = unit === 'ratio' ? { format: '.4~%' } : { labelExpr: `format(datum.value${inSeconds ? ' / 1000' : ''}, ',.6~r')` };
+  const labels =
+    unit === 'ratio'
+      ? { format: '.4~%' }
+      : { labelExpr: `format(datum.value${inSeconds ? ' / 1000' : ''}, ',.6~r')` };
   return {
     type: 'quantitative',
     scale: { domain: [...domain], nice: false, zero: false },
-    axis: { title: name && `${name}${suffix}`, tickCount: Math.min(5, Math.max(2, Math.round(pixels / 40))), ...labels },
+    axis: {
+      title: name && `${name}${suffix}`,
+      tickCount: Math.min(5, Math.max(2, Math.round(pixels / 40))),
+      ...labels,
+    },
   };
 }
 

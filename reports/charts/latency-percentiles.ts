@@ -72,7 +72,8 @@ function spec(data: ReportData): Spec {
       const text = {
         type: 'text',
         text: label,
-        ...(quantile > 0.9 ? { align: 'right', dx: -20 } : { align: 'left', dx: 20 }),
+        ...(quantile > 0.9 ? { align: 'right', dx: 15 } : { align: 'left', dx: -2 }),
+        dy: verdict === 'fail' ? 13 : -11,
       };
       return group([{ one_in: oneIn(quantile), bound: metric.bound }], { x, y: { ...y, field: 'bound' } }, [
         {
@@ -99,8 +100,9 @@ function spec(data: ReportData): Spec {
     data,
     {
       title: bounds[0] === undefined ? finding(curves) : verdictTitle(bounds[0]),
+      notes: curves.slice(1).map(({ ending }) => ending),
       subtitle: [
-        ...curves.map(({ ending }) => ending),
+        curves[0]!.ending,
         sentences(...marksLegend(rows, 'Dashed', 'Shaded')),
         notDrawn(left, 'more operation'),
       ],

@@ -6,7 +6,7 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { timePanel } from './fault-bands.js';
-import { byName, runFrame } from './frame.js';
+import { byName, type Remarks, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
 import { counted, operationText, processName, seconds, short, shortNames } from './text.js';
@@ -48,7 +48,7 @@ function spec(data: ReportData): Spec {
   const outcomes = `In this part of the run: ${counts}${sampled ? ' (of a sample of the history)' : ''}.`;
   if (shown.length > 0) {
     const names = failingNames(shown);
-    const subtitle = [
+    const subtitle: Remarks = [
       failure?.explanation ?? false,
       shown.length < failing.length &&
         `The first ${shown.length} of ${failing.length} failing operations are shown.`,

@@ -111,9 +111,12 @@ function closeUp(window: Window, messages: Window['messages'], [from, to]: Span)
   const length = CLOSE_UP_FLIGHTS * flight;
   if (flight === 0 || last === from || to - from < 2 * length) return undefined;
   const end = Math.min(to, last + 0.12 * length);
-  const start = Math.max(from, end - length);
+  const sent = messages
+    .map(({ sent_s }) => sent_s)
+    .filter((time) => time >= Math.max(from, end - length) && time < end);
   // Without messages there is nothing to enlarge.
-  if (!messages.some(({ sent_s }) => sent_s >= start && sent_s < end)) return undefined;
+  if (sent.length === 0) return undefined;
+  const start = Math.max(from, end - length, sent.reduce((a, b) => Math.min(a, b), last) - 2 * flight);
   return [Number(start.toFixed(6)), Number(end.toFixed(6))];
 }
 

@@ -70,7 +70,7 @@ test('every chart names the scenario, seeds and version', () => {
 
 test('every chart over time shades the faults and names them', () => {
   const data = healthyRun();
-  const timed = charts.filter((chart) => texts(chart.spec(data)).includes('time since the start (s)'));
+  const timed = charts.filter((chart) => texts(chart.spec(data)).includes('time (s)'));
   expect(timed.length).toBeGreaterThanOrEqual(6);
   for (const chart of timed) {
     const label = expect.stringMatching(/^db(\/1| leader) is partitioned$/);
