@@ -17,6 +17,7 @@ import {
   searches,
   sensitivity,
   untilCi,
+  verbose,
 } from './shared-options.js';
 
 const SEEDS_MAX = 1_000_000_000;
@@ -166,6 +167,7 @@ program
   .command('merge')
   .description('combine the results of a hunt that was split with --shard')
   .argument('<part...>', 'the result folder or result.json of each shard')
+  .addOption(verbose())
   .option('--json', 'print the result as one JSON object')
   .option('--out <folder>', 'folder for results', 'out')
   .addOption(junit())

@@ -270,7 +270,11 @@ test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queuein
 test('the service template runs without edits, and recovers from its fault', () => {
   expect(foretell('new', 'shop', '--template', 'service').stdout).toContain('shop.yaml');
   const { status, stdout } = foretell('run', 'shop.yaml', '--runs', '1', '--no-report');
-  expect(stdout).toMatch(/recovers\(users\) within 10s +PASS/);
+  expect(stdout).toContain('✓ recovers(users) within 10s');
+  expect(stdout).not.toContain('wait mean');
+  expect(foretell('run', 'shop.yaml', '--runs', '1', '--no-report', '--verbose').stdout).toContain(
+    'wait mean',
+  );
   expect(status).toBe(0);
 });
 

@@ -1,16 +1,19 @@
 /** The report of a hunt: its files, its bytes, and what it says. */
 import { expect, test } from 'vitest';
 import { relativeTo } from '../../../reports/pages/hunt-page.js';
-import { type Report, renderHunt } from '../../../reports/pages/index.js';
+import { renderHunt } from '../../../reports/pages/index.js';
+import { reportText } from '../../support/report-text.js';
 import { cleanHunt, crowdedHunt, failingHunt, partialHunt, staleHunt } from './fixture-hunts.js';
 
-/** The unescaped text of the Markdown report, which has the same content as the HTML report. */
-function textOf({ files }: Report): string {
-  return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
+/** The position of each text after the text before it, or -1 if it is absent there. */
+function places(text: string, parts: readonly string[]): number[] {
+  let from = 0;
+  return parts.map((part) => {
+    const place = text.indexOf(part, from);
+    from = Math.max(from, place);
+    return place;
+  });
 }
-
-/** The position of each text, or -1 if it is absent. */
-const places = (text: string, parts: readonly string[]) => parts.map((part) => text.indexOf(part));
 
 test('verdict and failures come first, each with its explanation and a link to its own report', async () => {
   const report = await renderHunt(failingHunt());
@@ -21,10 +24,11 @@ test('verdict and failures come first, each with its explanation and a link to i
     'report.md',
     'rows.csv',
   ]);
-  const order = places(textOf(report), [
+  const order = places(reportText(report), [
     'Does a 3-node Raft store stay linearizable under faults drawn at random?',
-    '**FAIL** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure recurred, 1 run inconclusive.',
-    '> - never reached: db: a torn entry is found after a crash',
+    '**FAIL** invariant(db): leader-completeness fails in 12 of 1,000 runs, first with seed 17; the hunt found 1 other failure.',
+    '1,000 seeds, 213,452 operations, 2 different failures, 1 past failure recurred, 1 run inconclusive.',
+    'never reached: db: a torn entry is found after a crash',
     '## Failure 1: invariant(db): leader-completeness',
     'At 0.32 s db/3 had role leader and term 2.',
     'Failed in 12 of 1,000 runs, first with seed 17.',
@@ -40,7 +44,7 @@ test('verdict and failures come first, each with its explanation and a link to i
     '| linearizable(app): ran out of budget | 1 | 41 |',
     '## Coverage',
     '3 of 5 conditions were reached in 1,000 runs.',
-    '*Warning: faults that never hit a node: disk (only ctx.disk can fail; ctx.persist cannot).*',
+    'Warning: faults that never hit a node: disk (only ctx.disk can fail; ctx.persist cannot).',
     '| db: a torn entry is found after a crash (required) | **never** |',
     '| db: a leader is elected during partition | 451 runs |',
     '| disk | 280 | 1.70 s | **0 of 140 runs** |',
@@ -51,7 +55,6 @@ test('verdict and failures come first, each with its explanation and a link to i
     '5b1e7c90d2f4a638',
   ]);
   expect(order).not.toContain(-1);
-  expect(order.toSorted((a, b) => a - b)).toEqual(order);
   const html = String(report.files.get('report.html'));
   expect(html).toContain('<a href="./failure-1/report.html">');
   expect(html).toContain("default-src 'none'");
@@ -62,26 +65,26 @@ test('the same hunt gives the same bytes', async () => {
 });
 
 test('a passing hunt reports what it ran and which conditions it never reached', async () => {
-  const text = textOf(await renderHunt(cleanHunt()));
-  expect(text).toContain('**PASS** 1,000 seeds, 213,452 operations, no failure.');
+  const text = reportText(await renderHunt(cleanHunt()));
+  expect(text).toContain('**PASS** The hunt found no failure in 1,000 seeds with 213,452 operations.');
   expect(text).toContain('Warning: never reached: db: a torn entry is found after a crash.');
   expect(text).not.toContain('## Failure');
 });
 
 test('a shard is identified, and runs without a verdict are listed', async () => {
-  const text = textOf(await renderHunt(partialHunt()));
-  expect(text).toContain('**INCONCLUSIVE** shard 2 of 4: 203 of 250 seeds');
+  const text = reportText(await renderHunt(partialHunt()));
+  expect(text).toContain('**INCONCLUSIVE** Shard 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
 });
 
-test('a hunt without a run has no chart, and says so', async () => {
+test('a hunt without a run has no chart', async () => {
   const report = await renderHunt(staleHunt());
   expect([...report.files.keys()].filter((path) => path.startsWith('charts/'))).toEqual([]);
-  expect(textOf(report)).toContain('Condition coverage by fault type: omitted');
+  expect(reportText(report)).not.toContain('How to read this chart');
 });
 
 test('long lists of failures, conditions and seeds show the first items and count the rest', async () => {
-  const text = textOf(await renderHunt(crowdedHunt()));
+  const text = reportText(await renderHunt(crowdedHunt()));
   expect(text).toContain('… and 800 more');
   expect(text).toContain('| ran out of budget | 300 | 1, 2, 3, 4,');
   expect(text).toContain('All 30 conditions were reached in 1,000 runs.');
