@@ -2,12 +2,14 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { runCharts } from '../../../reports/charts/index.js';
+import { createRenderer } from '../../../reports/pages/render.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { charts as allCharts, chartNames, chooseCharts } from '../../support/charts.js';
 import { charts } from '../pages/fixture-charts.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../pages/fixtures.js';
-import { deepFreeze, subtitleOf, texts, vegaLite } from './contract.js';
+import { deepFreeze, layoutProblems, subtitleOf, texts, vegaLite } from './contract.js';
 
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['healthy', healthyRun()],
@@ -32,6 +34,22 @@ for (const [name, data] of fixtures) {
     });
   }
 }
+
+const renderer = await createRenderer();
+
+for (const [name, data] of fixtures) {
+  test(`every chart of the ${name} run is legible at a width of 700 px`, async () => {
+    for (const chart of charts) {
+      const spec = chart.spec(data);
+      expect.soft(layoutProblems(spec, await renderer.svg(chart.name, spec)), chart.name).toEqual([]);
+    }
+  });
+}
+
+test('control: a wide chart with a long heading is reported', () => {
+  const spec = { title: { text: ['a', 'b', 'c'], subtitle: ['One.', 'Cut in the'] } };
+  expect(layoutProblems(spec, '<svg width="900"><text font-size="12px"/></svg>')).toHaveLength(5);
+});
 
 test('control: the schema rejects a misspelt property', () => {
   const spec = charts[0]!.spec(smallRun());
@@ -70,7 +88,7 @@ test('every chart names the scenario, seeds and version', () => {
 
 test('every chart over time shades the faults and names them', () => {
   const data = healthyRun();
-  const timed = charts.filter((chart) => texts(chart.spec(data)).includes('time (s)'));
+  const timed = runCharts([]).filter((chart) => texts(chart.spec(data)).includes('time (s)'));
   expect(timed.length).toBeGreaterThanOrEqual(6);
   for (const chart of timed) {
     const label = expect.stringMatching(/^db(\/1| leader) is partitioned$/);

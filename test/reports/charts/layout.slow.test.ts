@@ -60,8 +60,8 @@ test('a line breaks where no operation succeeded', () => {
   const rows = data.latencyOverTime.filter((row) => row.time_s !== 2);
   const spec = latencyOverTime.spec({ ...data, latencyOverTime: rows });
   const whole = latencyOverTime.spec(data);
-  expect(JSON.stringify(spec)).toContain('"time_s":2.5,"latency_ms":null');
-  expect(JSON.stringify(whole)).not.toContain('"latency_ms":null');
+  expect(JSON.stringify(spec)).toContain('"time_s":2.5,"value":null');
+  expect(JSON.stringify(whole)).not.toContain('"value":null');
 });
 
 test('the window step is the smallest distance', () => {
@@ -147,7 +147,7 @@ function collisions(marks: ReturnType<typeof placeMarks>): number {
   const boxes = marks
     .filter((mark) => mark.text !== '')
     .map((mark) => {
-      const width = textWidth(mark.text, 11);
+      const width = textWidth(mark.text, 12, 'bold');
       const x = mark.time_s * 800 - (mark.align === 'right' ? width : 0);
       return { lane: mark.at, dy: mark.dy, from: x, to: x + width };
     });
@@ -234,6 +234,7 @@ test('hundreds of faults are shaded as one, and repeated faults are listed once'
   const fault = data.detail.faults[0]!;
   const crash = (i: number) => ({
     ...fault,
+    kind: 'crash',
     text: `crash leader(db) at ${i}ms for 5ms`,
     from_s: i / 1000,
     to_s: (i + 5) / 1000,

@@ -1,4 +1,4 @@
-/** Percentiles that fall among failed operations are drawn as arrows in every latency chart, with text in place of values. */
+/** How the latency charts show percentiles that fall among failed operations. */
 import { describe, expect, test } from 'vitest';
 import { heatMap } from '../../../reports/charts/heat-map.js';
 import type { Chart, Spec } from '../../../reports/charts/index.js';
@@ -6,7 +6,7 @@ import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
-import { ARROWS_LEGEND, raised } from '../../../reports/charts/lower-bounds.js';
+import { ARROWS_LEGEND } from '../../../reports/charts/lower-bounds.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
@@ -62,38 +62,28 @@ function overloaded(result: SweepResult, isOver: (at: readonly number[]) => bool
 }
 
 describe('charts of a run', () => {
-  test('over time: an arrow is drawn at the timeout, and the window without a success is the worst', () => {
-    const { arrows, subtitle } = drawn(latencyOverTime, outage('timeout', 1000));
-    expect(arrows.length).toBeGreaterThan(0);
-    for (const arrow of arrows) expect(arrow).toMatchObject({ time_s: 2.5, latency_ms: 1000 });
-    expect(subtitle).toContain('over 1.00 s (timeout)');
-    expect(subtitle).toContain('between 2 s and 3 s');
-    expect(subtitle).toContain(ARROWS_LEGEND);
-    expect(latencyOverTime.howToRead(outage('timeout', 1000))).toContain(ARROWS_LEGEND);
+  test('over time: the line has a gap where requests fail, and the timeout is not drawn as a latency', () => {
+    const { title, spec } = drawn(latencyOverTime, outage('timeout', 1234));
+    expect(title).toContain('until requests fail at 2 s');
+    expect(JSON.stringify(spec)).toContain('"time_s":2,"value":null');
+    expect(JSON.stringify(spec)).not.toContain('1234');
+    expect(texts(spec)).toEqual(expect.arrayContaining(['requests fail', 'error rate']));
   });
 
-  test('an immediate refusal is drawn at the height of the highest value, not at the bottom', () => {
-    const { arrows, subtitle } = drawn(latencyOverTime, outage('failed', 0));
-    for (const { latency_ms } of arrows) expect(latency_ms).toBeGreaterThan(0);
-    expect(subtitle).toContain('failed');
-    expect(raised([{ latency_ms: 7 }, { latency_ms: 0, missing: 'failed' }])[1]!.latency_ms).toBe(7);
-    expect(raised([{ latency_ms: 7 }, { latency_ms: 5, missing: 'timeout' }])[1]!.latency_ms).toBe(5);
-  });
-
-  test('curves end at the first percentile that falls among failed operations', () => {
-    const { arrows, subtitle } = drawn(latencyPercentiles, outage('timeout', 1000));
-    expect(new Set(arrows.map(({ one_in }) => one_in))).toEqual(new Set([10]));
-    expect(subtitle).toContain('over 1.00 s (timeout)');
-    const distribution = drawn(latencyDistribution, outage('timeout', 1000));
-    expect(distribution.title).toContain('more than 10 % fail');
-    expect(new Set(distribution.arrows.map(({ share }) => share))).toEqual(new Set([0.9, 0.1]));
-  });
-
-  test('control: there are no arrows if all operations succeeded', () => {
-    for (const chart of [latencyOverTime, latencyPercentiles, latencyDistribution]) {
-      const { arrows, subtitle } = drawn(chart, smallRun());
-      expect([arrows, subtitle.includes('Arrows')]).toEqual([[], false]);
+  test('curves end before the first percentile that falls among failed operations', () => {
+    const data = outage('timeout', 1234);
+    const lower = data.latencyPercentiles.filter(({ quantile }) => quantile === 0.5);
+    const rows = [...lower.map((row) => ({ ...row, quantile: 0.25 })), ...data.latencyPercentiles];
+    for (const chart of [latencyPercentiles, latencyDistribution]) {
+      const { subtitle, spec } = drawn(chart, { ...data, latencyPercentiles: rows });
+      expect(subtitle).toContain('ends early, because over 10 % of its requests fail');
+      expect(JSON.stringify(spec)).not.toContain('1234');
     }
+  });
+
+  test('control: nothing is marked as failed if all percentiles were measured', () => {
+    for (const chart of [latencyOverTime, latencyPercentiles, latencyDistribution])
+      expect(texts(drawn(chart, smallRun()).spec).join(' ')).not.toContain('requests fail');
   });
 
   test('a negative result that the operation allows is not shown as a failure', () => {

@@ -7,14 +7,13 @@ import { createRenderer, type Renderer } from '../../../reports/pages/render.js'
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { fastRun, idleStations, manyStations, stationRun } from '../pages/fixture-stations.js';
 import { healthyRun } from '../pages/fixtures.js';
-import { subtitleOf, texts, titleOf, vegaLite } from './contract.js';
+import { layoutProblems, subtitleOf, texts, titleOf, vegaLite } from './contract.js';
 
 const drawn = [latencyDistribution, latencyPercentiles, stationsOverTime];
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['one station', stationRun()],
   ['a fast station without theory', fastRun()],
   ['sixty stations with long names', manyStations()],
-  ['a station at rest', idleStations()],
 ];
 
 describe('edge cases', () => {
@@ -29,7 +28,9 @@ describe('edge cases', () => {
         const spec = chart.spec(data);
         expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
         expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
-        expect(await renderer.svg(chart.name, spec)).not.toMatch(/NaN|Infinity|undefined|\[object/);
+        const svg = await renderer.svg(chart.name, spec);
+        expect(layoutProblems(spec, svg)).toEqual([]);
+        expect(svg).not.toMatch(/NaN|Infinity|undefined|\[object/);
         expect(`${titleOf(spec)} ${chart.howToRead(data)}`).not.toMatch(/NaN|Infinity|undefined|null/);
       });
     }
@@ -39,7 +40,7 @@ describe('edge cases', () => {
 describe('latency distribution', () => {
   test('gives the median and the tail latency', () => {
     expect(titleOf(latencyDistribution.spec(stationRun()))).toMatch(
-      /^Latency: half succeed within 34\.\d ms, 1 in 100 takes longer than 2\d\d ms, 1 in 1,000 longer than 3\d\d ms$/,
+      /^50 % of requests of \S+ succeed within 34\.\d ms, and 99 % within 2\d\d ms$/,
     );
   });
 
@@ -65,7 +66,8 @@ describe('latency distribution', () => {
     );
     const third = run.latencyPercentiles.map((row) => ({ ...row, operation: 'other' }));
     const three = { ...run, latencyPercentiles: [...both.latencyPercentiles, ...third] };
-    expect(texts(latencyDistribution.spec(three))).toEqual(expect.arrayContaining(['all', 'visit', 'other']));
+    const { client } = run.latencyPercentiles[0]!;
+    expect(texts(latencyDistribution.spec(three))).toEqual(expect.arrayContaining([`${client}.visit`, `${client}.other`]));
   });
 
   test('a single quantile is not drawn as a distribution', () => {
@@ -80,25 +82,24 @@ describe('stations over time', () => {
   test('says which station had the longest queue, and when; faults are shaded', () => {
     const spec = stationsOverTime.spec(stationRun());
     expect(titleOf(spec)).toMatch(
-      /^server was \d\d\.?\d? % busy on average; its queue was longest from 30 s to 31 s: 301 waiting$/,
+      /^server is \d\d % busy on average, and its queue reaches 301 at 30 s$/,
     );
     expect(texts(spec)).toContain('server is 3× slower');
     expect(spec.vconcat).toHaveLength(2);
   });
 
-  test('an unlimited station has no utilisation, so its number of jobs in service gets a separate panel', () => {
+  test('an unlimited station has no utilisation, so it is only in the panel of queues', () => {
     const run = stationRun();
     const unlimited = run.stationsOverTime.map((row) =>
-      row.station === 'front desk' ? { ...row, busy: 0.9, utilisation: null } : row,
+      row.station === 'front desk' ? { ...row, waiting: 2, utilisation: null } : row,
     );
     const { vconcat: panels } = stationsOverTime.spec({ ...run, stationsOverTime: unlimited }) as {
       vconcat: unknown[];
     };
-    expect(panels).toHaveLength(3);
+    expect(panels).toHaveLength(2);
     const drawn = panels.map((panel) => JSON.stringify(panel).match(/"series":"[^"]+"/g)!);
     expect(drawn.map((series) => [...new Set(series)])).toEqual([
       ['"series":"server"'],
-      ['"series":"front desk"'],
       ['"series":"front desk"', '"series":"server"'],
     ]);
   });
@@ -112,19 +113,19 @@ describe('stations over time', () => {
         }),
       );
     expect(title('server/1')).toMatch(
-      /^server\/1 was 100 % busy, server as a whole \d\d\.?\d? %; the queue was longest from 30 s to 31 s: 301 waiting$/,
+      /^server is \d\d % busy on average \(server\/1: 100 %\), and its queue reaches 301 at 30 s$/,
     );
-    expect(title(null)).toMatch(/^The busiest node of server was 100 % busy/);
+    expect(title(null)).toContain('(its busiest node: 100 %)');
   });
 
   test('with many stations, those with the longest queues are drawn', () => {
     const spec = stationsOverTime.spec(manyStations());
-    expect(subtitleOf(spec)).toContain('Not shown: 53 more resources with shorter queues.');
+    expect(subtitleOf(spec)).toContain('Not shown: 55 less busy resources.');
     expect(JSON.stringify(spec)).toContain('ng-name-2 threads');
   });
 
-  test('the chart says so if no queue ever formed', () => {
-    expect(titleOf(stationsOverTime.spec(idleStations()))).toBe('No request waited in any queue');
+  test('the chart does not apply if all resources are idle', () => {
+    expect(stationsOverTime.applies(idleStations())).toBe(false);
   });
 
   test('a line breaks where a window is missing', () => {
