@@ -14,7 +14,7 @@ const [WIDTH, HEIGHT] = [640, 34];
 const COLORS = { pass: OKABE_ITO.blue, fail: FAILING, inconclusive: INK.soft };
 const VERBS = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
 
-export const boundsChart: Chart = {
+export const expectation: Chart = {
   name: 'expectation',
   title: 'Expectations',
   question: 'How far is each metric from its bound?',

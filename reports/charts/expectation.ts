@@ -2,11 +2,11 @@
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
-import { boundedSubjectOf, counterpart, tightestFirst } from '../../src/analysis/results/subject.js';
+import { boundedSubjectOf, counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
-import { frame, notDrawn, type Remarks, runFrame, sentences } from './frame.js';
+import { frame, notDrawn, type Remarks, sentences } from './frame.js';
 import { group, has, metricsIn, type Row } from './marks.js';
 import {
   axisOf,
@@ -19,6 +19,7 @@ import {
 import { curvePanel } from './swept-panel.js';
 import { counted, MAXIMUM_REPORTED, quantity, short, withUnit } from './text.js';
 import { INK, SERIES } from './theme.js';
+import { boundsOf } from './verdicts.js';
 
 const DOTS_MAX = 30;
 const COMMON = { name: 'expectation', title: 'Expectation', needs: 'values of a bounded metric' };
@@ -31,31 +32,8 @@ export const failedBound = ({ result, detail }: ReportData): ExpectationResult |
 
 /** The bound that the report of a run is about: the failed one, else an inconclusive one, else the tightest. */
 export function leadBound(data: ReportData): ExpectationResult | undefined {
-  const { verdict, expectations } = data.result;
-  if (verdict === 'fail') return failedBound(data);
-  return (
-    expectations.find((each) => each.metric && each.verdict !== 'pass') ?? tightestFirst(expectations)[0]
-  );
+  return data.result.verdict === 'fail' ? failedBound(data) : boundsOf(data)[0];
 }
-
-const VERBS = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
-
-export const expectation: Chart = {
-  ...COMMON,
-  question: 'How far is the metric from its bound?',
-  howToRead: () =>
-    'The dot is the metric over all runs, and the bar its 95 % confidence interval. The dashed line is the bound.',
-  applies: (data) => leadBound(data)?.metric?.value != null,
-  spec(data) {
-    const { text, verdict, metric, observed } = leadBound(data)!;
-    const rows = [{ series: metric!.name, ...marksOf(metric) }];
-    return runFrame(
-      data,
-      { title: `${text} ${VERBS[verdict]}: ${observed}`, subtitle: remarks(metric!, rows) },
-      dotsAgainst(metric!, rows, null),
-    );
-  },
-};
 
 /** The bounded expectation on which the report of a sweep focuses. */
 export const sweptBound = ({ points }: SweepResult): ExpectationResult | undefined =>

@@ -7,8 +7,9 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
+import { expectation } from './bounds.js';
 import { comparison } from './comparison.js';
-import { expectation, expectationByValue, leadBound, sweptBound } from './expectation.js';
+import { expectationByValue, leadBound, sweptBound } from './expectation.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -157,7 +158,7 @@ function proofsOf(
 ): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
-  const { metric } = leadBound(data) ?? {};
+  const { metric, text } = leadBound(data) ?? {};
   const { kind } = result.steadiness;
   if (metric === undefined) {
     // Without a bound, the scenario's own choice of charts says best what it is about.
@@ -166,13 +167,11 @@ function proofsOf(
     if (result.faults.length > 0) return [...chosen, throughput];
     return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
-  const { row, unit, chart } = metric;
-  const own = all.filter(({ name }) => name === chart);
-  const isOfClients = data.throughputOverTime.some(({ client }) => client === row.of);
-  const isOfStation = data.stationsOverTime.some(({ station }) => station === row.of);
-  if (!isOfClients) return [...own, ...(isOfStation && unit !== 'ms' ? [stationsOverTime] : []), expectation];
-  const ofLatency = kind === 'steady' ? [latencyPercentiles, latencyOverTime] : [latencyOverTime];
-  return [...own, ...(unit === 'ms' ? ofLatency : [throughput]), expectation];
+  const own = all.filter(({ name }) => name === metric.chart);
+  const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
+  return [...own, ...others, expectation].filter(
+    ({ proves }) => proves === undefined || proves(data) === text,
+  );
 }
 
 /**

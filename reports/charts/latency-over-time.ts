@@ -49,6 +49,7 @@ export const latencyOverTime: Chart = {
     ),
   needs: 'time windows with enough operations for a percentile',
   applies: (data) => leadOf(data) !== undefined || data.latencyOverTime.some(isMeasured),
+  proves: (data) => leadOf(data)?.text,
   spec,
 };
 

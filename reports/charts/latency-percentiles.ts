@@ -31,6 +31,7 @@ export const latencyPercentiles: Chart = {
     ),
   needs: 'successful operations',
   applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
+  proves: (data) => latencyCurves(data).curves.flatMap(({ bounds }) => bounds)[0]?.text,
   spec,
 };
 

@@ -28,6 +28,7 @@ export const stationsOverTime: Chart = {
   needs: 'resources that were busy or had a queue',
   applies: (data) => stationsOf(data).length > 0,
   finding,
+  proves: (data) => boundsOfStations(data)[0]?.text,
   spec,
 };
 
@@ -65,7 +66,7 @@ function finding(data: ReportData): string {
     queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows);
   const rows = stations.reduce((a, b) => (score(b) > score(a) ? b : a));
   const worst = rows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
-  const name = short(worst.station, 40);
+  const name = shortNames([worst.station], 40)[0];
   const uneven = data.busiestNodes?.find(({ station }) => station === worst.station);
   const node =
     uneven?.utilisation == null

@@ -8,7 +8,7 @@ import { errorPanel, errorsOf, errorsOfClients, errorText, hasErrors, isOfErrors
 import { notDrawn, runFrame, sentences } from './frame.js';
 import { number, seconds, short, shortNames } from './text.js';
 import { INK, SERIES } from './theme.js';
-import { boundsOn, intervalText, populationOf, verdictTitle } from './verdicts.js';
+import { type BoundedSeries, boundsOn, intervalText, populationOf, verdictTitle } from './verdicts.js';
 import { atTime, type Line, type Panel, spanOf, windowPanels, windowStep } from './windows.js';
 
 /** Throughput has dropped or risen if it differs from its median by more than this share. */
@@ -24,15 +24,19 @@ export const throughput: Chart = {
     'Throughput counts successful requests per second. The error rate is the share of requests that were rejected, failed or timed out. A dashed line is a bound, which applies to the whole run and not to each window.',
   needs: 'operations that ended',
   applies: (data) => data.throughputOverTime.some(({ rate_per_s }) => rate_per_s > 0),
+  proves: (data) => leadOf(data)?.text,
   spec,
 };
 
 const isOfThroughput = ({ statistic, measuredAt }: BoundSeries): boolean =>
   measuredAt === 'client' && statistic.kind === 'throughput';
 
+const leadOf = (data: ReportData): BoundedSeries | undefined =>
+  boundsOn(data, (series) => isOfErrors(series) || isOfThroughput(series))[0];
+
 function spec(data: ReportData): Spec {
   const all = data.throughputOverTime;
-  const [lead] = boundsOn(data, (series) => isOfErrors(series) || isOfThroughput(series));
+  const lead = leadOf(data);
   const clients = [...new Set(all.map(({ client }) => client))];
   const drawn = lead === undefined ? clients.slice(0, SERIES.length) : [lead.series.of];
   const step = windowStep(all);

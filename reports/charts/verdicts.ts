@@ -64,6 +64,8 @@ export function verdictTitle(bounded: Bounded): string {
   const stated = `${subject} is ${brief(value, unit)}`;
   if (value !== null && verdict === 'pass')
     return `${stated}, ${better === 'lower' ? 'within the bound' : 'above the minimum'} of ${bound}`;
+  if (value !== null && verdict === 'inconclusive')
+    return `${stated}, which is inconclusive for the ${better === 'lower' ? 'bound' : 'minimum'} of ${bound}`;
   if (value !== null && verdict === 'fail' && violates(metric, value))
     return `${stated}, ${better === 'lower' ? 'above the bound' : 'below the minimum'} of ${bound}`;
   if (

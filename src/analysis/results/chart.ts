@@ -24,6 +24,8 @@ export interface Chart<Data = ReportData> {
   readonly applies: (data: Data) => boolean;
   /** The main finding as a sentence, if there is one. Used as the chart's title and in the report. */
   readonly finding?: (data: Data) => string;
+  /** The text of the expectation whose verdict the chart shows, if the chart chooses among several. */
+  readonly proves?: (data: Data) => string | undefined;
   /** Builds the Vega-Lite specification. Called only if the chart is applicable. */
   readonly spec: (data: Data) => Spec;
 }

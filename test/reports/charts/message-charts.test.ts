@@ -5,7 +5,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { charts } from '../../support/charts.js';
 import { once } from '../../support/once.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
-import { deepFreeze, texts, vegaLite } from './contract.js';
+import { deepFreeze, subtitleOf, texts, vegaLite } from './contract.js';
 
 const report = once(() => {
   const file = 'messaging/backlog.yaml';
@@ -22,11 +22,12 @@ test.each(['backlog', 'deliveries'])('%s is Vega-Lite and JSON, and names scenar
   const spec = specOf(name);
   expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
-  expect(texts(spec.title!).join(' ')).toMatch(/Shaded 1: crash billing.*A backlog after an outage/);
+  expect(texts(spec)).toContain('billing crashes');
+  expect(subtitleOf(spec)).toContain('A backlog after an outage');
 });
 
 test('the backlog states the theory: 40/s for 2 s, worked off at 10/s', () => {
-  expect(texts(specOf('backlog').title!).join(' ')).toMatch(
+  expect(subtitleOf(specOf('backlog'))).toMatch(
     /In the fluid model, the backlog peaks at 80 messages, and is 98 % drained 7\.8\d s later/,
   );
 });

@@ -67,7 +67,9 @@ describe('latency distribution', () => {
     const third = run.latencyPercentiles.map((row) => ({ ...row, operation: 'other' }));
     const three = { ...run, latencyPercentiles: [...both.latencyPercentiles, ...third] };
     const { client } = run.latencyPercentiles[0]!;
-    expect(texts(latencyDistribution.spec(three))).toEqual(expect.arrayContaining([`${client}.visit`, `${client}.other`]));
+    expect(texts(latencyDistribution.spec(three))).toEqual(
+      expect.arrayContaining([`${client}.visit`, `${client}.other`]),
+    );
   });
 
   test('a single quantile is not drawn as a distribution', () => {
@@ -81,9 +83,7 @@ describe('latency distribution', () => {
 describe('stations over time', () => {
   test('says which station had the longest queue, and when; faults are shaded', () => {
     const spec = stationsOverTime.spec(stationRun());
-    expect(titleOf(spec)).toMatch(
-      /^server is \d\d % busy on average, and its queue reaches 301 at 30 s$/,
-    );
+    expect(titleOf(spec)).toMatch(/^server is \d\d % busy on average, and its queue reaches 301 at 30 s$/);
     expect(texts(spec)).toContain('server is 3× slower');
     expect(spec.vconcat).toHaveLength(2);
   });
@@ -121,7 +121,7 @@ describe('stations over time', () => {
   test('with many stations, those with the longest queues are drawn', () => {
     const spec = stationsOverTime.spec(manyStations());
     expect(subtitleOf(spec)).toContain('Not shown: 55 less busy resources.');
-    expect(JSON.stringify(spec)).toContain('ng-name-2 threads');
+    expect(JSON.stringify(spec)).toContain('…ame-2 threads');
   });
 
   test('the chart does not apply if all resources are idle', () => {
