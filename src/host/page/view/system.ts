@@ -1,33 +1,87 @@
-/** The middle column of the page: the call graph, the time slider, the fault palette and the stepper. */
+/** The system: its diagram with the load slider and the timeline, and the tabs that act on the diagram. */
 import { seconds } from '../../../../reports/charts/text.js';
+import type { ReportData } from '../../../analysis/results/result.js';
 import { byId } from '../dom.js';
-import type { Metrics } from '../messages.js';
+import type { Metrics, Outline } from '../messages.js';
+import { type Change, createControls } from './controls.js';
 import { offerFaults } from './faults.js';
-import { highlight, showGraph } from './graph.js';
+import { createGraph } from './graph.js';
+import { createInspector } from './inspector.js';
+import { createLoad } from './load.js';
+import { showTab } from './panels.js';
 import { createStepper } from './stepper.js';
 import { createTimeline } from './timeline.js';
 
 /** @param add called with each new fault, in the notation of scenario files */
-export function createSystem(add: (fault: string) => void) {
-  const timeline = createTimeline();
+export function createSystem(change: Change, add: (fault: string) => void) {
+  const graph = createGraph();
+  let latest: ReportData | undefined;
+  /** The run on the timeline. Faults are added to the file, so it keeps the file's duration if the runs are extended. */
+  let timed: ReportData | undefined;
+  let at_s: number | undefined;
+  let isPreview = true;
+  const timeline = createTimeline((time_s) => {
+    at_s = time_s;
+    draw();
+  });
+  const inspector = createInspector(change, select);
+  const showLoad = createLoad(change);
+  const showFaults = createControls(byId('planned'), change);
   const stepper = createStepper(({ time_s, at }) => {
     timeline.pointAt(time_s);
-    highlight(at);
+    graph.highlight(at);
   });
-  offerFaults(timeline.now, add);
+
+  function draw(): void {
+    const moment = isPreview ? undefined : at_s;
+    const report = moment === undefined ? latest : timed;
+    if (report === undefined) return;
+    const { seed, duration_s } = report.detail;
+    graph.show(report.diagram, moment);
+    byId('graph-about').textContent = isPreview
+      ? `Preview of the first ${seconds(duration_s, 2)}`
+      : moment === undefined
+        ? `Seed ${seed}. Select a node or link to edit it.`
+        : `Load, queues and faults at ${seconds(timeline.now())}`;
+  }
+
+  function select(name: string): void {
+    showTab('inspector');
+    inspector.select(name);
+    graph.highlight([name]);
+  }
+
+  function deselect(): void {
+    showTab('results');
+    graph.highlight([]);
+  }
+
+  offerFaults(timeline.now, add, (name) => {
+    if (name === undefined) return deselect();
+    select(name);
+    byId('inspector').focus();
+  });
+  byId('inspector').onkeydown = ({ key }) => {
+    if (key !== 'Escape') return;
+    (byId('graph').querySelector<SVGElement>('.current') ?? byId('tab-results')).focus();
+    deselect();
+  };
   return {
-    show({ stage, report, layout }: Metrics): void {
-      const { seed, duration_s } = report.detail;
-      const caveat =
-        report.result.steadiness.kind === 'too short'
-          ? 'too short for reliable results'
-          : 'no confidence intervals';
-      byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;
-      showGraph(layout);
-      if (stage === 'preview') return;
-      // Faults are added to the file, so the timeline keeps the file's duration even if the runs are extended.
-      if (report.result.settings === undefined) timeline.show(report);
-      stepper.show(report, report.result.seeds.length > 1);
+    showOutline(outline: Outline): void {
+      showLoad(outline.load);
+      showFaults(outline.faults);
+      inspector.showOutline(outline);
+    },
+    show({ stage, report }: Metrics): void {
+      latest = report;
+      isPreview = stage === 'preview';
+      if (!isPreview && report.result.settings === undefined) {
+        timed = report;
+        timeline.show(report);
+      }
+      if (!isPreview) stepper.show(report, report.result.seeds.length > 1);
+      inspector.showResult(report.result);
+      draw();
     },
   };
 }
