@@ -3,15 +3,15 @@
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { RunDetail } from '../../src/analysis/results/result.js';
 import { joined } from '../../src/kernel/collect.js';
-import { timeAxis } from './axes.js';
+import { timeScale } from './axes.js';
 import { faultsWithin } from './fault-bands.js';
 import { group } from './marks.js';
 
 export interface DrawnBound {
   /** The bound in the unit of the axis. The scale must include it. */
   readonly value: number;
-  /** The text beside the line, such as `bound: 500 ms`. */
-  readonly label: string;
+  /** The text above the line, such as `bound 500 ms`. */
+  readonly label?: string;
   /** The periods in which the bound applies. The default is the whole span. */
   readonly periods?: readonly Span[];
   /** Whether the label stands below the line rather than above it. */
@@ -21,7 +21,7 @@ export interface DrawnBound {
 /** The layers of a bound in a panel over `span`. `y` is the vertical axis of the panel. */
 export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, span: Span, y: Spec): Spec[] {
   const rows = (periods ?? [span]).map(([from_s, to_s]) => ({ from_s, to_s, bound: value }));
-  const encoding = { x: timeAxis(span, 'from_s'), y: { ...y, field: 'bound' } };
+  const encoding = { x: timeScale(span, 'from_s'), y: { ...y, field: 'bound' } };
   // The label stands at the end of the line that is nearer to an edge of the panel.
   const [start, end] = [rows[0]?.from_s ?? 0, rows.at(-1)?.to_s ?? 0];
   const isAtEnd = span[1] - end <= start - span[0] && end > (span[0] + span[1]) / 2;
@@ -30,7 +30,10 @@ export function boundLine({ value, label, periods, isLabelBelow }: DrawnBound, s
     ...(isAtEnd ? { align: 'right', dx: -4 } : { align: 'left', dx: 4 }),
     ...(isLabelBelow ? { baseline: 'top', dy: 4 } : { baseline: 'bottom', dy: -3 }),
   };
-  const labels = rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
+  const labels =
+    label === undefined
+      ? []
+      : rows.slice(0, 1).map((row) => ({ ...row, from_s: isAtEnd ? end : start, label }));
   return [
     ...group(rows, encoding, [
       { mark: { type: 'rule', style: 'bound' }, encoding: { x2: { field: 'to_s' } } },

@@ -88,7 +88,7 @@ function differenceOf(row: ComparedRow): string[] {
   if (!isShown(row)) {
     if (a === null || b === null) return [];
     if (a === b && ciLow === ciHigh) return ['no difference'];
-    return verdict === 'too few' ? ['too few runs to compare'] : ['no clear difference', ...interval];
+    return ciLow === null ? ['too few runs to compare'] : ['no clear difference', ...interval];
   }
   if (a === null || b === null || difference === null) return [`B is ${verdict}`];
   if (unit === 'ratio')
@@ -115,7 +115,7 @@ function headline(result: ComparisonResult, row: ComparedRow): string {
   const [from, to] = [row.a, row.b].map((value) => measuredText(value, row.unit));
   if (isShown(row))
     return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
-  return row.verdict === 'too few'
+  return row.ciLow === null
     ? `The ${what} is ${from} in A and ${to} in B, with too few runs to determine whether they differ`
     : `No significant difference in the ${what}: ${from} in A, ${to} in B`;
 }

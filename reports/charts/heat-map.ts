@@ -16,7 +16,7 @@ import { atPixels, colorKey } from './pixels.js';
 import { levelName, subjectName } from './sweep-times.js';
 import { parameterTitle } from './sweep-variants.js';
 import { counted, listed, number, quantity, shortNames } from './text.js';
-import { INK, LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
+import { CHART_WIDTH, INK, LABEL_SIZE, PADDING, textWidth, widestOf } from './theme.js';
 
 const FILLS = { within: '#d6ecf7', over: '#f8cdb4', overloaded: '#e8915c', empty: '#f1f1f1' };
 /** Values that span more than this factor get a logarithmic scale. */
@@ -73,11 +73,11 @@ function spec(result: SweepResult): Spec {
       24,
     ),
   ) as [string[], string[]];
-  const width = widthBeside(rows) - 20;
+  const width = Math.floor(CHART_WIDTH - 2 * PADDING - 36 - widestOf(rows));
   const height = Math.max(ROW_MIN * rows.length, Math.min(HEIGHT, ROW_MAX * rows.length));
   const cell = { width: width / columns.length, height: height / rows.length };
   const { color, dark } = colorScale(view);
-  const fits = (text: string) => cell.height >= 14 && textWidth(text, LABEL_SIZE) <= cell.width - 2;
+  const fits = (text: string) => cell.height >= 14 && textWidth(text, LABEL_SIZE) <= cell.width;
   const hasNumbers = all.every(({ value }) => value === null || fits(compact(value)));
   const tiles = all.map((each) => {
     const { value, why } = each;

@@ -6,11 +6,11 @@ import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { highest, timeAxis } from './axes.js';
 import { frame, notDrawn } from './frame.js';
 import { group } from './marks.js';
+import { bars, highestRate } from './outcome-bars.js';
 import { limitsOf, measuredText, rangeText } from './sweep-values.js';
 import { settingsInSentence, settingsText, varyingParameters } from './sweep-variants.js';
 import { wrap } from './text.js';
 import { WIDTH } from './theme.js';
-import { bars, highestRate } from './throughput.js';
 import { windowStep } from './windows.js';
 
 const PANELS_MAX = 24;

@@ -21,7 +21,7 @@ export {
   sentences,
   stacked,
 } from './frame.js';
-export { curves, group, has, marksLegend, metricsIn, type Row } from './marks.js';
+export { curves, group, has, metricsIn, type Row } from './marks.js';
 export { outlinedTextsAt } from './pixels.js';
 export { isReported, levelName } from './sweep-times.js';
 export { boundOn, cellOf, cellsOf, limitsOf, measuredText, rangeText, valuesAt } from './sweep-values.js';

@@ -263,7 +263,7 @@ test('if theory gives only the mean, the measured mean is drawn with it', () => 
   const lines = (result: SweepResult) => texts(latencyAgainstLoad.spec(result));
   expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server (ms)']));
   expect(lines(small())).not.toContain('mean');
-  expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('Mean response time');
+  expect(texts(latencyByVariant.spec(meansOnly(variability()))).join(' ')).toContain('Mean response');
 });
 
 test('the quorum chart states how many writes are visible immediately, and the cost of seeing all', () => {
