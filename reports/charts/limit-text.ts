@@ -16,15 +16,13 @@ const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'lo
 /** States the limit, for example `The design sustains 700/s with p99(users) < 900ms, 99.9 % confidence`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
-  const { nextCheaper } = result;
-  // An interrupted search has no answer, but may have found loads that pass.
-  const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'pass') ?? null;
+  const { answer, nextCheaper, interrupted } = result;
   const slo = sloText(result);
   if (answer === null) {
     const loads = lastSteps(result).map((step) => loadText(result, step.number));
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}`;
   }
-  const held = `${nextCheaper === null ? 'at least ' : ''}${loadText(result, answer.number)}`;
+  const held = `${nextCheaper === null || interrupted ? 'at least ' : ''}${loadText(result, answer.number)}`;
   return `The design sustains ${held} with ${slo} (${confidenceText(answer.confidenceReached)})`;
 }
 
@@ -39,6 +37,7 @@ function beyondText(result: LimitResult): string | undefined {
   const failing = lastSteps(result).find(
     (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
   );
+  if (failing === undefined && result.interrupted) return 'No load has failed yet';
   if (failing === undefined)
     return answer === null
       ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${steps[0]!.observed}`

@@ -76,7 +76,7 @@ export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
   if (answer !== null)
-    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${confidenceText(answer.confidenceReached)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${confidenceText(answer.confidenceReached)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const { violated } = steps.findLast((step) => step.violated !== undefined) ?? {};
@@ -94,11 +94,12 @@ export function nextCheaperText(result: Search): string | undefined {
   if (answer === null) return undefined;
   // When the largest value is sought, the next value beyond the answer is called "larger" instead of "cheaper".
   const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
+  if (nextCheaper === null && result.interrupted) return `No ${next} value has been tested yet`;
   if (nextCheaper === null) return `The search range contains no ${next} value`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
   const metric = metricOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fail';
-  const summary = `${value}, the next ${next} value, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
+  const summary = `${value}, the next ${next} value${result.interrupted ? ' tested' : ''}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
   if (nextCheaper.confidenceReached === null) return summary;
   const confidence = confidenceText(nextCheaper.confidenceReached);
   return fails ? `${summary}, ${confidence}` : `${summary}; the runs reach only ${confidence}`;

@@ -58,8 +58,11 @@ export interface Runner {
   readonly version: string;
   /** True after Ctrl-C or the time limit of `--for`. No further run is started then, and long runs are dropped. */
   readonly stopped: boolean;
-  /** @param runs expected number, or `undefined` if unknown */
-  executor(runs: number | undefined): Promise<Executor>;
+  /**
+   * @param runs expected number, or `undefined` if unknown
+   * @param isPart whether the runs are one step of a longer experiment
+   */
+  executor(runs: number | undefined, isPart?: boolean): Promise<Executor>;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
   /** Prints a line on stderr. */
@@ -72,8 +75,9 @@ export interface Progress {
   /**
    * @param before text before the number of runs, such as `2 of 9 points, `
    * @param clocks the simulated times of the long runs in progress
+   * @param estimate the current estimate of the total number of runs, if the total is not known in advance
    */
-  update(done: number, before?: string, clocks?: readonly RunClock[]): void;
+  update(done: number, before?: string, clocks?: readonly RunClock[], estimate?: number): void;
   end(): void;
 }
 
@@ -91,8 +95,10 @@ export interface Work<P extends Point = Point> {
   readonly before?: () => string;
   /** Receives the simulated time of long runs. */
   readonly advanced?: ClockListener;
-  /** Whether the runs are part of a longer experiment. Worker threads are then worthwhile even for a few runs. */
+  /** Whether the runs are part of a longer experiment. The cost of its earlier runs then decides on worker threads. */
   readonly isPart?: boolean;
+  /** The progress of that experiment, if it has a display of its own. */
+  readonly progress?: Progress;
 }
 
 /**
@@ -111,13 +117,13 @@ type Wanted<K extends Outcome['kind']> = Extract<Outcome, { readonly kind: K }> 
 /** @param kind the kind of outcome that these points produce, unless a run is lost */
 export async function* runAll<K extends Outcome['kind'], P extends Point>(
   kind: K,
-  { jobs, before, advanced, isPart, ...work }: Work<P>,
+  { jobs, before, advanced, isPart, progress: ofWhole, ...work }: Work<P>,
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
-  const executor = await runner.executor(isPart ? undefined : work.runs);
+  const executor = await runner.executor(work.runs, isPart);
   // Without concurrency, do not start the next run early, because the caller may not need it.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
-  const progress = runner.progress(work);
+  const progress = ofWhole ?? runner.progress(work);
   const inTime = runner.within(work.limitMs ?? Infinity);
   const isOver = () => runner.stopped || !inTime();
   const source = jobs[Symbol.iterator]();

@@ -73,7 +73,7 @@ export function evaluateRecovery(
 const inconclusiveBecause = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
   evaluation('inconclusive', reason, 0, { reason, idle });
 
-/** Sorted latencies of the operations intended to start in this period; `Infinity` for failed operations. */
+/** Latencies of the operations intended to start in this period; `Infinity` for failed operations. */
 function latenciesOf(
   { clients }: Pick<RunRecord, 'clients'>,
   client: string,
@@ -81,11 +81,13 @@ function latenciesOf(
   to: Instant,
 ): readonly Duration[] {
   const operations = clients.find(({ name }) => name === client)?.operations ?? [];
-  return operations.flatMap((each) => {
+  const latencies: Duration[] = [];
+  for (const each of operations) {
     const { invokedAt, intendedAt = invokedAt, completedAt = Infinity } = each;
-    if (intendedAt < from || intendedAt >= to || each.restarted) return [];
-    return [hasResponse(each) ? completedAt - intendedAt : Infinity];
-  });
+    if (intendedAt < from || intendedAt >= to || each.restarted) continue;
+    latencies.push(hasResponse(each) ? completedAt - intendedAt : Infinity);
+  }
+  return latencies;
 }
 
 function isWorse(now: readonly Duration[], usual: readonly Duration[]): boolean {
@@ -99,7 +101,7 @@ const successText = (latencies: readonly Duration[]): string =>
   formatRatio(latencies.filter((latency) => latency < Infinity).length / latencies.length);
 
 const p99Of = (latencies: readonly Duration[]): Duration =>
-  latencies.toSorted((a, b) => a - b)[Math.ceil(0.99 * latencies.length) - 1] ?? Infinity;
+  new Float64Array(latencies).sort()[Math.ceil(0.99 * latencies.length) - 1] ?? Infinity;
 
 function p99Text(latencies: readonly Duration[]): string {
   const p99 = p99Of(latencies);

@@ -231,6 +231,9 @@ export const sizingResult = record('Output of foretell size.', {
   ).exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
+  interrupted: mark(
+    'Present if Ctrl-C or the time limit ended the search. The answer is then the best value so far.',
+  ),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),
   nextCheaper: sizingStep
     .nullable()

@@ -54,7 +54,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     );
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
   const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
-  const sizing = { source, fixed, axis, request, farthest };
+  const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
   const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
@@ -77,7 +77,12 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     );
     const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
-    if (load !== undefined && held !== undefined && (found.nextCheaper !== null || !ofLoad)) {
+    if (
+      load !== undefined &&
+      held !== undefined &&
+      !sized.interrupted &&
+      (found.nextCheaper !== null || !ofLoad)
+    ) {
       const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
       const overloads = await runOverloads(atLimit, load.stated, runner);
       const [first] = resources;
@@ -133,8 +138,26 @@ const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
 /** Number of operations in a run that takes one or two seconds to simulate. */
 const MANY = 200_000;
 
-/** Returns the largest factor by which runs may be lengthened: 3, or more if that gives at most `MANY` operations. */
-const farthest = (evaluated: SizeEvaluation): number => Math.max(3, MANY / operationsPerRun(evaluated));
+/** From this utilisation on, queues settle so slowly that even the longest runs rarely give a verdict. */
+const SATURATED = 0.99;
+/** A bracket counts as narrow if it is at most this many times as wide as the precision. */
+const NARROW = 2.5;
+
+/**
+ * Runs may be lengthened by a factor of 3, or more if that gives at most `MANY` operations. They are not lengthened at
+ * saturation if values close by have already passed and failed.
+ */
+const farthestFor =
+  (precision: number) =>
+  (evaluated: SizeEvaluation, tried: readonly Tried[]): number => {
+    const withVerdict = (wanted: string) =>
+      tried.flatMap(({ number, evaluation: { verdict } }) => (verdict === wanted ? number : []));
+    const isBracketed = withVerdict('pass').some((passed) =>
+      withVerdict('fail').some((failed) => Math.abs(failed - passed) <= NARROW * precision * passed),
+    );
+    if (isBracketed && (evaluated.load ?? 0) >= SATURATED) return 1;
+    return Math.max(3, MANY / operationsPerRun(evaluated));
+  };
 
 /** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
 function isEndless(tried: readonly Tried[]): boolean {

@@ -6,6 +6,8 @@
  * error is divided equally among the checks (Bonferroni correction), so that repeated checks do not inflate the
  * confidence. For a failure it is also divided among the bounds, because any one bound can cause it.
  *
+ * A value that violates a bound by a wide margin fails before the first check (`size/evidence.ts`).
+ *
  * A value fails if a backlog grows, even if its metrics are still within their bounds. If the runs end before the
  * queues reach a steady state, the value is evaluated again with longer runs (`size/steady.ts`).
  */
@@ -34,6 +36,7 @@ import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { trackSteadiness } from '../steadiness.js';
 import type { BoundEstimate } from './estimate.js';
+import { excessOf } from './evidence.js';
 import { type Busiest, busiest } from './load.js';
 import { createOthers } from './others.js';
 import type { SizeVerdict } from './search.js';
@@ -81,6 +84,9 @@ export interface SizeEvaluator {
 
 /** The first check takes place after this many runs. The number of runs doubles for each further check. */
 const FIRST_CHECK_RUNS = 5;
+/** The share of the allowed error with which a value may fail between two checks. */
+const EARLY_ERROR = 0.1;
+
 /** Numbers of runs after which to check. */
 export function checkpointsOf(runsMax: number): readonly number[] {
   const checkpoints: number[] = [];
@@ -117,6 +123,13 @@ export function createSizeEvaluator(
   };
   const perCheckOf = (most: number) => 1 - (1 - confidence) / checkpointsOf(most).length;
   const perCheck = perCheckOf(seeds.length);
+  /** For each bound, the product of the runs' excesses. */
+  const evidence = bounds.map(() => 1);
+  const errorOf = (i: number) => bounded.length / evidence[i]!;
+  const isRefuted = (i: number) => errorOf(i) <= EARLY_ERROR * (1 - confidence);
+  // A growing backlog is further evidence, so the violated bound then needs only the usual confidence.
+  const isHopeless = (i: number) =>
+    isRefuted(i) || (errorOf(i) <= 1 - confidence && steadiness.steadiness.kind === 'growing');
   let events = 0;
   let runs = 0;
   let last: SizeEvaluation | undefined;
@@ -166,6 +179,12 @@ export function createSizeEvaluator(
       observed: pooled.observed,
     };
   };
+  const withEvidence = (bound: Bound, i: number): BoundEstimate => {
+    const metric = metricOf(bound, i);
+    if (!isRefuted(i)) return metric;
+    const confidenceReached = Math.max(metric.confidenceReached ?? 0, 1 - errorOf(i));
+    return { ...metric, verdict: 'fail', confidenceReached };
+  };
   const confidenceReachedOf = (
     bound: Bound,
     value: number,
@@ -193,7 +212,7 @@ export function createSizeEvaluator(
   };
   const check = (): SizeEvaluation => {
     const found = steadiness.steadiness;
-    const metrics = [...bounds.map(metricOf), ...others.statistics(isSteady(steadiness))];
+    const metrics = [...bounds.map(withEvidence), ...others.statistics(isSteady(steadiness))];
     const seen = bounded.map((each) => metrics.find(({ bound }) => bound === each)!);
     const violated = others.violated();
     const growing = found.kind === 'growing';
@@ -247,8 +266,11 @@ export function createSizeEvaluator(
       const times = timesOf(summary.metrics, bound);
       beyond[i]!.push({ above: countAbove(times, bound.bound), count: countOf(times) });
       values[i]!.push(evaluateBound(bound, summary.metrics).value);
+      // The product is capped so that it stays finite.
+      evidence[i] = Math.min(1e12, evidence[i]! * excessOf(bound, summary.metrics, scenario));
     }
-    if (broken.length === 0 && !checks.includes(runs) && !steadiness.isOverrun) return false;
+    const isDue = checks.includes(runs) || steadiness.isOverrun || bounds.some((_, i) => isHopeless(i));
+    if (broken.length === 0 && !isDue) return false;
     last = check();
     const decided = broken.length > 0 || last.longer !== undefined || last.verdict !== 'inconclusive';
     return decided || runs === seeds.length;

@@ -1,6 +1,6 @@
 /** Computes the load on the bottleneck for one candidate value of a sizing search. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 import { resourcesOf } from '../limit/resources.js';
@@ -8,8 +8,7 @@ import { resourcesOf } from '../limit/resources.js';
 export interface Busiest {
   /** Offered load of the bottleneck, relative to its capacity, or `null` if no resource is limited. */
   readonly load: number | null;
-  /** The name of the bottleneck, such as `api threads`. */
-  readonly resource: string | undefined;
+  readonly bottleneck: Pick<ResourceMetrics, 'group' | 'name' | 'capacity'> | undefined;
 }
 
 /**
@@ -20,12 +19,12 @@ export function busiest(scenario: Scenario, metrics: Metrics, growing: boolean):
   const [first] = resourcesOf(scenario, metrics, [], undefined);
   const all = resourcesIn(metrics);
   const found = all.find(({ group, name }) => group === first?.group && name === first.resource);
-  if (found === undefined) return { load: null, resource: undefined };
-  const { group, name, offered, completed, rejected } = found;
+  if (found === undefined) return { load: null, bottleneck: undefined };
+  const { group, name, capacity, offered, completed, rejected } = found;
   const own = completed > 0 && (growing || rejected > 0) ? offered / completed : 1;
   const inFront = (growing ? all : [])
     .filter((each) => each.completed > 0 && reachedFrom(scenario.nodes, each.group).has(group))
     .map((each) => (each.offered - each.rejected) / each.completed);
   const excess = Math.max(1, own, ...inFront);
-  return { load: utilisationOf(found)! * excess, resource: `${group} ${name}` };
+  return { load: utilisationOf(found)! * excess, bottleneck: { group, name, capacity } };
 }

@@ -4,9 +4,10 @@ import { formatDuration } from '../../analysis/format.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
 import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
+import { bestSoFar, contradiction } from './bracket.js';
 import type { BoundEstimate } from './estimate.js';
 import type { SizeEvaluation } from './evaluate.js';
-import { contradiction, type Found, type Goal } from './search.js';
+import type { Found, Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
@@ -43,22 +44,23 @@ export interface Tried {
 /** Converts a candidate value to its text and to a number in the parameter's unit. */
 export type Describe = (number: number) => { readonly text: string; readonly number: number };
 
-/** Builds the outcome; `found` is `undefined` if the search was interrupted. */
+/** Builds the outcome; `finished` is `undefined` if the search was interrupted. */
 export function outcomeOf(
-  found: Found | undefined,
+  finished: Found | undefined,
   tried: readonly Tried[],
   describe: Describe,
-  goalByDefault: Goal,
+  goals: { readonly goal: Goal | undefined; readonly goalByDefault: Goal },
 ): SizingOutcome {
+  const found = finished ?? bestSoFar(verdictsOf(tried), goals.goal, goals.goalByDefault);
+  const { goal } = found;
   const at = (number: number | null | undefined) => tried.find((each) => each.number === number);
-  const deciding = decidingBound(at(found?.nextCheaper), tried);
+  const deciding = decidingBound(at(found.nextCheaper), tried);
   const bound = tried[0]?.evaluation.bounds[deciding]?.bound;
   const metric = bound && boundedBy(bound);
   const { unit, scale } = UNITS[metric?.unit ?? 'ratio'];
   const stepOf = (one: Tried | undefined): SizingStep | null =>
     one === undefined ? null : step(one, deciding, scale, describe);
-  const goal = found?.goal ?? goalByDefault;
-  const answer = at(found?.answer);
+  const answer = at(found.answer);
   const { unevaluated = [] } = answer?.evaluation ?? {};
   return {
     unit,
@@ -67,18 +69,21 @@ export function outcomeOf(
     ...(bound !== undefined && tried[0]!.evaluation.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
-    nextCheaper: stepOf(at(found?.nextCheaper)),
+    nextCheaper: stepOf(at(found.nextCheaper)),
     steps: tried.map((each) => step(each, deciding, scale, describe)),
     notes: notesOf(goal, answer, tried, describe),
     ...(unevaluated.length > 0 && { unevaluated }),
     undecided:
-      found?.answer == null &&
+      found.answer === null &&
       tried.some(({ evaluation: evaluated }) => evaluated.verdict === 'inconclusive'),
-    interrupted: found === undefined,
+    interrupted: finished === undefined,
     tried,
     chosen: answer,
   };
 }
+
+export const verdictsOf = (tried: readonly Tried[]) =>
+  tried.map(({ number, evaluation: { verdict } }) => ({ number, verdict }));
 
 /** The index of the bound that the next cheaper value violates, or of the first bound if there is no such violation. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
@@ -120,7 +125,7 @@ function step(
   scale: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, bounds, runs, load, resource, violated, caution, longer } = evaluated;
+  const { verdict, bounds, runs, load, bottleneck, violated, caution, longer } = evaluated;
   const metric = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
@@ -147,7 +152,7 @@ function step(
     observed: observed.join('; '),
     ...(violated !== undefined && { violated }),
     load,
-    ...(resource !== undefined && { resource }),
+    ...(bottleneck && { resource: `${bottleneck.group} ${bottleneck.name}` }),
     runs,
     ...(verdict === 'inconclusive' && runsNeeded > runs && { runsNeeded }),
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
@@ -180,10 +185,7 @@ function notesOf(
   describe: Describe,
 ): readonly string[] {
   const notes: string[] = [];
-  const clash = contradiction(
-    goal,
-    tried.map(({ number, evaluation: evaluated }) => ({ number, verdict: evaluated.verdict })),
-  );
+  const clash = contradiction(goal, verdictsOf(tried));
   if (clash !== undefined) {
     const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
     notes.push(

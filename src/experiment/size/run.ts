@@ -12,7 +12,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import type { Point, RunOptions, RunOutcome } from '../run-one.js';
-import { type Runner, runAll } from '../runs.js';
+import type { Runner } from '../runs.js';
 import { flagsText, quoted } from '../seeds.js';
 import { seedsOf } from '../simulate.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
@@ -21,8 +21,11 @@ import { theoryOf } from '../theory.js';
 import { seedsText } from '../until-ci.js';
 import { withWarmUp } from '../warm-up.js';
 import type { Axis } from './axis.js';
+import { createBatches, type Values } from './batches.js';
+import { bestSoFar, valuesLeft } from './bracket.js';
 import { createSizeEvaluator, type EvaluatorOptions, type SizeEvaluation } from './evaluate.js';
-import { type Describe, outcomeOf, type SizingOutcome, type Tried } from './outcome.js';
+import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
+import { saturationOf } from './saturation.js';
 import { type Goal, type Range, searchSize } from './search.js';
 
 export interface SizingRequest {
@@ -57,8 +60,8 @@ export interface Sizing extends EffortLimits {
 
 /** Limits on the effort of a search. */
 interface EffortLimits {
-  /** Returns the maximum factor by which the runs of a value may be lengthened. */
-  readonly farthest?: (evaluated: SizeEvaluation) => number;
+  /** Returns the maximum factor by which the runs of a value may be lengthened, given the earlier values. */
+  readonly farthest?: (evaluated: SizeEvaluation, tried: readonly Tried[]) => number;
   /** Returns true if the search should stop early. It is called only while no value has failed. */
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
@@ -80,6 +83,7 @@ export async function runSizing(
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
   const { parameter, describe } = axis;
+  const batches = createBatches(file, runner);
   const sized = await findSize({
     ...effortLimits,
     range: { ...axis.range, precision },
@@ -92,20 +96,18 @@ export async function runSizing(
       const settings = [...fixed, ...longer, ...axis.settingsAt(number)];
       return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
     },
-    async *runsOf(at, own, { number, tried }) {
+    runsOf(at, own, { number, ...values }) {
       const point: Point = {
         ...base,
         scenario: at,
         name: `${file}: ${parameter.path}=${describe(number).text}`,
       };
-      const jobs = own.map((seed) => ({ point, seed }));
-      const before = () => `${formatCount(tried, 'value')}, `;
-      const work = { label: file, jobs, runs: undefined, before };
-      for await (const { outcome } of runAll('finished', work, runner)) yield outcome;
+      return batches.runsOf(point, own, values);
     },
+    saturationOf: (value) => saturationOf(parameter, base.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
-  });
+  }).finally(batches.end);
   const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
   if (interrupted) runner.report(after);
@@ -132,6 +134,7 @@ export async function runSizing(
     slo: slo.join(' and '),
     ...(expected.length > 0 && { expected }),
     ...(surviving && { surviving }),
+    ...(interrupted && { interrupted }),
     confidence,
     ...outcome,
     ...(unevaluated.length > 0 && { unevaluated }),
@@ -155,17 +158,16 @@ export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLi
    * short.
    */
   readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
-  /**
-   * Runs the scenario with the seeds in order, and stops early if interrupted. `tried` counts the values already
-   * evaluated.
-   */
+  /** Runs the scenario with the seeds in order, and stops early if interrupted. */
   readonly runsOf: (
     scenario: Scenario,
     seeds: readonly string[],
-    value: { readonly number: number; readonly tried: number },
+    value: { readonly number: number } & Values,
   ) => AsyncIterable<RunOutcome>;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
+  /** Predicts the value at which the bottleneck saturates. */
+  readonly saturationOf?: (tried: Tried) => number | undefined;
   readonly describe: Describe;
 }
 
@@ -174,11 +176,13 @@ const FARTHEST = 100;
 
 export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
-  const search = searchSize(range, goal, goalByDefault);
   const tried: Tried[] = [];
+  const search = searchSize(range, goal, goalByDefault, (value) =>
+    options.saturationOf?.(tried.find(({ number }) => number === value)!),
+  );
   let step = search.next();
   while (step.done !== true) {
-    const value = await tryValue(step.value, tried.length, options);
+    const value = await tryValue(step.value, tried, options);
     if (value === undefined) break;
     tried.push(value);
     if (
@@ -190,15 +194,39 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
       step = search.return({ goal: goal ?? goalByDefault, answer, nextCheaper: null });
     } else step = search.next(value.evaluation.verdict);
   }
-  return outcomeOf(step.done === true ? step.value : undefined, tried, describe, goal ?? goalByDefault);
+  const found = step.done === true ? step.value : undefined;
+  if (found?.distant !== undefined && (await isSuspect(found.distant, tried, options))) {
+    const value = await tryValue(found.distant, tried, options);
+    if (value !== undefined) tried.push(value);
+  }
+  return outcomeOf(found, tried, describe, options);
+}
+
+/** Whether a value that should pass easily violates an expectation in a single run. Only then is it worth evaluating. */
+async function isSuspect(
+  number: number,
+  tried: readonly Tried[],
+  { scenarioAt, runsOf, seeds }: SizingOptions,
+): Promise<boolean> {
+  if (tried.some((each) => each.number === number)) return false;
+  const value = { number, tried: tried.length, left: 0 };
+  for await (const outcome of runsOf(scenarioAt(number), seeds.slice(0, 1), value))
+    if (outcome.kind === 'finished') {
+      const { evaluations, violations } = outcome.summary;
+      return violations.length > 0 || evaluations.some(({ verdict }) => verdict === 'fail');
+    }
+  return false;
 }
 
 /** Evaluates a value, with longer runs if these are too short, or `undefined` if interrupted. */
 async function tryValue(
   number: number,
-  tried: number,
-  { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest }: SizingOptions,
+  tried: readonly Tried[],
+  options: SizingOptions,
 ): Promise<Tried | undefined> {
+  const { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest } = options;
+  const left = valuesLeft(bestSoFar(verdictsOf(tried), options.goal, options.goalByDefault), options.range);
+  const value = { number, tried: tried.length, left: Math.max(0, left - 1) };
   let scenario = scenarioAt(number);
   const requestedDuration = scenario.duration;
   let longest: Duration | undefined;
@@ -208,7 +236,7 @@ async function tryValue(
     const { duration } = scenario;
     const evaluate = createSizeEvaluator(scenario, { seeds, confidence, loads: loadsOf(scenario) });
     let over = false;
-    for await (const outcome of runsOf(scenario, seeds, { number, tried })) {
+    for await (const outcome of runsOf(scenario, seeds, value)) {
       over = evaluate.take(outcome);
       if (over) break;
     }
@@ -216,7 +244,7 @@ async function tryValue(
     const evaluated = evaluate.checked();
     const { longerForShares } = evaluated;
     const longer = evaluated.longer ?? longerForShares ?? 0;
-    longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated) ?? FARTHEST);
+    longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated, tried) ?? FARTHEST);
     // If the search varies the duration itself, the runs cannot be lengthened.
     const isTooLong = longerForShares === undefined && longer > longest;
     if (longer <= wanted || isTooLong)

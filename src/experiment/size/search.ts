@@ -7,6 +7,8 @@
  * detect results that are not monotonic.
  *
  * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
+ *
+ * If the runs of a value predict where the bottleneck saturates, the search continues just short of that point.
  */
 import { invariant } from '../../kernel/invariant.js';
 
@@ -34,7 +36,12 @@ export interface Found {
   readonly answer: number | null;
   /** The next cheaper value that fails, or `null` if there is none in the range. */
   readonly nextCheaper: number | null;
+  /** A distant value on the safe side that the search has not tried. If it fails, the results are not monotonic. */
+  readonly distant?: number | undefined;
 }
+
+/** Returns the value at which the bottleneck saturates, according to the runs of a value that has been tried. */
+export type Predict = (tried: number) => number | undefined;
 
 /** Maximum number of values to try. This is a safeguard: bisection always needs fewer. */
 const MOST_TRIES = 200;
@@ -49,6 +56,7 @@ export function* searchSize(
   range: Range,
   goal: Goal | undefined,
   byDefault: Goal,
+  predict: Predict = () => undefined,
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map<number, SizeVerdict>();
   function* request(value: number): Generator<number, SizeVerdict, SizeVerdict> {
@@ -57,8 +65,15 @@ export function* searchSize(
     known.set(value, verdict);
     return verdict;
   }
+  if (range.near === undefined && range.open && goal !== 'largest') {
+    const predicted = yield* fromOverload(range, request, predict);
+    if (predicted !== undefined) return predicted;
+  }
   const wanted = goal ?? (yield* goalOf(range, request, byDefault));
-  if (range.near !== undefined) return yield* fromEstimate(range, range.near, request, wanted);
+  if (range.near !== undefined) {
+    if (wanted === 'smallest' || range.whole) return yield* fromEstimate(range, range.near, request, wanted);
+    return yield* towardsSaturation(range, range.near, request, predict);
+  }
   const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
   if (found.answer !== null) yield* probeAround(range, request, found);
   return found;
@@ -114,14 +129,68 @@ function* bisect(
 
 type Near = NonNullable<Range['near']>;
 
+/** The predicted utilisation of the first value near saturation. Above it, a verdict needs much longer runs. */
+const BUSY = 0.97;
+/** The first step from that value. It ends as far beyond saturation, where a growing backlog is evident. */
+const ACROSS = 1.06;
+/** A prediction is trusted up to this factor, because a limit that it does not know of may come first. */
+const TRUSTED = 4;
+
+/**
+ * If the smallest value is overloaded, searches around the capacity that its load needs. Returns `undefined` if there
+ * is no prediction or no value near it passes.
+ */
+function* fromOverload(
+  range: Range,
+  request: Probe,
+  predict: Predict,
+): Generator<number, Found | undefined, SizeVerdict> {
+  const { from, to, whole } = range;
+  if ((yield* request(from)) !== 'fail') return undefined;
+  const needed = predict(from) ?? from;
+  const value = whole ? Math.ceil(needed / BUSY) : roundest(needed / BUSY, needed / 200);
+  if (needed <= from || value >= to) return undefined;
+  const around = { ...range, to: Math.min(to, 2 * value) };
+  const found = yield* fromEstimate(around, { value, stride: ACROSS }, request, 'smallest');
+  if (found.answer === null) return undefined;
+  return { ...found, distant: between(range, found.answer, Math.min(to, found.answer * WIDE)) };
+}
+
+/** Finds the largest load. It raises the load until the predicted saturation is within reach, and continues there. */
+function* towardsSaturation(
+  range: Range,
+  near: Near,
+  request: Probe,
+  predict: Predict,
+): Generator<number, Found, SizeVerdict> {
+  let passed: number | null = null;
+  for (const value of strides(range, near, range.to)) {
+    const verdict = yield* request(value);
+    const saturation = predict(value);
+    if (saturation === undefined || verdict === 'inconclusive') break;
+    const busy = roundest(BUSY * saturation, saturation / 200);
+    const start = { value: busy, stride: ACROSS };
+    if (verdict === 'fail') {
+      if (saturation >= value || busy <= (passed ?? range.from)) break;
+      return yield* fromEstimate({ ...range, to: value }, start, request, 'largest', passed);
+    }
+    passed = value;
+    if (busy > TRUSTED * value || busy >= range.to) continue;
+    const isThere = busy <= value * (1 + range.precision);
+    return yield* fromEstimate(range, isThere ? { ...start, value } : start, request, 'largest', passed);
+  }
+  return yield* fromEstimate(range, near, request, 'largest');
+}
+
+/** @param answer a value on the safe side of the estimate that is known to pass */
 function* fromEstimate(
   range: Range,
   near: Near,
   request: Probe,
   goal: Goal,
+  answer: number | null = null,
 ): Generator<number, Found, SizeVerdict> {
   const [cheapest, safest] = goal === 'smallest' ? [range.from, range.to] : [range.to, range.from];
-  let answer: number | null = null;
   let nextCheaper: number | null = null;
   // Continue past inconclusive values, because a light load may simply have too few operations for a verdict.
   for (const value of strides(range, near, cheapest)) {
@@ -214,22 +283,4 @@ function roundest(value: number, slack: number): number {
     if (Math.abs(rounded - value) <= slack) return rounded;
   }
   return value;
-}
-
-/**
- * Finds the closest pair of values in which the cheaper one passes and the more expensive one fails.
- */
-export function contradiction(
-  goal: Goal,
-  tried: readonly { readonly number: number; readonly verdict: SizeVerdict }[],
-): { readonly meets: number; readonly fails: number } | undefined {
-  const cheapestFirst = tried.toSorted((a, b) =>
-    goal === 'smallest' ? a.number - b.number : b.number - a.number,
-  );
-  for (const [i, { number: fails, verdict }] of cheapestFirst.entries()) {
-    if (verdict !== 'fail') continue;
-    const meeting = cheapestFirst.slice(0, i).findLast((each) => each.verdict === 'pass');
-    if (meeting !== undefined) return { meets: meeting.number, fails };
-  }
-  return undefined;
 }

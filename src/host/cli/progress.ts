@@ -48,13 +48,18 @@ export function progressLine({ logProgress = false }: ProgressOptions): Progress
  * @param clocks the simulated times of the runs in progress, oldest first
  */
 export function progressText(
-  { runs, atMost = false, limitMs = Infinity }: Shown,
+  {
+    estimate,
+    runs = estimate,
+    atMost = false,
+    limitMs = Infinity,
+  }: Shown & { readonly estimate?: number | undefined },
   done: number,
   ms: number,
   workers?: number,
   clocks: readonly RunClock[] = [],
 ): string {
-  const most = atMost ? 'at most ' : '';
+  const most = atMost ? 'at most ' : estimate === undefined ? '' : 'about ';
   const worked = clocks.reduce((sum, { now, duration }) => sum + now / duration, done);
   const leftMs = Math.max(0, Math.min((((runs ?? Infinity) - worked) * ms) / worked, limitMs - ms));
   const [clock] = clocks;

@@ -28,6 +28,11 @@ const printLine = (line: string): void =>
 
 /** With fewer runs than this, starting threads costs more time than it saves. */
 const MIN_RUNS_FOR_THREADS = 4;
+/**
+ * Every thread compiles the simulator anew, which takes more than a second of CPU time. A search therefore stays in
+ * this thread until its next step, or all its steps so far, take longer than this.
+ */
+const [STEP_MS_MAX, SEARCH_MS_MAX] = [10_000, 25_000];
 
 /** Whether this process has received Ctrl-C. */
 let interrupted = false;
@@ -80,7 +85,7 @@ export async function withRunner<T>(
       get stopped() {
         return isStopped();
       },
-      async executor(runs = Infinity) {
+      async executor(runs = Infinity, isPart = false) {
         if (on !== undefined) {
           const { createFleet } = await import('../fleet/sender.js');
           const { openQueue } = await import('../fleet/queue.js');
@@ -92,7 +97,10 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const threads = jobs ?? (runs < MIN_RUNS_FOR_THREADS ? 1 : availableParallelism());
+        const isLong = isPart
+          ? others !== undefined || runs * here.cpuMs.last > STEP_MS_MAX || here.cpuMs.total > SEARCH_MS_MAX
+          : runs >= MIN_RUNS_FOR_THREADS;
+        const threads = jobs ?? (isLong ? availableParallelism() : 1);
         if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');
         others ??= createWorkerPool(options, threads);
@@ -105,10 +113,18 @@ export async function withRunner<T>(
           limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
         };
         return {
-          update: (done, before = '', clocks) =>
+          update: (done, before = '', clocks, estimate) =>
             line.show(
               work.label,
-              () => before + progressText(limited, done, performance.now() - began, others?.workers, clocks),
+              () =>
+                before +
+                progressText(
+                  { ...limited, estimate },
+                  done,
+                  performance.now() - began,
+                  others?.workers,
+                  clocks,
+                ),
             ),
           end: line.end,
         };

@@ -9,6 +9,8 @@ import { throttled } from './throttled.js';
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
+  /** The CPU time of the last run and of all runs. */
+  readonly cpuMs: { readonly last: number; readonly total: number };
 }
 
 /** If a run takes less time than this, the next one is not made interruptible, which would cost a millisecond. */
@@ -18,13 +20,15 @@ const ABANDONED = Symbol('the run was abandoned');
 export function createInProcess(options: RunOptions): InProcess {
   let running: Job | undefined;
   let areRunsShort = false;
+  const cpuMs = { last: 0, total: 0 };
   return {
     atOnce: 1,
+    cpuMs,
     get running() {
       return running;
     },
     async run(job, isOver, advanced) {
-      const began = performance.now();
+      const [began, cpuBefore] = [performance.now(), process.cpuUsage()];
       const listener = throttled((clock) => {
         advanced?.(clock);
         if (isOver?.()) throw ABANDONED;
@@ -38,6 +42,8 @@ export function createInProcess(options: RunOptions): InProcess {
         throw error;
       } finally {
         running = undefined;
+        cpuMs.last = process.cpuUsage(cpuBefore).user / 1000;
+        cpuMs.total += cpuMs.last;
         areRunsShort = performance.now() - began < SHORT_RUN_MS;
         await setImmediate(); // lets Ctrl-C be handled between two runs
       }

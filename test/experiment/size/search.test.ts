@@ -1,8 +1,8 @@
 /** Tests the search for a size on synthetic systems whose correct size is known. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { contradiction } from '../../../src/experiment/size/bracket.js';
 import {
-  contradiction,
   type Found,
   type Goal,
   type Range,
