@@ -45,10 +45,11 @@ export function evaluateRecovery(
   const { duration, warmUp } = scenario;
   const from = Math.max(disturbance.over + within, warmUp);
   const later = `${formatDuration(within)} after ${disturbance.what}`;
-  const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
-  const longer =
-    enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
-  if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer}`);
+  const longer = () => {
+    const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
+    return enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
+  };
+  if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer()}`);
   const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
@@ -65,7 +66,7 @@ export function evaluateRecovery(
   if (count >= OPERATIONS_MIN) return evaluation('pass', observed, now.length);
   return inconclusiveBecause(
     'too short',
-    `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`,
+    `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer()}`,
   );
 }
 

@@ -59,14 +59,19 @@ export function outagesOf(
   );
   return record.clients.flatMap(({ name: client, operations }) => {
     const names = [...new Set(operations.map(({ f }) => f))];
-    return [undefined, ...names].map((operation): Outages => {
+    const outagesFor = (operation: string | undefined): Outages => {
       const own = operation === undefined ? operations : operations.filter(({ f }) => f === operation);
       const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
       const outages = findOutages(own, endedAt, firstFaultAt)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
         .filter(({ from, to }) => from < to);
       return { client, operation, outages: hasOperations ? outages : undefined, operations: own };
-    });
+    };
+    const all = outagesFor(undefined);
+    return [
+      all,
+      ...names.map((operation) => (names.length === 1 ? { ...all, operation } : outagesFor(operation))),
+    ];
   });
 }
 
@@ -81,8 +86,8 @@ export function findOutages(
   endedAt: Instant,
   startUpUntil: Instant = Infinity,
 ): readonly Outage[] {
-  const from = Float64Array.from(operations, (operation) => startOf(operation));
-  const to = Float64Array.from(operations, (operation) => endOf(operation, endedAt));
+  const from = new Float64Array(operations.map(startOf));
+  const to = new Float64Array(operations.map((operation) => endOf(operation, endedAt)));
   const witnesses = orderBy(from);
   const successes = orderBy(to).filter((i) => hasResponse(operations[i]!));
   const outages: Outage[] = [];

@@ -173,6 +173,8 @@ export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLi
 
 /** Maximum factor by which runs are lengthened. */
 const FARTHEST = 100;
+/** After this many runs, a value is given up if its runs are too short and may not be lengthened. */
+const RUNS_FOR_LOAD = 2;
 
 export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
@@ -232,12 +234,15 @@ async function tryValue(
   let longest: Duration | undefined;
   let seeds = all;
   let isForShares = false;
+  const isOutOfReach = (evaluated: SizeEvaluation) =>
+    evaluated.longer !== undefined && farthest?.(evaluated, tried) === 1;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
     const evaluate = createSizeEvaluator(scenario, { seeds, confidence, loads: loadsOf(scenario) });
     let over = false;
+    let runs = 0;
     for await (const outcome of runsOf(scenario, seeds, value)) {
-      over = evaluate.take(outcome);
+      over = evaluate.take(outcome) || (++runs === RUNS_FOR_LOAD && isOutOfReach(evaluate.checked()));
       if (over) break;
     }
     if (!over) return undefined;

@@ -30,9 +30,10 @@ const printLine = (line: string): void =>
 const MIN_RUNS_FOR_THREADS = 4;
 /**
  * Every thread compiles the simulator anew, which takes more than a second of CPU time. A search therefore stays in
- * this thread until its next step, or all its steps so far, take longer than this.
+ * this thread until its next step has enough events for several seconds, or until the search as a whole is long.
  */
-const [STEP_MS_MAX, SEARCH_MS_MAX] = [10_000, 25_000];
+const STEP_EVENTS_MAX = 10_000_000;
+const SEARCH_MS_MAX = 30_000;
 
 /** Whether this process has received Ctrl-C. */
 let interrupted = false;
@@ -97,8 +98,9 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
+        const { lastEvents, cpuMs } = here.cost;
         const isLong = isPart
-          ? others !== undefined || runs * here.cpuMs.last > STEP_MS_MAX || here.cpuMs.total > SEARCH_MS_MAX
+          ? others !== undefined || runs * lastEvents > STEP_EVENTS_MAX || cpuMs > SEARCH_MS_MAX
           : runs >= MIN_RUNS_FOR_THREADS;
         const threads = jobs ?? (isLong ? availableParallelism() : 1);
         if (threads === 1) return here;

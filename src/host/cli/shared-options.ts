@@ -54,7 +54,7 @@ export function common(command: Command): Command {
   return command
     .option(
       '--jobs <n>',
-      'number of parallel runs; does not affect the result (default: one per core, or 1 for fewer than 4 runs)',
+      'number of parallel runs; does not affect the result (default: one per core, or 1 for fewer than 4 runs and for short searches)',
       wholeNumber('--jobs', 1, JOBS_MAX),
     )
     .option(

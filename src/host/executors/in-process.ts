@@ -9,8 +9,8 @@ import { throttled } from './throttled.js';
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
-  /** The CPU time of the last run and of all runs. */
-  readonly cpuMs: { readonly last: number; readonly total: number };
+  /** The number of simulated events in the last run, and the CPU time of all runs. */
+  readonly cost: { readonly lastEvents: number; readonly cpuMs: number };
 }
 
 /** If a run takes less time than this, the next one is not made interruptible, which would cost a millisecond. */
@@ -20,10 +20,10 @@ const ABANDONED = Symbol('the run was abandoned');
 export function createInProcess(options: RunOptions): InProcess {
   let running: Job | undefined;
   let areRunsShort = false;
-  const cpuMs = { last: 0, total: 0 };
+  const cost = { lastEvents: 0, cpuMs: 0 };
   return {
     atOnce: 1,
-    cpuMs,
+    cost,
     get running() {
       return running;
     },
@@ -36,14 +36,15 @@ export function createInProcess(options: RunOptions): InProcess {
       const run = () => runJob(job.point, job.seed, options);
       running = job;
       try {
-        return withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+        const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+        if (outcome.kind === 'finished') cost.lastEvents = outcome.summary.events;
+        return outcome;
       } catch (error) {
         if (error === ABANDONED) return dropped(job);
         throw error;
       } finally {
         running = undefined;
-        cpuMs.last = process.cpuUsage(cpuBefore).user / 1000;
-        cpuMs.total += cpuMs.last;
+        cost.cpuMs += process.cpuUsage(cpuBefore).user / 1000;
         areRunsShort = performance.now() - began < SHORT_RUN_MS;
         await setImmediate(); // lets Ctrl-C be handled between two runs
       }

@@ -161,3 +161,24 @@ function isBelow(values: readonly number[]): boolean {
   const t = { 5: 2.132, 10: 1.833, 20: 1.729, 40: 1.685 }[n]!;
   return average + t * Math.sqrt(variance / n) < 10;
 }
+
+test('a bound that is violated by a wide margin fails after two runs, but one bad run among good ones does not', () => {
+  const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
+  const slow = (count: (run: number) => number) => (run: number) =>
+    many(1000, (i) => ({ took: i < count(run) ? 20 : 5 }));
+  const hopeless = evaluate(
+    [p99],
+    100,
+    slow(() => 400),
+  );
+  expect(hopeless).toMatchObject({ verdict: 'fail', runs: 2 });
+  expect(hopeless.bounds[0]!.confidenceReached).toBeGreaterThan(0.995);
+  // One run in a hundred has a burst, and 0.6 % of all operations are slow.
+  const burst = evaluate(
+    [p99],
+    100,
+    slow((run) => (run === 0 ? 500 : 1)),
+  );
+  expect(burst.verdict).not.toBe('fail');
+  expect(burst.runs).toBeGreaterThan(5);
+});

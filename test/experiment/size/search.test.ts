@@ -1,10 +1,11 @@
 /** Tests the search for a size on synthetic systems whose correct size is known. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contradiction } from '../../../src/experiment/size/bracket.js';
+import { bestSoFar, contradiction, valuesLeft } from '../../../src/experiment/size/bracket.js';
 import {
   type Found,
   type Goal,
+  type Predict,
   type Range,
   type SizeVerdict,
   searchSize,
@@ -32,9 +33,10 @@ function search(
   evaluate: (value: number) => SizeVerdict,
   goal?: Goal,
   byDefault: Goal = 'smallest',
+  predict?: Predict,
 ): Searched {
   const tried: { number: number; verdict: SizeVerdict }[] = [];
-  const steps = searchSize(range, goal, byDefault);
+  const steps = searchSize(range, goal, byDefault, predict);
   for (let step = steps.next(); ; ) {
     if (step.done) return { ...step.value, tried };
     expect(tried.map(({ number }) => number)).not.toContain(step.value); // no value is evaluated twice
@@ -187,5 +189,53 @@ describe('a search that starts from an estimate', () => {
     const { answer } = search(range, (load) => (load < 50 ? 'inconclusive' : upTo(333)(load)), 'largest');
     expect(answer).toBeGreaterThan(0.99 * 333);
     expect(answer).toBeLessThanOrEqual(333);
+  });
+});
+
+describe('with a predicted saturation', () => {
+  const numbers = ({ tried }: Searched) => tried.map(({ number }) => number);
+  const load: Range = { ...quantity(1, 1e6, true), precision: 0.03, near: { value: 250, stride: 2 } };
+
+  test('a right prediction leads straight to the boundary', () => {
+    const nodes = search(whole(1, 4096, true), from(21), undefined, 'smallest', () => 20.2);
+    expect(numbers(nodes)).toEqual([1, 21, 20]);
+    expect(nodes.distant).toBeGreaterThan(40);
+    expect(numbers(search(load, upTo(715), 'largest', 'largest', () => 722))).toEqual([250, 700, 740, 720]);
+    expect(numbers(search(load, upTo(715), 'largest')).length).toBeGreaterThan(6);
+  });
+
+  test('a wrong prediction does not change the answer', () => {
+    const some = fc.integer({ min: 2, max: 4000 });
+    fc.assert(
+      fc.property(some, some, (truth, predicted) => {
+        const nodes = search(whole(1, 4096, true), from(truth), undefined, 'smallest', () => predicted);
+        expect(nodes).toMatchObject({ goal: 'smallest', answer: truth, nextCheaper: truth - 1 });
+        const { answer, nextCheaper } = search(load, upTo(truth), 'largest', 'largest', () => predicted);
+        expect(answer).toBeLessThanOrEqual(truth);
+        expect(nextCheaper).toBeGreaterThan(truth);
+        expect(answer).toBeGreaterThanOrEqual(0.9699 * nextCheaper!);
+      }),
+    );
+  });
+
+  test('a distant prediction does not make the load jump far beyond an unpredicted limit', () => {
+    expect(Math.max(...numbers(search(load, upTo(600), 'largest', 'largest', () => 500_000)))).toBe(1000);
+  });
+});
+
+test('an unfinished search has a best answer, a bracket and an estimate of the values left', () => {
+  const tried = (evaluate: (value: number) => SizeVerdict) =>
+    [1, 32, 8, 16].map((number) => ({ number, verdict: evaluate(number) }));
+  const found = bestSoFar(tried(from(11)), undefined, 'largest');
+  expect(found).toEqual({ goal: 'smallest', answer: 16, nextCheaper: 8 });
+  expect(valuesLeft(found, whole(1, 32))).toBe(3);
+  expect(bestSoFar(tried(upTo(11)), undefined, 'smallest')).toEqual({
+    goal: 'largest',
+    answer: 8,
+    nextCheaper: 16,
+  });
+  expect(bestSoFar(tried(from(99)), undefined, 'smallest')).toMatchObject({
+    answer: null,
+    nextCheaper: null,
   });
 });

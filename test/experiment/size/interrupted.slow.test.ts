@@ -1,0 +1,60 @@
+/** An interrupted search reports its best answer with the bracket, and a search starts no runs that it does not need. */
+import { expect, test } from 'vitest';
+import { nextCheaperText, sizingFinding } from '../../../reports/charts/sizing.js';
+import { runSizing } from '../../../src/experiment/size/run.js';
+import { variedOf } from '../../../src/host/cli/sizing.js';
+import { createInProcess } from '../../../src/host/executors/in-process.js';
+import { openScenario } from '../../../src/host/files/scenario-file.js';
+import { designs } from '../../support/designs.js';
+import { runnerOf } from '../../support/runner.js';
+
+const { write } = designs();
+
+/** The load is 2.5 erlangs. */
+const TEXT = `
+duration: 10s
+warmUp: 1s
+nodes:
+  api: { model: service, params: { threads: 1, operations: [ wait 10ms ] } }
+clients:
+  users: { target: api, operations: { get: 100% }, arrivals: poisson(250/s), timeout: 1s, history: false }
+expect: [ p99(users) < 200ms ]
+`;
+
+async function size(vary: string, { atOnce = 1, stopAt = '' }) {
+  const source = openScenario(write(TEXT));
+  const here = createInProcess({});
+  let runs = 0;
+  const runner = runnerOf({
+    atOnce,
+    run(job) {
+      runs += 1;
+      if (job.point.name.endsWith(`=${stopAt}`)) runner.stopped = true;
+      return here.run(job);
+    },
+    end: here.end,
+  });
+  const request = { slo: ['p99(users) < 200ms'], confidence: 0.95 };
+  const sized = await runSizing({ source, fixed: [], axis: variedOf(source, vary, []), request }, runner);
+  return { ...sized!.result, runs };
+}
+
+test('an interrupted search reports the best value so far and the nearest failure', async () => {
+  const result = await size('nodes.api.params.threads=1..16', { stopAt: '4' });
+  expect(sizingFinding(result)).toMatch(/^The smallest value so far that meets .* = 16:/);
+  expect(nextCheaperText(result)).toMatch(/^1, the next cheaper value tested, fails/);
+});
+
+test('the utilisation law leads to the answer, with the same steps for any number of threads', async () => {
+  const one = await size('nodes.api.params.threads', {});
+  const many = await size('nodes.api.params.threads', { atOnce: 64 });
+  expect(one.steps.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual([
+    '1 fail',
+    '3 pass',
+    '2 fail',
+  ]);
+  expect(sizingFinding(one)).not.toContain('so far');
+  expect(one.runs).toBeLessThanOrEqual(10);
+  expect(many.steps).toEqual(one.steps);
+  expect(many.runs).toBeLessThanOrEqual(16);
+});
