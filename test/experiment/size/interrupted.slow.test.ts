@@ -23,6 +23,7 @@ expect: [ p99(users) < 200ms ]
 
 async function size(vary: string, { atOnce = 1, stopAt = '' }) {
   const source = openScenario(write(TEXT));
+  await source.load();
   const here = createInProcess({});
   let runs = 0;
   const runner = runnerOf({
