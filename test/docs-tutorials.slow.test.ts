@@ -23,7 +23,7 @@ describe('the first tutorial, with the packed package', () => {
   });
 
   test('the crash lowers the availability to 82 %', () => {
-    expect(unwrapped(ran[1]!)).toMatch(/availability\(users\) > 99% FAIL 82\.\d %/);
+    expect(unwrapped(ran[1]!)).toMatch(/✗ availability\(users\) > 99% 82\.\d %/);
   });
 
   test('the report is at the path that the page gives', () => {
