@@ -15,6 +15,7 @@ import type { Point, RunOptions, RunOutcome } from '../run-one.js';
 import type { Runner } from '../runs.js';
 import { flagsText, quoted } from '../seeds.js';
 import { seedsOf } from '../simulate.js';
+import { changeOf } from '../steadiness/constant-load.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { theoryOf } from '../theory.js';
@@ -204,6 +205,9 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   return outcomeOf(found, tried, describe, options);
 }
 
+/** The share of the measured time that the single run of a distant value lasts. */
+const SAMPLE = 1 / 4;
+
 /** Whether a value that should pass easily violates an expectation in a single run. Only then is it worth evaluating. */
 async function isSuspect(
   number: number,
@@ -212,7 +216,13 @@ async function isSuspect(
 ): Promise<boolean> {
   if (tried.some((each) => each.number === number)) return false;
   const value = { number, tried: tried.length, left: 0 };
-  for await (const outcome of runsOf(scenarioAt(number), seeds.slice(0, 1), value))
+  const whole = scenarioAt(number);
+  const { warmUp, duration } = whole;
+  // If nothing changes during a run, its beginning is enough.
+  const scenario = changeOf(whole)
+    ? whole
+    : { ...whole, duration: Math.ceil(warmUp + SAMPLE * (duration - warmUp)) };
+  for await (const outcome of runsOf(scenario, seeds.slice(0, 1), value))
     if (outcome.kind === 'finished') {
       const { evaluations, violations } = outcome.summary;
       return violations.length > 0 || evaluations.some(({ verdict }) => verdict === 'fail');
