@@ -36,7 +36,8 @@ export function disturbanceOf(
   return (
     last && {
       ...last,
-      without: () => (calm ??= simulate(calmed(scenario), models, { ...options, seed }).record),
+      without: () =>
+        (calm ??= simulate(calmed(scenario), models, { ...options, seed, histories: 'all' }).record),
     }
   );
 }

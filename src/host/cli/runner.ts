@@ -35,7 +35,8 @@ const MIN_RUNS_FOR_THREADS = 4;
  * this thread until its next step has enough events for several seconds, or until the search as a whole is long.
  */
 const STEP_EVENTS_MAX = 10_000_000;
-const SEARCH_MS_MAX = 30_000;
+const SEARCH_EVENTS_MAX = 20_000_000;
+const SEARCH_MS_MAX = 60_000;
 
 const DUPLICATE_SIGNAL_MS = 200;
 
@@ -106,9 +107,12 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const { lastEvents, cpuMs } = here.cost;
+        const { lastEvents, events, cpuMs } = here.cost;
         const isLong = isPart
-          ? others !== undefined || runs * lastEvents > STEP_EVENTS_MAX || cpuMs > SEARCH_MS_MAX
+          ? others !== undefined ||
+            runs * lastEvents > STEP_EVENTS_MAX ||
+            events > SEARCH_EVENTS_MAX ||
+            cpuMs > SEARCH_MS_MAX
           : runs >= MIN_RUNS_FOR_THREADS;
         const threads = jobs ?? (isLong ? availableParallelism() : 1);
         if (threads === 1) return here;

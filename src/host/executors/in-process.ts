@@ -9,8 +9,8 @@ import { throttled } from './throttled.js';
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
-  /** The number of simulated events in the last run, and the CPU time of all runs. */
-  readonly cost: { readonly lastEvents: number; readonly cpuMs: number };
+  /** The number of simulated events in the last run and in all runs, and the CPU time of all runs. */
+  readonly cost: { readonly lastEvents: number; readonly events: number; readonly cpuMs: number };
 }
 
 /** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
@@ -21,7 +21,7 @@ export function createInProcess(options: RunOptions): InProcess {
   let lastPoint: Job['point'] | undefined;
   let running: Job | undefined;
   let areRunsShort = false;
-  const cost = { lastEvents: 0, cpuMs: 0 };
+  const cost = { lastEvents: 0, events: 0, cpuMs: 0 };
   return {
     atOnce: 1,
     cost,
@@ -40,7 +40,8 @@ export function createInProcess(options: RunOptions): InProcess {
       running = job;
       try {
         const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
-        if (outcome.kind === 'finished') cost.lastEvents = outcome.summary.events;
+        cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
+        cost.events += cost.lastEvents;
         return outcome;
       } catch (error) {
         if (error === ABANDONED) return dropped(job);
