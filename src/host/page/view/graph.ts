@@ -7,9 +7,6 @@ import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/cha
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
-/** A small diagram is enlarged by at most this factor. */
-const SCALE_MAX = 1.6;
-
 export function createGraph() {
   const area = byId('graph');
   let diagram: Diagram | undefined;
@@ -25,7 +22,7 @@ export function createGraph() {
     const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
     const attributes = {
       viewBox: `0 0 ${width} ${height}`,
-      style: `max-width: ${SCALE_MAX * width}px`,
+      style: `max-width: calc(var(--scale-max) * ${width}px)`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };

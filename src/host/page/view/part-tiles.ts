@@ -4,11 +4,12 @@ import { capital, number, percent, seconds } from '../../../../reports/charts/te
 import { edgeName } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
 import type { EdgeMetrics, NodeMetrics, SystemMetrics } from '../../../analysis/results/system.js';
-import { rowTile, tile } from './tiles.js';
+import { tile, tiles } from './tiles.js';
 
 type Entry = readonly [title: string, value: string] | false;
 
-const ROWS_MAX = 8;
+/** The number of further metrics, such as a model's own measures, is limited to leave room for the parameters. */
+const ROWS_MAX = 3;
 
 export function partTiles(name: string, { system, rows, resources = [] }: Result): readonly HTMLElement[] {
   const edge = system?.edges.find((each) => edgeName(each) === name);
@@ -23,20 +24,14 @@ export function partTiles(name: string, { system, rows, resources = [] }: Result
         rejected_per_s > 0 && ['Rejected', `${number(rejected_per_s)}/s`],
       ]),
   ];
+  const known = entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value));
   // The rows of a client group also describe its edge, if the run did not trace calls.
-  const group = edge ? undefined : name.split(' → ')[0];
-  const isOfClients = rows.some(({ of, metric }) => of === group && metric === 'availability');
+  const client = edge ? [] : rows.filter(({ of }) => of === name.split(' → ')[0]);
+  if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client, []), ...known];
   const own = rows.filter(
-    ({ of, operation, quantile, measured, value }) =>
-      (isOfClients ? of === group : of === name && (node === undefined || measured !== undefined)) &&
-      operation === 'all' &&
-      value !== 0 &&
-      [undefined, 0.5, 0.99].includes(quantile),
+    ({ of, measured, value }) => of === name && (node === undefined || measured !== undefined) && value !== 0,
   );
-  return [
-    ...entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value)),
-    ...own.slice(0, ROWS_MAX).map((row) => rowTile(row)),
-  ];
+  return [...known, ...tiles(own, []).slice(0, ROWS_MAX)];
 }
 
 const commonEntries = ({ rate_per_s, p50, p99, failed, degraded }: SystemMetrics): readonly Entry[] =>

@@ -28,8 +28,7 @@ export function createResults() {
     show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s, 2);
-      // A preview is too short for most percentiles. It shows only the metrics that have a value.
-      rows = result.rows.filter(({ value }) => stage !== 'preview' || value !== null);
+      rows = result.rows;
       refill(byId('tiles'), tiles(rows, kept));
       if (stage === 'complete') ofFile = result.verdict;
       const differs = stage === 'refined' && result.verdict !== ofFile;

@@ -1,6 +1,6 @@
 /** Shows metrics in large type, with their intervals and the values kept for comparison. */
 
-import { capital } from '../../../../reports/charts/text.js';
+import { capital, quantity } from '../../../../reports/charts/text.js';
 import { measuredCell } from '../../../../reports/pages/metric-cells.js';
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
@@ -25,15 +25,21 @@ export function tiles(rows: readonly Row[], kept: readonly Row[]): readonly HTML
 export const tile = (title: string, value: string, ...more: readonly HTMLElement[]): HTMLElement =>
   html('div', { class: 'tile' }, html('small', {}, title), html('b', {}, value), ...more);
 
-export function rowTile(row: Row, kept?: Row): HTMLElement {
+function rowTile(row: Row, kept?: Row): HTMLElement {
   const { text, interval } = measuredCell(row);
   return tile(
     titleOf(row),
-    row.unit === '1/s' && row.value !== null ? `${text}/s` : text,
+    row.unit === '1/s' && row.value !== null ? `${text}/s` : (failedText(row) ?? text),
     ...(interval === undefined ? [] : [html('small', {}, interval)]),
     ...(kept ? [keptLine(kept)] : []),
   );
 }
+
+/** A percentile has no value if it falls on an operation that failed or timed out. */
+const failedText = ({ quantile, missing }: Row): string | undefined =>
+  quantile !== undefined && (missing === 'failed' || missing === 'timeout')
+    ? `> ${quantity(1 - quantile, 'ratio')} fail`
+    : undefined;
 
 function keptLine(row: Row): HTMLElement {
   const { text, interval } = measuredCell(row);
@@ -43,9 +49,15 @@ function keptLine(row: Row): HTMLElement {
 /** Selects the clients' throughput, availability and latency. Without clients, selects the first metrics of any kind. */
 function mainRows(rows: readonly Row[]): readonly Row[] {
   const whole = rows.filter(
-    ({ operation, quantile }) => operation === 'all' && [undefined, 0.5, 0.99].includes(quantile),
+    ({ operation, quantile, missing }) =>
+      operation === 'all' &&
+      [undefined, 0.5, 0.99].includes(quantile) &&
+      missing !== 'too few' &&
+      missing !== 'too short',
   );
-  const clients = whole.filter(({ metric }) => metric === 'availability').map(({ of }) => of);
+  const clients = rows
+    .filter(({ metric, operation }) => metric === 'availability' && operation === 'all')
+    .map(({ of }) => of);
   if (clients.length === 0) return whole.slice(0, TILES_MAX);
   return clients
     .slice(0, CLIENTS_MAX)

@@ -7,6 +7,8 @@ import { byId, html, refill, svg } from '../dom.js';
 const FRAMES = 100;
 const FRAME_MS = 100;
 const TICKS_MAX = 6;
+/** A fault without a duration is drawn with this share of the timeline's width. */
+const BAND_MIN = 0.005;
 
 /** @param moved called with the selected time in seconds, or with `undefined` for the whole run */
 export function createTimeline(moved: (time_s: number | undefined) => void) {
@@ -17,7 +19,7 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
   function select(time_s: number | undefined): void {
     input.valueAsNumber = time_s ?? Number(input.max) / 2;
     input.ariaValueText = time_s === undefined ? 'whole run' : seconds(now());
-    byId('now').textContent = time_s === undefined ? '' : seconds(now());
+    byId('now').textContent = time_s === undefined ? 'Drag to a moment' : seconds(now());
     byId('fault-start').textContent = seconds(now());
     byId('whole').ariaPressed = String(time_s === undefined);
     moved(time_s);
@@ -90,7 +92,9 @@ function sketch({ throughputOverTime, detail: { duration_s, faults } }: ReportDa
       'shape-rendering': 'crispEdges',
       'aria-hidden': 'true',
     },
-    ...faults.map(({ from_s, to_s }) => bar('band', from_s, to_s, 0, top)),
+    ...faults.map(({ from_s, to_s }) =>
+      bar('band', from_s, Math.max(to_s, from_s + BAND_MIN * duration_s), 0, top),
+    ),
     ...times.flatMap((from, i) => {
       const { ok, all } = windows.get(from)!;
       const to = times[i + 1] ?? duration_s;
