@@ -142,7 +142,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     ['#answer { height: 900px }', /#time is off the screen/],
     ['#graph > svg { scale: 2 }', /is outside the diagram/],
     ['#graph text { font-size: 30px }', /overlaps/],
-    ['#graph { max-height: 100px }', /lead is larger than the diagram/],
+    ['#graph { max-height: 100px !important }', /lead is larger than the diagram/],
     ['#report { width: 2000px }', /too wide/],
   ])('control: the style %s is detected', async (content, problem) => {
     const style = await page.addStyleTag({ content });

@@ -7,6 +7,9 @@ import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/cha
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
+/** Room around the scene, for stacked replicas and the outline of the selection. */
+const MARGIN = 4;
+
 export function createGraph() {
   const area = byId('graph');
   let diagram: Diagram | undefined;
@@ -21,7 +24,7 @@ export function createGraph() {
     const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
     const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
     const attributes = {
-      viewBox: `0 0 ${width} ${height}`,
+      viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
       style: `max-width: calc(var(--scale-max) * ${width}px)`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
