@@ -42,7 +42,10 @@ const PHRASES: Readonly<Record<string, (parts: Parts) => string>> = {
 /**
  * A target such as `leader(db)` is a different node in each run. The node is therefore named only if `oneRun` is true.
  */
-export function faultText({ text, kind, nodes }: Fault, oneRun: boolean): string {
+export function faultText(
+  { text, kind, nodes }: Pick<Fault, 'text' | 'kind' | 'nodes'>,
+  oneRun: boolean,
+): string {
   const [, printed = '', by, options = ''] = PRINTED.exec(text) ?? [];
   const target = printed.replace(/^isolate\((.*)\)$/, '$1');
   const phrase = PHRASES[kind];

@@ -1,7 +1,7 @@
 /** The sections of a page that show a system, or several variants of it. */
 
 import { firstToFail } from '../../src/analysis/results/first-to-fail.js';
-import type { ReportData } from '../../src/analysis/results/result.js';
+import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import type { System, TimelineEvent } from '../../src/analysis/results/system.js';
 import { settingsText, varyingParameters } from '../charts/sweep-variants.js';
@@ -12,18 +12,21 @@ import { edgeTable, nodeTable, resourceTable } from './system-tables.js';
 
 const TIMELINE_MAX = 40;
 
-const followed = (name: string, system: System | undefined): Variant[] => (system ? [{ name, system }] : []);
+/** The traced run may miss a bound that all runs together meet. Its diagram then blames nothing. */
+function followed(name: string, { system, verdict }: Pick<Result, 'system' | 'verdict'>): Variant[] {
+  if (system?.diagram === undefined || verdict === 'fail') return system ? [{ name, system }] : [];
+  const { failure: _, ...diagram } = system.diagram;
+  return [{ name, system: { ...system, diagram } }];
+}
 
-export const variantsOfRun = ({ result }: ReportData) => followed('', result.system);
+export const variantsOfRun = ({ result }: ReportData) => followed('', result);
 export const variantsOfComparison = ({ a, b }: ComparisonResult) => [
-  ...followed(`A (${a.name})`, a.system),
-  ...followed(`B (${b.name})`, b.system),
+  ...followed(`A (${a.name})`, a),
+  ...followed(`B (${b.name})`, b),
 ];
 export const variantsOfSweep = (result: SweepResult) =>
-  result.points.flatMap(({ at, system }) =>
-    system
-      ? followed(settingsText(result, varyingParameters(result), at, true) || result.scenario, system)
-      : [],
+  result.points.flatMap((point) =>
+    followed(settingsText(result, varyingParameters(result), point.at, true) || result.scenario, point),
   );
 
 const picture = ({ system = [] }: Drawn, name: string): Block[] =>

@@ -1,5 +1,4 @@
 /** Collects the data of the system diagram from one run. */
-import { edgeName } from '../analysis/format.js';
 import { quantileOf } from '../analysis/metrics/histogram.js';
 import {
   type Metrics,
@@ -11,26 +10,19 @@ import {
 } from '../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../analysis/metrics/resource.js';
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
-import { firstToFail } from '../analysis/results/first-to-fail.js';
-import type { EdgeMetrics, System } from '../analysis/results/system.js';
-import { isIdle, type RunRecord } from '../analysis/run-record.js';
-import type { Verdict } from '../analysis/verdict.js';
+import type { EdgeMetrics } from '../analysis/results/system.js';
+import { isIdle } from '../analysis/run-record.js';
 import { sumOf } from '../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../kernel/time.js';
-import { groupOf } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Load } from '../sim/spans/loads.js';
 import { ratio } from '../sim/spans/series.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
+import { blame, type Evidence } from './blame.js';
 import type { Models } from './simulate.js';
 
-interface Run {
-  readonly record: RunRecord;
+interface Run extends Evidence {
   readonly metrics: Metrics;
-  /** The results of the scenario's expectations, in order. */
-  readonly expectations: readonly { readonly verdict: Verdict }[];
-  /** Without span tracing, the only edges are those from the clients to their targets. */
-  readonly system: System | undefined;
   /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
   readonly loads?: readonly Load[] | undefined;
   /** The faults that reruns have shown to be the cause. */
@@ -52,7 +44,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const edges =
     system?.edges.map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD)) ??
     scenario.clients.map((client) => clientEdge(client, metrics));
-  const failure = failureOf(scenario, run, edges);
+  const failure = blame(scenario, run, edges);
   return {
     step_s: metrics.step / SECOND,
     groups: [
@@ -67,7 +59,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     faults: record.faults
       .filter((fault) => !isIdle(fault) && fault.notReached !== true)
       .map(({ kind, text, nodes, from, to }) => ({
-        ...{ kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
+        ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
         isCause: causes.includes(text),
       })),
     ...(failure && { failure }),
@@ -134,31 +126,4 @@ function clientEdge({ name, target }: ClientGroup, metrics: Metrics): DiagramEdg
     retryRates_per_s: [],
     failures: rounded(windows.map(failed)),
   };
-}
-
-function failureOf(
-  scenario: Scenario,
-  { expectations, system }: Run,
-  edges: readonly DiagramEdge[],
-): Diagram['failure'] {
-  const index = expectations.findIndex(({ verdict }) => verdict === 'fail');
-  const failed = scenario.expect[index];
-  if (failed === undefined) return undefined;
-  const expectation = failed.text;
-  const subject = groupOf(failed);
-  // Saturation explains a missed bound, but not a violated guarantee such as linearizability.
-  const isBound = failed.kind === 'bound' || failed.kind === 'measured';
-  const first = isBound ? firstToFail(system?.timeline ?? []) : undefined;
-  if (
-    first?.kind === 'full' ||
-    first?.kind === 'backlog' ||
-    first?.kind === 'failing' ||
-    first?.kind === 'breaker'
-  )
-    return { expectation, at: first.at, evidence: first.kind, time_s: first.time_s };
-  const tail = system?.paths.find(({ client, among }) => client === subject && among === 'slowest')?.hops[0];
-  if (isBound && tail !== undefined) return { expectation, at: tail.at, evidence: 'tail', time_s: 0 };
-  const calls =
-    scenario.clients.some(({ name }) => name === subject) && edges.find(({ from }) => from === subject);
-  return { expectation, at: calls ? edgeName(calls) : subject, evidence: 'subject', time_s: 0 };
 }

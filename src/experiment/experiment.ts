@@ -153,7 +153,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
       const diagram = diagramOf(scenario, models, {
         ...{ record, metrics: metricsOfRun(scenario, record), expectations: result.expectations },
-        ...{ system, loads: again.loads, causes: result.cause?.faults },
+        ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
       });
       return { result, report: { ...report, diagram }, record, traces };
     },

@@ -99,9 +99,15 @@ export function runOne(
   const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const run = evaluate(scenario, models, record, options);
   if (withFocus === undefined) return run;
-  const { metrics, evaluations: expectations } = run.summary;
-  const system = withFocus(focusOf(scenario, expectations, record));
-  const diagram = diagramOf(scenario, models, { record, metrics, expectations, system });
+  const { metrics, evaluations } = run.summary;
+  const system = withFocus(focusOf(scenario, evaluations, record));
+  const diagram = diagramOf(scenario, models, {
+    record,
+    metrics,
+    expectations: evaluations,
+    evaluations,
+    system,
+  });
   return { ...run, system: { ...system, diagram } };
 }
 

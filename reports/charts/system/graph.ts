@@ -6,8 +6,9 @@ import { frame } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
 import { FAILING, INK } from '../theme.js';
+import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
-import type { Box } from './layout.js';
+import { PAGE_WIDTH } from './layout.js';
 import { type SceneEdge, type SceneNode, sceneOf } from './scene.js';
 
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
@@ -16,7 +17,7 @@ const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
 /** Encodings whose fields hold pixels, colours and paths, without scales. */
 const pixels = (field: string): Spec => ({ field, type: 'quantitative', scale: null, axis: null });
 const literal = (field: string): Spec => ({ field, type: 'nominal', scale: null });
-const AT = { x: pixels('x'), y: pixels('y') };
+const AT = { x: { field: 'x' }, y: pixels('y') };
 const PAINT = {
   fill: literal('fill'),
   stroke: literal('stroke'),
@@ -26,6 +27,8 @@ const PAINT = {
 /** @param name the name of the variant, or an empty string for a single run */
 export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
   const { width, height, title, nodes, edges } = sceneOf(diagram);
+  const margin = Math.max(0, Math.floor((PAGE_WIDTH - width) / 2));
+  const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
   const styles = groupedBy(
     [...nodes, ...edges].flatMap(({ texts }) => texts),
     ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
@@ -57,8 +60,20 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
   ];
   return frame(
     source,
-    { title: name === '' ? title : `${name}: ${title}`, subtitle: [] },
-    { width, height, view: { stroke: null }, layer },
+    {
+      title: name === '' ? title : `${name}: ${title}`,
+      subtitle: [isSteady ? false : 'Rates and utilisation are means over the whole run.'],
+    },
+    // A narrow diagram is centred under the title.
+    {
+      width: width + 2 * margin,
+      height,
+      encoding: {
+        x: { ...pixels('x'), scale: { domain: [-margin, width + margin], nice: false, zero: false } },
+      },
+      view: { stroke: null },
+      layer,
+    },
   );
 }
 

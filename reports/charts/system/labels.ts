@@ -6,7 +6,8 @@ import type {
   DiagramGroup,
 } from '../../../src/analysis/results/diagram.js';
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
-import { capital, listed, number, percent, seconds } from '../text.js';
+import { number, percent, seconds } from '../text.js';
+import { textWidth } from '../theme.js';
 
 /** `fault` marks injected faults and errors. `cause` marks what made an expectation fail. */
 export type Tone = 'ink' | 'soft' | 'fault' | 'cause';
@@ -66,7 +67,14 @@ export const wholePercent = (share: number): string =>
 /** What a fault did to a node. Other kinds of faults are shown by their name. */
 const HAPPENED: Readonly<Record<string, string>> = {
   crash: 'crashed',
+  restart: 'restarted',
   pause: 'paused',
+  hold: 'cut off',
+  delay: 'delayed',
+  degrade: 'links degraded',
+  clock: 'clock wrong',
+  disk: 'disk faulty',
+  request: 'got a command',
   partition: 'cut off',
   slow: 'slowed',
   fail: 'failing',
@@ -85,51 +93,30 @@ export function faultLine(group: DiagramGroup, fault: DiagramFault): string {
   return `${part}${HAPPENED[fault.kind] ?? `${fault.kind} fault`} at ${seconds(fault.from_s, 1)}`;
 }
 
-/** The finding: what made an expectation fail, or else which resource is the busiest. */
-export function titleOf({ failure, groups, edges }: Diagram): string {
-  if (failure !== undefined) return `${failure.expectation} fails: ${failure.at}`;
-  const loads = groups.flatMap((group) => {
-    const { busiest } = loadOf(group, undefined);
-    return busiest === undefined ? [] : { group, ...busiest };
-  });
-  const most = greatest(loads, ({ utilisation }) => utilisation);
-  return most === undefined
-    ? capital(listed(edges.map(({ to }) => to)))
-    : `${most.group.name} is the busiest component`;
+/** What happened at the group that made an expectation fail, if the timeline tells. */
+export function causeLine({ failure }: Diagram, { name }: DiagramGroup): string | undefined {
+  if (failure?.at !== name) return undefined;
+  const when = seconds(failure.time_s, 1);
+  if (failure.evidence === 'full') return `saturated at ${when}`;
+  return failure.evidence === 'backlog' ? `backlog from ${when}` : undefined;
 }
 
 /** At most three digits: `0.25`, `41.2`, `980`, `12.5k`, `1.2M`. */
-function compact(value: number): string {
+export function compact(value: number): string {
   if (value >= 999.5) return value >= 999_500 ? `${number(value / 1e6)}M` : `${number(value / 1e3)}k`;
   return number(Number(value.toPrecision(value < 100 ? 2 : 3)));
 }
 
-function time(ms: number): string {
+export function time(ms: number): string {
   if (ms >= 999.5) return `${compact(ms / 1000)} s`;
   return ms < 0.1 ? `${compact(Math.round(ms * 1000))} µs` : `${compact(ms)} ms`;
 }
 
-/** Characters by their width in DejaVu Sans, in em, rounded up. All others are at most 1 em wide. */
-const WIDTHS: readonly (readonly [RegExp, number])[] = [
-  [/[ijlI .,·:/'J]/, 0.33],
-  [/[ftr()-]/, 0.41],
-  [/[csz_]/, 0.55],
-  [/[a-ln-vx-z0-9µ]/, 0.64],
-  [/[A-LN-VX-Z]/, 0.79],
-  [/[w×+<>]/, 0.84],
-];
-
-/** The width of a text in pixels. */
-export const widthOf = (text: string, size: number, isBold = false): number =>
-  size *
-  (isBold ? 1.13 : 1) *
-  sumOf([...text], (char) => WIDTHS.find(([chars]) => chars.test(char))?.[1] ?? 1);
-
 /** Cuts out the middle of a text that is wider than `room`, because names usually differ at their ends. */
-export function fitted(text: string, room: number, size: number, isBold = false): string {
+export function fitted(text: string, room: number, size: number, weight?: 'bold'): string {
   const chars = [...text];
   let cut = text;
-  for (let kept = chars.length - 1; kept > 1 && widthOf(cut, size, isBold) > room; kept--)
+  for (let kept = chars.length - 1; kept > 1 && textWidth(cut, size, weight) > room; kept--)
     cut = `${chars.slice(0, Math.ceil(kept / 2)).join('')}…${chars.slice(-Math.floor(kept / 2)).join('')}`;
   return cut;
 }

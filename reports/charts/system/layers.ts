@@ -1,5 +1,6 @@
 /** Assigns the nodes of a graph to layers, and gives each arrow a lane in every layer that it crosses. */
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { ranked } from './ranks.js';
 
 /** The room that something takes on both sides of its position in a layer, and in the direction of the arrows. */
 interface Extent {
@@ -33,7 +34,9 @@ export interface Link {
 export const APART = 16;
 const LANE: Extent = { before: 0, after: 0, depth: 0 };
 
-const breadth = ({ before, after }: Extent) => before + after + APART;
+/** The least width of a layer. */
+export const breadthOf = (layer: readonly Extent[]): number =>
+  sumOf(layer, ({ before, after }) => before + after + APART) - APART;
 
 /**
  * Nodes of rank `r` are in layer `2r`, and labels are in the odd layers. `chains` has the links of each edge.
@@ -46,14 +49,14 @@ export function layersOf(shape: Shape, limit: number) {
     sequence.indexOf(from) < sequence.indexOf(to) ? { from, to } : { from: to, to: from },
   );
   const ranks = ranked(
-    shape,
-    sequence,
+    shape.nodes.map((node) => breadthOf([node]) + APART),
     arcs.filter(({ from, to }) => from !== to),
-    limit,
+    APART,
+    limit + APART,
   );
   const layers = Array.from({ length: 2 * Math.max(0, ...ranks) + 1 }, (): Slot[] => []);
-  const add = (extent: Extent, layer: number, node?: number) => {
-    const slot: Slot = { ...extent, node, layer, up: [], down: [], at: 0 };
+  const add = ({ before, after, depth }: Extent, layer: number, node?: number) => {
+    const slot: Slot = { before, after, depth, node, layer, up: [], down: [], at: 0 };
     layers[layer]!.push(slot);
     return slot;
   };
@@ -64,7 +67,7 @@ export function layersOf(shape: Shape, limit: number) {
   for (const i of [...arcs.keys()].filter((each) => span(each) > 0).sort((a, b) => span(a) - span(b))) {
     const [top, bottom] = [ofNode[arcs[i]!.from]!, ofNode[arcs[i]!.to]!];
     const choices = Array.from({ length: span(i) }, (_, n) => bottom.layer - 1 - 2 * n);
-    const labelled = greatest(choices, (layer) => -Math.max(sumOf(layers[layer]!, breadth), 420));
+    const labelled = greatest(choices, (layer) => -Math.max(breadthOf(layers[layer]!), 500));
     for (let upper = top; upper !== bottom; ) {
       const layer = upper.layer + 1;
       const lower =
@@ -74,7 +77,7 @@ export function layersOf(shape: Shape, limit: number) {
       upper = lower;
     }
   }
-  return { ranks, layers, chains };
+  return { layers, chains };
 }
 
 /** Sorts the nodes so that callers come before callees. Only an edge that closes a cycle points backwards. */
@@ -89,39 +92,4 @@ function sorted({ nodes, edges }: Shape): readonly number[] {
   };
   for (const node of nodes.keys()) visit(node);
   return finished.reverse();
-}
-
-type Arcs = readonly { readonly from: number; readonly to: number }[];
-
-/** Fills one rank after the other, as Coffman and Graham (1972) do. Nodes with long chains of callees go first. */
-function ranked({ nodes }: Shape, sequence: readonly number[], arcs: Arcs, limit: number): readonly number[] {
-  const callers = nodes.map((_, i) => arcs.filter(({ to }) => to === i).map(({ from }) => from));
-  const callees = nodes.map((_, i) => arcs.filter(({ from }) => from === i).map(({ to }) => to));
-  const heights = nodes.map(() => 0);
-  for (const node of sequence.toReversed())
-    heights[node] = Math.max(0, ...callees[node]!.map((to) => heights[to]! + 1));
-  const ranks = nodes.map(() => Infinity);
-  const widthOf = (rank: number) =>
-    sumOf([...nodes.keys()], (i) => (ranks[i] === rank ? breadth(nodes[i]!) : 0)) +
-    APART * (arcs.filter(({ from, to }) => ranks[from]! < rank && ranks[to]! > rank).length - 1);
-  for (let rank = 0; ranks.includes(Infinity); rank++) {
-    const urgency = (node: number) =>
-      heights[node]! + callers[node]!.length / 2 + Number(callees[node]!.length === 0);
-    const ready = sequence
-      .filter((node) => ranks[node] === Infinity && callers[node]!.every((from) => ranks[from]! < rank))
-      .sort((a, b) => urgency(b) - urgency(a));
-    for (const [i, node] of ready.entries()) {
-      ranks[node] = rank;
-      if (i > 1 && widthOf(rank) > limit) ranks[node] = Infinity;
-    }
-  }
-  // A node with more callees than callers moves towards its callees, which shortens the arrows.
-  for (const node of sequence.toReversed()) {
-    if (callees[node]!.length <= callers[node]!.length) continue;
-    const rank = ranks[node]!;
-    ranks[node] = Math.min(...callees[node]!.map((to) => ranks[to]!)) - 1;
-    if (widthOf(ranks[node]) > limit) ranks[node] = rank;
-  }
-  const used = [...new Set(ranks)].sort((a, b) => a - b);
-  return ranks.map((rank) => used.indexOf(rank));
 }

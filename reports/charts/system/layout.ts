@@ -5,197 +5,62 @@
  * in the empty gaps between layers. Arrows, boxes and labels therefore cannot overlap.
  */
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
-import { type Link, layersOf, type Shape, type Slot } from './layers.js';
-import { order, place, spread } from './placement.js';
+import { CHART_WIDTH, PADDING } from '../theme.js';
+import { folded } from './folding.js';
+import type { Graph, Layout } from './geometry.js';
+import { breadthOf, layersOf } from './layers.js';
+import { order, place } from './placement.js';
+import { routed, shapeOf } from './routes.js';
 
-/** A position in pixels, measured from the top left corner. */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
+/** The room for the diagram in a chart of the usual width, in pixels. */
+export const PAGE_WIDTH = CHART_WIDTH - 2 * PADDING;
+/** The limits on the width of a layer that are tried in each direction, in pixels. */
+const LIMITS = { down: [Infinity, 1250, 1020, 850, 680, 520, 360], right: [Infinity, 800, 600, 420] };
+
+interface Candidate {
+  readonly layout: Layout;
+  /** A factor of at least 1 that grows with crossings and detours. */
+  readonly clutter: number;
 }
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** A rectangle; `x` and `y` are its top left corner. */
-export interface Box extends Point, Size {}
-
-/** `from` and `to` are indices of nodes. */
-export interface Graph {
-  readonly nodes: readonly Size[];
-  readonly edges: readonly { readonly from: number; readonly to: number; readonly label: Size }[];
-}
-
-export interface Route {
-  /** A chain of cubic Bézier curves: the start, then three points for each curve. It ends at the base of the arrowhead. */
-  readonly points: readonly Point[];
-  readonly tip: Point;
-  readonly label: Box;
-}
-
-export interface Layout extends Size {
-  readonly direction: 'down' | 'right';
-  readonly nodes: readonly Box[];
-  readonly edges: readonly Route[];
-}
-
-/** The width of a design document's text, in pixels. */
-const PAGE_WIDTH = 700;
-const MARGIN = 4;
-const ARROW = 8;
-/** The distance between a label and its arrow, and how far an arrow from a node to itself sticks out. */
-const BESIDE = 6;
-const LOOP = 22;
-/** The limits on the width of a layer that are tried, in pixels. */
-const LIMITS = [Infinity, 1400, 1100, 900, 780, 690, 540, 380];
 
 /**
- * Tries both directions and several widths, and returns the layout that can be shown largest.
+ * Tries both directions and several widths, and returns the layout that is the best compromise between size and clutter.
  *
  * @param aspect the width of the available area divided by its height; by default the area is a page of a document
  */
 export function layoutOf(graph: Graph, aspect?: number): Layout {
-  const cost = ({ width, height }: Size) =>
-    aspect === undefined
-      ? (height + 250) * (Math.max(width, PAGE_WIDTH) / PAGE_WIDTH) ** 3
-      : Math.max(width, height * aspect);
-  const candidates = (['right', 'down'] as const).flatMap((direction) => {
-    const shape = shapeOf(graph, direction);
-    const distinct = new Map(
-      LIMITS.map((limit) => layersOf(shape, limit)).map((each) => [String(each.ranks), each]),
-    );
-    return [...distinct.values()].map(({ layers, chains }) => {
-      const crossings = order(layers);
-      place(layers);
-      const layout = routed(graph, direction, layers, chains);
-      return { layout, cost: cost(layout) * (1 + (0.4 * crossings) / (graph.edges.length + 4)) };
-    });
+  const folds = [1, 2].flatMap((count) => {
+    const fold = folded(graph, count);
+    if (fold === undefined) return [];
+    // A fold must save much space, because a straight chain is easier to read.
+    return candidates(fold.graph, 'down').map(({ layout, clutter }) => ({
+      layout: fold.unfold(layout),
+      clutter: 1.12 * clutter,
+    }));
   });
-  return greatest(candidates, (each) => -each.cost)!.layout;
-}
-
-/** Measures a size across the layers' direction of flow and along it. */
-const turned = ({ width, height }: Size, direction: Layout['direction']) =>
-  direction === 'down' ? { across: width, along: height } : { across: height, along: width };
-
-function shapeOf({ nodes, edges }: Graph, direction: Layout['direction']): Shape {
-  return {
-    nodes: nodes.map((size, i) => {
-      const { across, along } = turned(size, direction);
-      const loop = edges.find(({ from, to }) => from === i && to === i);
-      const label = loop && turned(loop.label, direction);
-      return {
-        before: across / 2,
-        after: across / 2 + (label ? LOOP + BESIDE + label.across : 0),
-        depth: Math.max(along, label?.along ?? 0),
-      };
-    }),
-    edges: edges.map(({ from, to, label }) => {
-      const { across, along } = turned(label, direction);
-      // A label stands to the right of a vertical arrow, and above a horizontal one.
-      const [before, after] = direction === 'down' ? [0, BESIDE + across] : [BESIDE + across, 0];
-      return { from, to, label: { before, after, depth: along } };
-    }),
+  const cost = ({ layout: { width, height }, clutter }: Candidate) => {
+    if (aspect !== undefined) return clutter * Math.max(width, height * aspect, 600);
+    const excess = Math.max(1, width / PAGE_WIDTH);
+    // A wide picture is scaled down on a page. That is accepted more readily for large systems.
+    return clutter * (height + 250) * excess * excess * (graph.nodes.length > 16 ? 1 : excess * excess);
   };
+  const all = [...candidates(graph, 'right'), ...candidates(graph, 'down'), ...folds];
+  return greatest(all, (each) => -cost(each))!.layout;
 }
 
-/** Converts the positions within the layers to pixels, and draws the arrows. */
-function routed(
-  graph: Graph,
-  direction: Layout['direction'],
-  layers: readonly (readonly Slot[])[],
-  chains: readonly (readonly Link[])[],
-): Layout {
-  const slots = layers.flat();
-  const ofNode = graph.nodes.map((_, i) => slots.find(({ node }) => node === i)!);
-  const sizeOf = (node: number) => turned(graph.nodes[node]!, direction);
-  const [exits, entries] = [new Map<Link, number>(), new Map<Link, number>()];
-  for (const slot of slots) {
-    const reach = slot.node === undefined ? 0 : sizeOf(slot.node).across / 2 - 14;
-    connect(slot, reach, slot.down, 'lower', exits);
-    connect(slot, reach, slot.up, 'upper', entries);
+function candidates(graph: Graph, direction: Layout['direction']): readonly Candidate[] {
+  const shape = shapeOf(graph, direction);
+  const found: Candidate[] = [];
+  let widest = Infinity;
+  for (const limit of LIMITS[direction]) {
+    if (limit > widest) continue;
+    const { layers, chains } = layersOf(shape, limit);
+    widest = Math.max(...layers.filter((_, i) => i % 2 === 0).map(breadthOf));
+    const crossings = order(layers);
+    place(layers, chains);
+    const skipped = sumOf(chains, ({ length }) => Math.max(0, length / 2 - 1));
+    const clutter = 1 + (0.6 * crossings + 0.5 * skipped) / (graph.edges.length + 4);
+    found.push({ layout: routed(graph, direction, layers, chains), clutter });
   }
-  const depths = layers.map((layer) => Math.max(0, ...layer.map(({ depth }) => depth)));
-  const gaps = layers.map((layer) => {
-    const shifts = layer.flatMap(({ down }) =>
-      down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
-    );
-    return shifts.length === 0
-      ? 0
-      : ARROW + Math.round(Math.min(64, 3 + 2.2 * Math.sqrt(Math.max(...shifts))));
-  });
-  const starts = layers.map((_, i) => MARGIN + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
-  const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN;
-  const point = (across: number, along: number): Point =>
-    direction === 'down' ? { x: across - least, y: along } : { x: along, y: across - least };
-  const nodes = ofNode.map(({ at, before, layer }, i) => ({
-    ...point(at - before, starts[layer]!),
-    ...graph.nodes[i]!,
-  }));
-
-  const loop = (node: number, label: Size): Route => {
-    const { at, before, layer } = ofNode[node]!;
-    const [side, middle] = [at + before, starts[layer]! + sizeOf(node).along / 2];
-    const [out, back, far] = [middle - 11, middle + 11, side + LOOP + 4];
-    const along = Math.max(starts[layer]!, middle - turned(label, direction).along / 2);
-    return {
-      points: [point(side, out), point(far, out), point(far, back), point(side + ARROW, back)],
-      tip: point(side, back),
-      label: { ...point(side + LOOP + BESIDE, along), ...label },
-    };
-  };
-  const edges = graph.edges.map(({ from, to, label }, i): Route => {
-    if (from === to) return loop(from, label);
-    const chain = chains[i]!;
-    const [first, last] = [chain[0]!, chain.at(-1)!];
-    const isReversed = first.upper.node !== from;
-    const top = starts[first.upper.layer]! + sizeOf(first.upper.node!).along;
-    const points = [point(exits.get(first)!, top + (isReversed ? ARROW : 0))];
-    for (const link of chain) {
-      const { layer } = link.upper;
-      const [a, b] = [exits.get(link)!, entries.get(link)!];
-      const start = starts[layer]! + depths[layer]! + (link === first && isReversed ? ARROW : 0);
-      const end = starts[layer + 1]! - (link === last && !isReversed ? ARROW : 0);
-      const middle = (start + end) / 2;
-      points.push(
-        points.at(-1)!,
-        point(a, start),
-        point(a, start),
-        point(a, middle),
-        point(b, middle),
-        point(b, end),
-      );
-    }
-    const slot = chain.find(({ lower }) => lower.depth > 0)!.lower;
-    const across = slot.before > 0 ? slot.at - slot.before : slot.at + BESIDE;
-    return {
-      points: isReversed ? points.reverse() : points,
-      tip: isReversed ? point(exits.get(first)!, top) : point(entries.get(last)!, starts[last.lower.layer]!),
-      label: { ...point(across, starts[slot.layer]!), ...label },
-    };
-  });
-  const most = Math.max(...slots.map(({ at, after }) => at + after)) + MARGIN;
-  const corner = slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN);
-  return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges };
-}
-
-/** Chooses where arrows meet one side of a slot: at most `reach` from its centre, and as straight as possible. */
-function connect(
-  { at }: Slot,
-  reach: number,
-  links: readonly Link[],
-  other: keyof Link,
-  ports: Map<Link, number>,
-): void {
-  const sorted = links.toSorted((a, b) => a[other].at - b[other].at);
-  const apart = Math.min(12, (2 * reach) / Math.max(1, links.length - 1));
-  const wishes = sorted.map((link, i) => {
-    const [low, high] = [at - reach + i * apart, at + reach - (links.length - 1 - i) * apart];
-    const far = link[other].at;
-    const wish = Math.abs(far - at) <= reach ? far : at + (Math.sign(far - at) * reach) / 2;
-    return { wish: Math.min(high, Math.max(low, wish)), weight: 1, apart };
-  });
-  for (const [i, port] of spread(wishes).entries()) ports.set(sorted[i]!, port);
+  return found;
 }

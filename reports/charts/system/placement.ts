@@ -1,9 +1,11 @@
 /** Orders the slots of each layer so that few arrows cross, and positions them so that arrows are short and straight. */
 import { sumOf } from '../../../src/kernel/collect.js';
-import { APART, type Slot } from './layers.js';
+import { APART, breadthOf, type Link, type Slot } from './layers.js';
 
 const SWEEPS = 12;
-const ROUNDS = 40;
+const ROUNDS = 30;
+/** How far slots may stand outside the widest layer on each side, in pixels. */
+const SLACK = 16;
 
 /** Sorts the layers in place by the barycentre heuristic, and returns the number of crossings. */
 export function order(layers: Slot[][]): number {
@@ -38,36 +40,64 @@ const below = ({ down }: Slot) => down.map(({ lower }) => lower);
 
 function crossingsBelow(layer: readonly Slot[]): number {
   const links = layer.flatMap(({ down }) => down);
-  return sumOf(links, (a) => sumOf(links, (b) => Number(a.upper.at < b.upper.at && a.lower.at > b.lower.at)));
+  let crossings = 0;
+  for (const a of links)
+    for (const b of links) if (a.upper.at < b.upper.at && a.lower.at > b.lower.at) crossings++;
+  return crossings;
 }
 
-/** Moves each slot towards its neighbours, without making the picture wider than its widest layer needs. */
-export function place(layers: readonly (readonly Slot[])[]): void {
-  const breadthOf = (layer: readonly Slot[]) =>
-    sumOf(layer, ({ before, after }) => before + after + APART) - APART;
-  const half = Math.max(...layers.map(breadthOf)) / 2 + 20;
+/** Moves each slot towards its neighbours, without making the picture much wider than its widest layer. */
+export function place(layers: readonly (readonly Slot[])[], chains: readonly (readonly Link[])[]): void {
+  const half = Math.max(...layers.map(breadthOf)) / 2 + SLACK;
   for (let round = 0; round <= ROUNDS; round++)
     for (const layer of round % 2 === 0 ? layers : layers.toReversed()) {
-      let [used, left] = [0, breadthOf(layer)];
-      const wishes = layer.map((slot, i) => {
-        // Near neighbours pull hardest in the later rounds, so that slight bends become straight lines.
-        const pulls = (round === 0 ? [] : [...above(slot), ...below(slot)]).map(({ at, node }) => ({
-          at,
-          weight:
-            (node === undefined && slot.node === undefined ? 3 : 1) /
-            (round < ROUNDS / 2 ? 1 : Math.abs(at - slot.at) + 2),
-        }));
-        const weight = sumOf(pulls, (pull) => pull.weight);
-        const wish = weight === 0 ? 0 : sumOf(pulls, (pull) => pull.at * pull.weight) / weight;
-        const range = { low: used + slot.before - half, high: half - left + slot.before };
-        used += slot.before + slot.after + APART;
-        left -= slot.before + slot.after + APART;
-        const apart = (layer[i - 1]?.after ?? 0) + APART + slot.before;
-        return { wish, weight: weight || 0.001, apart, ...range };
+      let previous = 0;
+      const wishes = layer.map((slot) => {
+        let [sum, weight] = [0, 1e-6];
+        for (const link of round === 0 ? [] : [...slot.up, ...slot.down]) {
+          const { at } = link.upper === slot ? link.lower : link.upper;
+          // Near neighbours pull hardest in the later rounds, so that slight bends become straight lines.
+          const pull = stiffnessOf(link) / (round < ROUNDS / 2 ? 1 : Math.abs(at - slot.at) + 1);
+          sum += pull * at;
+          weight += pull;
+        }
+        const apart = previous + APART + slot.before;
+        previous = slot.after;
+        return { wish: sum / weight, weight, apart };
       });
-      for (const [i, at] of spread(wishes).entries())
-        layer[i]!.at = Math.min(wishes[i]!.high, Math.max(wishes[i]!.low, at));
+      let [low, high] = [-half, half - breadthOf(layer)];
+      for (const [i, at] of spread(wishes).entries()) {
+        const slot = layer[i]!;
+        slot.at = slot.before + Math.min(high, Math.max(low, at - slot.before));
+        low += slot.before + slot.after + APART;
+        high += slot.before + slot.after + APART;
+      }
     }
+  for (const chain of [...chains, ...chains.toReversed(), ...chains]) straighten(chain, layers, half);
+}
+
+/** An arrow bends where it fans out or in, and rarely between two of its own lanes. */
+const stiffnessOf = ({ upper, lower }: Link) =>
+  upper.node === undefined && lower.node === undefined ? 4 : 1 / Math.max(upper.down.length, lower.up.length);
+
+/** Aligns as many consecutive lanes of an arrow as there is room for, beginning at its lower end. */
+function straighten(chain: readonly Link[], layers: readonly (readonly Slot[])[], half: number): void {
+  const lanes = chain.slice(1).map(({ upper }) => upper);
+  while (lanes.length > 0) {
+    const run: Slot[] = [];
+    let [low, high] = [-Infinity, Infinity];
+    for (const lane of lanes.toReversed()) {
+      const layer = layers[lane.layer]!;
+      const [left, right] = [layer[layer.indexOf(lane) - 1], layer[layer.indexOf(lane) + 1]];
+      const from = Math.max(low, lane.before + (left ? left.at + left.after + APART : -half));
+      const to = Math.min(high, (right ? right.at - right.before - APART : half) - lane.after);
+      if (from > to + 0.01 && run.length > 0) break;
+      [low, high] = [from, to];
+      run.push(lanes.pop()!);
+    }
+    const at = Math.min(high, Math.max(low, run[0]!.at));
+    for (const lane of run) lane.at = at;
+  }
 }
 
 /**

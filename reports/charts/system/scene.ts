@@ -5,8 +5,11 @@
 import { edgeName } from '../../../src/analysis/format.js';
 import type { Diagram, DiagramEdge, DiagramGroup } from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
+import { textWidth } from '../theme.js';
+import type { Box, Layout, Point, Route, Size } from './geometry.js';
 import { KINDS, type Kind } from './kinds.js';
 import {
+  causeLine,
   edgeLines,
   faultLine,
   faultsOf,
@@ -14,12 +17,11 @@ import {
   groupLine,
   loadOf,
   type Tone,
-  titleOf,
   type Window,
   wholePercent,
-  widthOf,
 } from './labels.js';
-import { type Box, type Layout, layoutOf, type Point, type Route, type Size } from './layout.js';
+import { layoutOf } from './layout.js';
+import { titleOf } from './title.js';
 
 /** `fault` means that a fault hit the node or that calls on the edge fail. `cause` means that it made an expectation fail. */
 export type State = 'normal' | 'fault' | 'cause';
@@ -82,7 +84,7 @@ const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
 const [PADDING, TEXT_LEFT] = [10, 38];
 const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
 /** The heights of the parts of a node, and the offset between the boxes of a stack. */
-const [HEAD, BAR, FAULT, STACKED] = [44, 26, 17, 3];
+const [HEAD, BAR, FAULT, STACKED] = [44, 26, 16, 3];
 
 /** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
 const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
@@ -116,26 +118,29 @@ function graphOf(diagram: Diagram) {
   const { groups, edges } = diagram;
   const windows = [undefined, ...windowsIn(diagram)];
   const widest = (texts: readonly string[]) =>
-    Math.max(0, ...[...new Set(texts)].map((text) => widthOf(text, TEXT_SIZE)));
+    Math.max(0, ...[...new Set(texts)].map((text) => textWidth(text, TEXT_SIZE)));
   const indexOf = (name: string) => groups.findIndex((group) => group.name === name);
   return {
     nodes: groups.map((group): Size => {
       const { busiest } = loadOf(group, undefined);
       const faults = faultsOf(diagram, group).map((fault) => faultLine(group, fault));
+      const cause = causeLine(diagram, group);
       const needed = Math.max(
-        TEXT_LEFT + widthOf(group.name, NAME_SIZE, true),
+        TEXT_LEFT + textWidth(group.name, NAME_SIZE, 'bold'),
         TEXT_LEFT + widest(windows.map((window) => groupLine(group, window))),
-        PADDING + widest(faults),
-        PADDING + widthOf(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
+        PADDING + widest([...faults, cause ?? '']),
+        PADDING + textWidth(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
-      const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0);
+      const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0) + (cause ? FAULT : 0);
       return { width, height };
     }),
     edges: edges.map((edge) => {
       const labels = windows.map((window) => edgeLines(edge, window));
       const width = Math.max(
-        ...labels.flat().map(({ text, tone }) => widthOf(text, TEXT_SIZE, tone === 'ink')),
+        ...labels
+          .flat()
+          .map(({ text, tone }) => textWidth(text, TEXT_SIZE, tone === 'ink' ? 'bold' : 'normal')),
       );
       const height = LINE * Math.max(...labels.map(({ length }) => length));
       return { from: indexOf(edge.from), to: indexOf(edge.to), label: { width: Math.ceil(width), height } };
@@ -170,8 +175,10 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   const fault = cause ?? active[0];
   const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
   const share = wholePercent(busiest?.utilisation ?? 0);
+  const blamed = isBlamed(diagram, name, at_s);
+  const why = blamed ? causeLine(diagram, group) : undefined;
   const texts = [
-    textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, true), 'ink', {
+    textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, 'bold'), 'ink', {
       size: NAME_SIZE,
     }),
     textAt(x + TEXT_LEFT, y + 34, groupLine(group, window), 'soft'),
@@ -179,22 +186,23 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
       textAt(
         left,
         y + HEAD + 8,
-        fitted(busiest.name, room - widthOf(share, TEXT_SIZE, true) - 6, TEXT_SIZE),
+        fitted(busiest.name, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
         'soft',
       ),
     busiest && textAt(right, y + HEAD + 8, share, 'ink', { anchor: 'end' }),
     fault &&
       textAt(
         left,
-        y + height - 9,
+        y + HEAD + (busiest ? BAR : 0) + 8,
         fitted(faultLine(group, fault), room, TEXT_SIZE),
         cause ? 'cause' : 'fault',
       ),
+    why === undefined ? undefined : textAt(left, y + height - 9, why, 'cause'),
   ];
   return {
     name,
     kind,
-    state: cause || isBlamed(diagram, name, at_s) ? 'cause' : fault ? 'fault' : 'normal',
+    state: cause || blamed ? 'cause' : fault ? 'fault' : 'normal',
     box,
     stack: [2, 1].filter((n) => n < count).map((n) => ({ ...box, x: x + n * STACKED, y: y + n * STACKED })),
     icon: { path: KINDS[kind].icon, x: left, y: y + 12 },

@@ -44,6 +44,7 @@ const edge = record('The requests from one group to another.', {
 });
 
 const fault = record('A fault that had an effect.', {
+  text: text('The fault as written in the scenario.'),
   kind: text('The kind of fault, such as crash.'),
   nodes: texts('The affected nodes.'),
   from_s: number('Start of the fault.'),
@@ -53,9 +54,11 @@ const fault = record('A fault that had an effect.', {
 
 const failure = record('The first expectation that failed, and the evidence of what made it fail.', {
   expectation: text('The expectation as written in the scenario.'),
-  at: text('The group or edge that saturated or failed first, or else the one that the evidence points to.'),
+  at: text(
+    'The group or edge that saturated or failed first, or else the one that the evidence points to. Absent if there is no evidence.',
+  ).exactOptional(),
   evidence: oneOf(
-    'What happened there. "tail" means that slow operations spend most time there, and "subject" that the expectation is about this group. The others are kinds of timeline events.',
+    'What happened there. "tail" means that slow operations spend most time there, and "subject" that the expectation can be about no other group. The others are kinds of timeline events.',
     ['full', 'backlog', 'failing', 'breaker', 'tail', 'subject'],
   ),
   time_s: number('When it began, or 0 if it applies to the whole run.'),

@@ -1,0 +1,67 @@
+/** States the finding of the system diagram in one sentence. */
+import { edgeName } from '../../../src/analysis/format.js';
+import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagram.js';
+import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { faultText } from '../fault-text.js';
+import { counted, number, percent, seconds } from '../text.js';
+import { loadOf, time, wholePercent } from './labels.js';
+
+/** Names what made an expectation fail, or else the effect of the faults, or else the busiest resource. */
+export function titleOf(diagram: Diagram): string {
+  const { failure, groups, edges, faults } = diagram;
+  if (failure !== undefined) {
+    const causes = faults.filter(({ isCause }) => isCause);
+    const reasons = [causes.length > 0 && happened(causes), evidenceOf(diagram, failure)].filter(Boolean);
+    return `${failure.expectation} fails${reasons.length > 0 ? ': ' : ''}${reasons.join(', and ')}`;
+  }
+  const entries = edges.filter(({ from }) =>
+    groups.some(({ name, kind }) => name === from && kind === 'client'),
+  );
+  const rate = sumOf(entries, ({ rate_per_s }) => rate_per_s);
+  const failed = sumOf(entries, (edge) => edge.rate_per_s * edge.failed) / rate;
+  const load = `${number(rate)} requests/s`;
+  if (faults.length > 0 && rate > 0)
+    return `${happened(faults)}, and ${failed > 0 ? `${percent(failed)} of the run’s requests fail` : 'no request fails'}`;
+  const most = greatest(
+    groups.flatMap((group) => {
+      const { busiest } = loadOf(group, undefined);
+      return busiest === undefined ? [] : { group, ...busiest };
+    }),
+    ({ utilisation }) => utilisation,
+  );
+  if (most !== undefined)
+    return `${rate > 0 ? `At ${load}, ` : ''}${most.group.name} is busiest, with ${wholePercent(most.utilisation)} utilisation of its ${most.name}`;
+  if (rate === 0) return 'No client sends requests';
+  const [only, ...others] = entries;
+  if (others.length > 0 || only!.p99_ms === null)
+    return `Clients send ${load}, and ${failed > 0 ? `${percent(failed)} of them fail` : 'none of them fails'}`;
+  return `${only!.to} serves ${load} with a p99 latency of ${time(only!.p99_ms)}`;
+}
+
+function happened([first, ...others]: readonly DiagramFault[]): string {
+  if (others.length > 0) return `${counted(others.length + 1, 'fault')} occur`;
+  return `${faultText(first!, true)} at ${seconds(first!.from_s, 1)}`;
+}
+
+function evidenceOf(
+  { edges }: Diagram,
+  { at, evidence, time_s }: NonNullable<Diagram['failure']>,
+): string | false {
+  const edge = edges.find((each) => edgeName(each) === at);
+  const calls = edge && `calls from ${edge.from} to ${edge.to}`;
+  const when = seconds(time_s, 1);
+  switch (evidence) {
+    case 'full':
+      return calls ? `${calls} exhaust their pool at ${when}` : `${at} saturates at ${when}`;
+    case 'backlog':
+      return `a backlog grows at ${at}`;
+    case 'failing':
+      return `${calls ?? `calls to ${at}`} fail`;
+    case 'breaker':
+      return `the circuit breaker for ${calls ?? at} opens at ${when}`;
+    case 'tail':
+      return `the slowest requests spend the most time ${calls ? `in ${calls}` : `at ${at}`}`;
+    case 'subject':
+      return false;
+  }
+}

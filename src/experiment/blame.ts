@@ -1,0 +1,74 @@
+/** Finds the group or edge that made an expectation fail, which the system diagram shows in red. */
+import { edgeName } from '../analysis/format.js';
+import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
+import { firstToFail } from '../analysis/results/first-to-fail.js';
+import type { System } from '../analysis/results/system.js';
+import type { RunRecord } from '../analysis/run-record.js';
+import type { Verdict } from '../analysis/verdict.js';
+import { greatest } from '../kernel/collect.js';
+import { groupOf } from '../scenario/expectations/index.js';
+import { isOfMeasure } from '../scenario/expectations/metrics.js';
+import type { Scenario } from '../scenario/scenario.js';
+
+export interface Evidence {
+  readonly record: RunRecord;
+  /** The verdicts of the scenario's expectations, in order. They may cover more runs than this one. */
+  readonly expectations: readonly { readonly verdict: Verdict }[];
+  /** The evaluations of the same expectations in this run. */
+  readonly evaluations: readonly { readonly value: number | undefined }[];
+  /** The result of span tracing, if the run was traced. */
+  readonly system: System | undefined;
+}
+
+/** Returns `undefined` if no expectation failed and no invariant was violated. */
+export function blame(scenario: Scenario, run: Evidence, edges: readonly DiagramEdge[]): Diagram['failure'] {
+  const { record, expectations, evaluations, system } = run;
+  const index = expectations.findIndex(({ verdict }) => verdict === 'fail');
+  const failed = scenario.expect[index];
+  if (failed === undefined) {
+    const [violation] = record.violations;
+    const expectation = `invariant(${violation?.group}.${violation?.rule})`;
+    return violation && { expectation, at: violation.group, evidence: 'subject', time_s: 0 };
+  }
+  const whole = { expectation: failed.text, time_s: 0 };
+  const value = evaluations[index]?.value;
+  const subject = groupOf(failed);
+  const client = scenario.clients.find(({ name }) => name === subject);
+  // Saturation and errors explain a missed target, but not a violated guarantee such as linearizability.
+  if (failed.kind === 'bound' || failed.kind === 'measured' || value !== undefined) {
+    const first = firstToFail(system?.timeline ?? []);
+    const evidence = (['full', 'backlog', 'failing', 'breaker'] as const).find(
+      (kind) => kind === first?.kind,
+    );
+    if (first && evidence) return { ...whole, at: first.at, evidence, time_s: first.time_s };
+    const calls = greatest(
+      edges.filter(({ from }) => from === subject),
+      ({ failed: share }) => share,
+    );
+    if (client && calls && failed.kind === 'bound') {
+      const isLatency = isOfMeasure(failed.metric);
+      // A percentile is infinite if it falls on an operation that failed.
+      const isOfErrors = isLatency
+        ? value === Infinity
+        : ['availability', 'errors'].includes(failed.metric.kind);
+      if (isOfErrors && calls.failed > 0)
+        return { ...whole, at: edgeName(originOf(calls, edges)), evidence: 'failing' };
+      const tail = system?.paths.find((path) => path.client === subject && path.among === 'slowest')?.hops[0];
+      if (isLatency && tail) return { ...whole, at: tail.at, evidence: 'tail' };
+    }
+  }
+  const isAlone =
+    client === undefined || edges.every(({ from, to }) => from !== client.target || to === from);
+  return { ...whole, ...(isAlone && { at: client?.target ?? subject }), evidence: 'subject' };
+}
+
+/** Follows errors downstream for as long as a further edge has at least half as many. */
+function originOf(edge: DiagramEdge, edges: readonly DiagramEdge[]): DiagramEdge {
+  const errors = ({ rate_per_s, failed }: DiagramEdge) => rate_per_s * failed;
+  const others = edges.filter((each) => each !== edge);
+  const next = greatest(
+    others.filter(({ from }) => from === edge.to),
+    errors,
+  );
+  return next && 2 * errors(next) >= errors(edge) ? originOf(next, others) : edge;
+}
