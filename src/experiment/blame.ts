@@ -1,4 +1,5 @@
 /** Finds the group or edge that made an expectation fail, which the system diagram shows in red. */
+import type { Evaluation } from '../analysis/check/evaluation.js';
 import { edgeName } from '../analysis/format.js';
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
 import { firstToFail } from '../analysis/results/first-to-fail.js';
@@ -15,7 +16,7 @@ export interface Evidence {
   /** The verdicts of the scenario's expectations, in order. They may cover more runs than this one. */
   readonly expectations: readonly { readonly verdict: Verdict }[];
   /** The evaluations of the same expectations in this run. */
-  readonly evaluations: readonly { readonly value: number | undefined }[];
+  readonly evaluations: readonly Pick<Evaluation, 'value' | 'window'>[];
   /** The result of span tracing, if the run was traced. */
   readonly system: System | undefined;
 }
@@ -31,11 +32,12 @@ export function blame(scenario: Scenario, run: Evidence, edges: readonly Diagram
     return violation && { expectation, at: violation.group, evidence: 'subject', time_s: 0 };
   }
   const whole = { expectation: failed.text, time_s: 0 };
-  const value = evaluations[index]?.value;
+  const { value, window: witnesses } = evaluations[index]!;
   const subject = groupOf(failed);
   const client = scenario.clients.find(({ name }) => name === subject);
   // Saturation and errors explain a missed target, but not a violated guarantee such as linearizability.
-  if (failed.kind === 'bound' || failed.kind === 'measured' || value !== undefined) {
+  const isStuck = system?.timeline.some(({ kind }) => kind === 'not recovered');
+  if (failed.kind === 'bound' || failed.kind === 'measured' || (isStuck && witnesses.length === 0)) {
     const first = firstToFail(system?.timeline ?? []);
     const evidence = (['full', 'backlog', 'failing', 'breaker'] as const).find(
       (kind) => kind === first?.kind,

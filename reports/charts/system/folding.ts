@@ -23,7 +23,8 @@ export function folded(
 ): { graph: Graph; unfold(layout: Layout): Layout } | undefined {
   const { nodes, edges } = graph;
   const chain = leadingChain(graph);
-  if (chain.length <= count) return undefined;
+  // A single node in the second row would look lost.
+  if (chain.length <= count || nodes.length <= count + 2) return undefined;
   const step = (node: number, end: 'from' | 'to') => ({
     node,
     edge: edges.findIndex((each) => each[end] === node),
@@ -36,7 +37,7 @@ export function folded(
       .map((node) => step(node, 'from'))
       .reverse(),
   );
-  if (chain.length === nodes.length && edges.length < nodes.length && chain.length > count + 1) {
+  if (chain.length === nodes.length && edges.length < nodes.length) {
     const [anchor, ...last] = chain.slice(Math.max(count + 1, chain.length - count - 1));
     rows.set(
       anchor!,

@@ -3,8 +3,11 @@ import { edgeName } from '../../../src/analysis/format.js';
 import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagram.js';
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { faultText } from '../fault-text.js';
-import { counted, number, percent, seconds } from '../text.js';
+import { counted, listed, number, percent, seconds } from '../text.js';
 import { loadOf, time, wholePercent } from './labels.js';
+
+/** A shorter queue is not mentioned. */
+const QUEUE_MIN = 100;
 
 /** Names what made an expectation fail, or else the effect of the faults, or else the busiest resource. */
 export function titleOf(diagram: Diagram): string {
@@ -12,7 +15,8 @@ export function titleOf(diagram: Diagram): string {
   if (failure !== undefined) {
     const causes = faults.filter(({ isCause }) => isCause);
     const reasons = [causes.length > 0 && happened(causes), evidenceOf(diagram, failure)].filter(Boolean);
-    return `${failure.expectation} fails${reasons.length > 0 ? ': ' : ''}${reasons.join(', and ')}`;
+    if (reasons.length > 0) return `${failure.expectation} fails: ${reasons.join(', and ')}`;
+    return `${failure.expectation} fails${failure.at === undefined ? '' : ` at ${failure.at}`}`;
   }
   const entries = edges.filter(({ from }) =>
     groups.some(({ name, kind }) => name === from && kind === 'client'),
@@ -20,8 +24,7 @@ export function titleOf(diagram: Diagram): string {
   const rate = sumOf(entries, ({ rate_per_s }) => rate_per_s);
   const failed = sumOf(entries, (edge) => edge.rate_per_s * edge.failed) / rate;
   const load = `${number(rate)} requests/s`;
-  if (faults.length > 0 && rate > 0)
-    return `${happened(faults)}, and ${failed > 0 ? `${percent(failed)} of the run’s requests fail` : 'no request fails'}`;
+  if (faults.length > 0 && rate > 0) return `${happened(faults)}, and ${effectOf(diagram, failed)}`;
   const most = greatest(
     groups.flatMap((group) => {
       const { busiest } = loadOf(group, undefined);
@@ -38,9 +41,26 @@ export function titleOf(diagram: Diagram): string {
   return `${only!.to} serves ${load} with a p99 latency of ${time(only!.p99_ms)}`;
 }
 
-function happened([first, ...others]: readonly DiagramFault[]): string {
-  if (others.length > 0) return `${counted(others.length + 1, 'fault')} occur`;
-  return `${faultText(first!, true)} at ${seconds(first!.from_s, 1)}`;
+function happened(faults: readonly DiagramFault[]): string {
+  if (faults.length > 1) {
+    const hit = [...new Set(faults.flatMap(({ nodes }) => nodes.map((node) => node.split('/')[0]!)))];
+    const where =
+      hit.length === 0 ? 'the system' : hit.length > 3 ? counted(hit.length, 'group') : listed(hit);
+    return `${counted(faults.length, 'fault')} hit ${where}`;
+  }
+  const fault = faults[0]!;
+  return `${faultText(fault, true)} ${fault.kind === 'slow' ? 'from' : 'at'} ${seconds(fault.from_s, 1)}`;
+}
+
+/** What the clients or a queue notice of the faults. */
+function effectOf({ groups }: Diagram, failed: number): string {
+  if (failed > 0) return `${percent(failed)} of all requests fail`;
+  const peaks = groups.flatMap(({ name, resources }) =>
+    resources.map(({ queues }) => ({ name, peak: Math.max(0, ...queues) })),
+  );
+  const longest = greatest(peaks, ({ peak }) => peak);
+  if (longest === undefined || longest.peak < QUEUE_MIN) return 'no request fails';
+  return `no request fails, but the queue at ${longest.name} grows to about ${number(Number(longest.peak.toPrecision(2)))}`;
 }
 
 function evidenceOf(

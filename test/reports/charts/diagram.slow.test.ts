@@ -1,0 +1,100 @@
+/** What the system diagram says about small systems whose load and weak point are known. */
+import { expect, test } from 'vitest';
+import { type Scene, sceneOf } from '../../../reports/charts/system/scene.js';
+import { systemCharts } from '../../../reports/charts/system.js';
+import { FAILING } from '../../../reports/charts/theme.js';
+import { renderReport } from '../../../reports/pages/index.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { scenarioWith, service, station } from '../../sim/spans/followed.js';
+import { models } from '../../support/small-scenario.js';
+
+function reportOf(...parts: Parameters<typeof scenarioWith>) {
+  const scenario = scenarioWith(...parts);
+  const options = { seeds: ['1'], version: '0', file: 'test.yaml', follow: 'system' } as const;
+  const experiment = createExperiment(scenario, models, options);
+  experiment.add(runOne(scenario, models, '1'));
+  return experiment.conclude().report;
+}
+
+const partOf = ({ nodes, edges }: Scene, name: string) =>
+  [...nodes, ...edges].find((each) => each.name === name)!;
+const textsOf = (scene: Scene, name: string) => partOf(scene, name).texts.map(({ text }) => text);
+const red = ({ nodes, edges }: Scene) =>
+  [...nodes, ...edges].filter(({ state }) => state === 'cause').map(({ name }) => name);
+
+const fast = { arrivals: 'constant(100/s)' };
+const pair = { a: service(['call b'], { count: 2 }), b: station({ service: '5ms' }) };
+const slowed = { faults: [{ at: '4s', for: '2s', slow: 'b', by: 3 }] };
+
+test('a node shows its replicas and busiest resource, and an edge its rate and latency', () => {
+  const scene = sceneOf(reportOf(pair, fast, { duration: '20s' }).diagram!);
+  expect(textsOf(scene, 'a')).toEqual(['a', 'service × 2']);
+  expect(textsOf(scene, 'b')).toEqual(['b', 'service', 'servers', '50 %']);
+  expect(textsOf(scene, 'a → b')).toEqual(['100/s', 'p99 7 ms']);
+  expect(scene.title).toBe('At 100 requests/s, b is busiest, with 50 % utilisation of its servers');
+});
+
+test('a moment shows the utilisation, queue and faults of its time window', () => {
+  const { diagram } = reportOf(pair, fast, slowed);
+  const [before, during] = [2, 5.9].map((at_s) => sceneOf(diagram!, { at_s }));
+  expect(textsOf(before!, 'b')).toEqual(['b', 'service', 'servers', '50 %']);
+  expect(textsOf(before!, 'a → b')[0]).toMatch(/^(99|100|101)\/s$/);
+  // For 1.9 s, 100 requests arrive and 67 leave per second.
+  expect(textsOf(during!, 'b')).toEqual([
+    'b',
+    expect.stringMatching(/^6\d queued$/),
+    'servers',
+    '100 %',
+    'slowed at 4 s',
+  ]);
+});
+
+test('red marks the cause only if an expectation fails, and only from its beginning', () => {
+  const [passing, failing] = ['2s', '50ms'].map(
+    (bound) => reportOf(pair, fast, { ...slowed, expect: [`p90(users) < ${bound}`] }).diagram!,
+  );
+  const source = { scenario: 'test', version: '0', seeds: ['1'] };
+  const hasRed = [passing, failing].map((each) =>
+    JSON.stringify(systemCharts([], each)[0]!.spec(source)).includes(FAILING),
+  );
+  expect(hasRed).toEqual([false, true]);
+  expect([red(sceneOf(failing!)), red(sceneOf(failing!, { at_s: 1 }))]).toEqual([['b'], []]);
+  expect(sceneOf(failing!).title).toMatch(
+    /^p90\(users\) < 50ms fails: b is 3× slower from 4 s, and b saturates at 4/,
+  );
+});
+
+test('errors are traced to the edge on which they begin', () => {
+  const nodes = { a: service(['call c', 'call b']), b: service(['fail 10%']), c: service(['wait 1ms']) };
+  const scene = sceneOf(reportOf(nodes, fast, { expect: ['availability(users) > 99%'] }).diagram!);
+  expect(red(scene)).toEqual(['a → b']);
+  expect(textsOf(scene, 'a → b')[1]).toMatch(/^[\d.]+ % fail$/);
+  expect(partOf(scene, 'a → c').state).toBe('normal');
+});
+
+test('a slow dependency is red even if nothing saturates', () => {
+  const nodes = { a: service(['call b', 'call c']), b: service(['wait 1ms']), c: service(['wait 80ms']) };
+  expect(red(sceneOf(reportOf(nodes, fast, { expect: ['p50(users) < 50ms'] }).diagram!))).toEqual(['c']);
+});
+
+test('messages to a consumer have a rate at every moment, and meters have a bar', () => {
+  const nodes = {
+    a: service(['publish q']),
+    q: { model: 'messaging/queue', params: { consumers: 'w' } },
+    w: service(['wait 5ms'], {}, { threads: 1 }),
+  };
+  const scene = sceneOf(reportOf(nodes, fast).diagram!, { at_s: 5 });
+  expect(scene.nodes.map(({ kind }) => kind)).toEqual(['client', 'service', 'queue', 'service']);
+  expect(textsOf(scene, 'q → w')[0]).toMatch(/^(99|100|101)\/s$/);
+  expect(scene.nodes[2]!.bar?.utilisation).toBeGreaterThan(0);
+});
+
+test('a lone cluster has a diagram in its report, although it is not traced', async () => {
+  const report = reportOf({ a: { model: 'consensus/raft', count: 3 } }, {}, { warmUp: '2s' });
+  expect(report.result.system).toBeUndefined();
+  expect(textsOf(sceneOf(report.diagram!), 'users → a')[0]).toBe('10/s');
+  const { files } = await renderReport(report);
+  expect(files.get('charts/system-graph.svg')).toContain('store × 3');
+  expect(files.get('report.md')).toContain('charts/system-graph.svg');
+});
