@@ -1,5 +1,5 @@
 /** A service that runs the scenario's steps for each operation. The steps are implemented in `src/sim/steps`. */
-import { defineModel } from '../../src/model/index.js';
+import { choice, defineModel } from '../../src/model/index.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 
 export const service = defineModel({
@@ -11,7 +11,15 @@ export const service = defineModel({
     'while they wait for another',
   leavesOut:
     'memory, garbage collection, the cost of switching between threads, request content other than the key and the value',
-  params: serviceParams,
+  params: {
+    ...serviceParams,
+    kind: choice(
+      ['service', 'balancer', 'cache', 'store', 'queue'],
+      'service',
+      'The kind of component that the service stands for. It selects only the icon and colour in the system diagram',
+    ),
+  },
+  kind: ({ kind }) => kind,
   callees: ['named'],
   checkParams: checkService,
   resources: serviceResources,

@@ -19,7 +19,7 @@ nodes:
     count: 2
     params: { upstream: db }
     calls: { db: { timeout: 250ms } }
-  db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=25ms, p99=50ms) ] } }
+  db: { model: service, params: { kind: store, threads: 8, operations: [ compute lognormal(p50=25ms, p99=50ms) ] } }
 network: { latency: 0.25ms }
 clients:
   users:

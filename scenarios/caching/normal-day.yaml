@@ -18,7 +18,7 @@ nodes:
     model: caching/cache
     params: { upstream: db, eviction: lru, capacity: 2000 }
     calls: { db: { timeout: 250ms } }
-  db: { model: service, params: { threads: 4, operations: [ compute exponential(10ms) ] } }
+  db: { model: service, params: { kind: store, threads: 4, operations: [ compute exponential(10ms) ] } }
 network: { latency: 0.25ms }
 clients:
   users:

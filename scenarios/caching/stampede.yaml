@@ -13,7 +13,7 @@ warmUp: 1s
 runs: 5
 nodes:
   cache: { model: caching/cache, params: { upstream: db, ttl: 3s } }
-  db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
+  db: { model: service, params: { kind: store, threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
 network: { latency: 0.25ms }
 clients:
   users: { target: cache, arrivals: poisson(300/s), operations: { read: 100% }, keys: uniform(1) }

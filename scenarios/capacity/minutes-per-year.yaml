@@ -11,7 +11,7 @@ warmUp: 5s
 runs: 5
 nodes:
   api: { model: service, count: 3, params: { threads: 8, operations: [ wait 50ms, call db ] }, calls: { db: { timeout: 5s } } }
-  db: { model: service, params: { cores: 2, operations: [ compute exponential(30ms) ] } }
+  db: { model: service, params: { kind: store, cores: 2, operations: [ compute exponential(30ms) ] } }
 clients:
   users: { target: api, balance: round-robin, attempts: 2, arrivals: poisson(30/s), operations: { get: 100% }, timeout: 10s }
 faults:

@@ -19,7 +19,7 @@ nodes:
     params: { cores: 4, operations: [ compute 2ms, call db ] }
     calls:
       db: { limit: "pool(5, queueTimeout=500ms)" }
-  db: { model: service, params: { cores: 16, operations: [ compute exponential(5ms) ] } }
+  db: { model: service, params: { kind: store, cores: 16, operations: [ compute exponential(5ms) ] } }
 network:
   latency: 0.5ms
   links: [ { from: api, to: db, both: true, latency: 10ms } ]

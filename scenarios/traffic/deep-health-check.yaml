@@ -26,7 +26,7 @@ nodes:
         order: [ compute exponential(5ms), call db.write ]
         health: [ call db.read ]
         ping: [ compute 0.1ms ]
-  db: { model: service, params: { operations: [ wait exponential(3ms) ] } }
+  db: { model: service, params: { kind: store, operations: [ wait exponential(3ms) ] } }
 network: { latency: 0.5ms }
 clients:
   shoppers: { target: lb, arrivals: poisson(200/s), operations: { browse: 90%, order: 10% } }

@@ -12,8 +12,9 @@ import { type ResourceMetrics, resourcesIn, utilisationOf } from '../analysis/me
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
 import type { EdgeMetrics } from '../analysis/results/system.js';
 import { isIdle } from '../analysis/run-record.js';
-import { sumOf } from '../kernel/collect.js';
+import { greatest, sumOf } from '../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../kernel/time.js';
+import type { AnyModel } from '../model/model.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Load } from '../sim/spans/loads.js';
 import { ratio } from '../sim/spans/series.js';
@@ -23,6 +24,8 @@ import type { Models } from './simulate.js';
 
 interface Run extends Evidence {
   readonly metrics: Metrics;
+  /** Whether the experiment fails and a backlog grows without bound. */
+  readonly isOverloaded?: boolean;
   /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
   readonly loads?: readonly Load[] | undefined;
   /** The faults that reruns have shown to be the cause. */
@@ -44,14 +47,16 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const edges =
     system?.edges.map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD)) ??
     scenario.clients.map((client) => clientEdge(client, metrics));
-  const failure = blame(scenario, run, edges);
+  const backlog = run.isOverloaded ? greatest(used, ({ waiting }) => waiting) : undefined;
+  const failure: Diagram['failure'] =
+    blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
   return {
     step_s: metrics.step / SECOND,
     groups: [
       ...scenario.clients.map(({ name }) => ({ name, kind: 'client' as const, count: 1 })),
-      ...scenario.nodes.map(({ name, model, count }) => ({
+      ...scenario.nodes.map(({ name, model, count, params }) => ({
         name,
-        kind: models.get(model)?.kind ?? 'service',
+        kind: kindOf(models.get(model)!, params),
         count,
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
@@ -65,6 +70,9 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     ...(failure && { failure }),
   };
 }
+
+const kindOf = ({ kind = 'service' }: AnyModel, settings: Scenario['nodes'][number]['params']) =>
+  typeof kind === 'string' ? kind : kind(settings);
 
 /** Three digits are all that the diagram shows. */
 const rounded = (values: readonly number[]) => values.map((value) => Number(value.toPrecision(3)));

@@ -163,6 +163,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const diagram = diagramOf(scenario, models, {
         ...{ record, metrics: metricsOfRun(scenario, record), expectations: result.expectations },
         ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
+        isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
       });
       return { result, report: { ...report, diagram }, record, traces };
     },

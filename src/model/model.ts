@@ -147,6 +147,8 @@ export interface NamedGroup {
   readonly model?: Pick<AnyModel, 'name' | 'operations' | 'traits'> | undefined;
 }
 
+type ComponentKind = 'client' | 'balancer' | 'service' | 'cache' | 'store' | 'queue';
+
 /** Faults of nodes and messages that some protocols do not tolerate. */
 export type FaultKind =
   | 'crash'
@@ -205,7 +207,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** The aspects of the real system that are not modelled. */
   readonly leavesOut: string;
   /** The kind of component, which selects the icon and colour in the system diagram. The default is `service`. */
-  readonly kind?: 'client' | 'balancer' | 'service' | 'cache' | 'store' | 'queue';
+  readonly kind?: ComponentKind | ((settings: SettingsOf<P>) => ComponentKind);
   /** The operations that the model accepts, with descriptions. If omitted, it accepts any operation. */
   readonly operations?: Readonly<Record<string, string>>;
   /** Maximum number of nodes in a group; no limit if omitted. */

@@ -96,9 +96,8 @@ export function faultLine(group: DiagramGroup, fault: DiagramFault): string {
 /** What happened at the group that made an expectation fail, if the timeline tells. */
 export function causeLine({ failure }: Diagram, { name }: DiagramGroup): string | undefined {
   if (failure?.at !== name) return undefined;
-  const when = seconds(failure.time_s, 1);
-  if (failure.evidence === 'full') return `saturated at ${when}`;
-  return failure.evidence === 'backlog' ? `backlog from ${when}` : undefined;
+  if (failure.evidence === 'full') return `saturated at ${seconds(failure.time_s, 1)}`;
+  return failure.evidence === 'backlog' ? 'backlog grows' : undefined;
 }
 
 /** At most three digits: `0.25`, `41.2`, `980`, `12.5k`, `1.2M`. */

@@ -15,8 +15,9 @@ export function titleOf(diagram: Diagram): string {
   if (failure !== undefined) {
     const causes = faults.filter(({ isCause }) => isCause);
     const reasons = [causes.length > 0 && happened(causes), evidenceOf(diagram, failure)].filter(Boolean);
-    if (reasons.length > 0) return `${failure.expectation} fails: ${reasons.join(', and ')}`;
-    return `${failure.expectation} fails${failure.at === undefined ? '' : ` at ${failure.at}`}`;
+    const what = failure.expectation ? `${failure.expectation} fails` : 'The system is overloaded';
+    if (reasons.length > 0) return `${what}: ${reasons.join(', and ')}`;
+    return `${what}${failure.at === undefined ? '' : ` at ${failure.at}`}`;
   }
   const entries = edges.filter(({ from }) =>
     groups.some(({ name, kind }) => name === from && kind === 'client'),

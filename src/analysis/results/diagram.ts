@@ -53,7 +53,9 @@ const fault = record('A fault that had an effect.', {
 });
 
 const failure = record('The first expectation that failed, and the evidence of what made it fail.', {
-  expectation: text('The expectation as written in the scenario.'),
+  expectation: text(
+    'The expectation as written in the scenario. Absent if the run fails only because a backlog grows.',
+  ).exactOptional(),
   at: text(
     'The group or edge that saturated or failed first, or else the one that the evidence points to. Absent if there is no evidence.',
   ).exactOptional(),

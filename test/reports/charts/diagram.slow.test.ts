@@ -82,10 +82,10 @@ test('messages to a consumer have a rate at every moment, and meters have a bar'
   const nodes = {
     a: service(['publish q']),
     q: { model: 'messaging/queue', params: { consumers: 'w' } },
-    w: service(['wait 5ms'], {}, { threads: 1 }),
+    w: service(['wait 5ms'], {}, { threads: 1, kind: 'store' }),
   };
   const scene = sceneOf(reportOf(nodes, fast).diagram!, { at_s: 5 });
-  expect(scene.nodes.map(({ kind }) => kind)).toEqual(['client', 'service', 'queue', 'service']);
+  expect(scene.nodes.map(({ kind }) => kind)).toEqual(['client', 'service', 'queue', 'store']);
   expect(textsOf(scene, 'q → w')[0]).toMatch(/^(99|100|101)\/s$/);
   expect(scene.nodes[2]!.bar?.utilisation).toBeGreaterThan(0);
 });
