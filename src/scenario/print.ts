@@ -33,7 +33,9 @@ import { NOT_WITH_SCRIPT } from './read/script.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
-type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
+export type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
+
+type Fields = Readonly<Record<string, Tree>>;
 
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
@@ -129,7 +131,7 @@ function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup
     : paramsInEffect(model, Object.fromEntries(rest));
 }
 
-function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Tree {
+export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Fields {
   const model = models.get(group.model);
   const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
   const used = model?.appliesWhen ? paramsInEffect(model, group.params) : group.params;
@@ -165,7 +167,8 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, count
 const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boolean =>
   spec?.default === 'none' ? setting === spec.none : spec?.default === 'unlimited' && setting === Infinity;
 
-function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
+/** Returns the value of a model parameter in the notation of scenario files. */
+export function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
   if (typeof setting === 'object') return paramSection(setting);
   if (setting === spec?.none) return 'none';
   if (setting === Infinity) return 'unlimited';
@@ -226,7 +229,7 @@ const withoutDefaults = (network: Link): Tree & object =>
     ),
   );
 
-function clientTree(group: ClientGroup, runDuration: number): Tree {
+export function clientTree(group: ClientGroup, runDuration: number): Fields {
   const transactions = Object.entries(group.transactions ?? {}).map(([f, kind]) => [
     f,
     printTransaction(kind),

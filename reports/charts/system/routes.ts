@@ -58,9 +58,7 @@ export function routed(
     const shifts = layer.flatMap(({ down }) =>
       down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
     );
-    return shifts.length === 0
-      ? 0
-      : ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(...shifts))));
+    return ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))));
   });
   const starts = layers.map((_, i) => MARGIN + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
   const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN;

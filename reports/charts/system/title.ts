@@ -24,7 +24,7 @@ export function titleOf(diagram: Diagram): string {
   );
   const rate = sumOf(entries, ({ rate_per_s }) => rate_per_s);
   const failed = sumOf(entries, (edge) => edge.rate_per_s * edge.failed) / rate;
-  const load = `${number(rate)} requests/s`;
+  const load = number(rate) === '1' ? '1 request/s' : `${number(rate)} requests/s`;
   if (faults.length > 0 && rate > 0) return `${happened(faults)}, and ${effectOf(diagram, failed)}`;
   const most = greatest(
     groups.flatMap((group) => {

@@ -46,7 +46,7 @@ test('an exception is reported with file and line, before its consequences, and 
   const { status, stdout } = foretell('run', file, '--no-report');
   expect(status).toBe(1);
   const text = stdout.replace(/\s+/g, ' ');
-  expect(text).toMatch(/Reasons - desk\.no-exception violated .* threw TypeError: .* at careless\.js:4/);
+  expect(text).toMatch(/^FAIL .*? desk\.no-exception violated .* threw TypeError: .* at careless\.js:4/);
   expect(text).toContain('No fault had been injected yet.');
   expect(text).not.toMatch(/Active faults|affected nothing/);
   const hunted = foretell('hunt', file, '--runs', '3', '--no-report').stdout.replace(/\s+/g, ' ');
@@ -106,11 +106,13 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
     cwd: folder,
     env: QUIET,
   });
-  let [stdout, sent] = ['', false];
+  let [stdout, requests, sent] = ['', 0, false];
   child.stdout.on('data', (data) => {
     stdout += data;
   });
-  child.stderr.on('data', () => {
+  child.stderr.on('data', (dots) => {
+    requests += dots.length;
+    if (requests < 1000) return; // the first runs must have ended
     if (!sent) child.kill('SIGINT');
     sent = true;
   });

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { PASSES } from '../../../src/experiment/hunt/candidates.js';
 import { followed, hopsOf, scenarioWith, service } from '../../sim/spans/followed.js';
-import { foretellIn } from '../../support/foretell.js';
+import { verboseForetellIn } from '../../support/foretell.js';
 import { models } from '../../support/small-scenario.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-messaging-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const foretell = foretellIn(folder);
+const foretell = verboseForetellIn(folder);
 
 function outputOf(...args: string[]): string {
   const { status, stdout, stderr } = foretell(...args);

@@ -1,9 +1,10 @@
 /** Whole reports of sweeps, comparisons and sizings: their files, their bytes, and what they say. */
 import { expect, test } from 'vitest';
-import { type Report, renderComparison, renderSizing } from '../../../reports/pages/index.js';
+import { renderComparison, renderSizing } from '../../../reports/pages/index.js';
 import { columnsOf } from '../../../src/analysis/results/definition.js';
 import { row } from '../../../src/analysis/results/result.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
+import { reportText } from '../../support/report-text.js';
 import {
   comparison,
   refusingCompared,
@@ -15,11 +16,6 @@ import { guaranteesSweep } from './fixture-informational.js';
 import { stationRun } from './fixture-stations.js';
 import { grid, hockeyStick, range } from './fixture-sweeps.js';
 
-/** The unescaped text of the Markdown report, which has the same content as the HTML report. */
-function textOf({ files }: Report): string {
-  return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
-}
-
 test('a sweep shows question, verdict and answer first, then charts, points and the command to reproduce it', async () => {
   const report = await renderSweep(hockeyStick(), { charts: ['latency-against-load'] });
   expect([...report.files.keys()].sort()).toEqual([
@@ -29,18 +25,17 @@ test('a sweep shows question, verdict and answer first, then charts, points and 
     'report.md',
     'rows.csv',
   ]);
-  const text = textOf(report);
+  const text = reportText(report);
   const order = [
     'How busy can a server be before its users notice?',
-    '**PASS** No expectation failed. Completed 11 of 11 points in 220 runs.',
-    '**ANSWER** The p99 response time of server doubles at users arrivals ≈ 54 per s',
-    '## Charts',
-    'How to read it.',
-    '## Points',
+    '**PASS** The p99 response time of server doubles at users arrivals ≈ 54 per s',
+    'How to read this chart',
     '| 95/s |',
+    'No expectation failed. Completed 11 of 11 points in 220 runs.',
+    '## Points',
     '## Reproduce',
     'foretell sweep scenarios/queueing/example.yaml --set clients.users.arrivals=10/s,20/s',
-    'b7c09d2e41f3a865',
+    '| digest | b7c09d2e41f3a865 |',
   ].map((part) => text.indexOf(part));
   expect(order).not.toContain(-1);
   expect([...order].sort((a, b) => a - b)).toEqual(order);
@@ -56,9 +51,9 @@ test('the same sweep gives the same bytes, and PNGs only on request', async () =
 });
 
 test('a sweep with missing points reports them at the top', async () => {
-  const text = textOf(await renderSweep(grid()));
-  expect(text).toContain('**FAIL** Expectations failed at 26 points. Completed 71 of 72 points in 350 runs.');
-  expect(text).toContain('1 point of 72 was not run');
+  const text = reportText(await renderSweep(grid()));
+  expect(text).toContain('Expectations failed at 26 points. Completed 71 of 72 points in 350 runs.');
+  expect(text).toContain('Warning: Only 71 of 72 points were run.');
   expect(text).toContain('Lost runs');
   expect(text).toContain('out of memory');
 });
@@ -82,7 +77,7 @@ test('chart names of other commands are accepted, and unknown names are reported
 
 test('a comparison names both sides and every metric', async () => {
   const report = await renderComparison(comparison());
-  const text = textOf(report);
+  const text = reportText(report);
   for (const part of [
     '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms versus 225 ms',
     '6 of 9 metrics differ significantly.',
@@ -97,14 +92,14 @@ test('a comparison names both sides and every metric', async () => {
 });
 
 test('a comparison with too little data says so in place of a value', async () => {
-  const text = textOf(await renderComparison(tooFewCompared()));
+  const text = reportText(await renderComparison(tooFewCompared()));
   expect(text).toContain('**ANSWER** Too few operations to compare the p99 latency of users');
   expect(text).toContain('| p99 latency of users | too few | too few | – | too few |');
-  expect(text).toContain('Comparison: omitted, because there are no metrics that both designs have.');
+  expect(text).not.toContain('How to read this chart');
 });
 
 test('a comparison names the side whose operations failed, and ranks it higher', async () => {
-  const text = textOf(await renderComparison(refusingCompared()));
+  const text = reportText(await renderComparison(refusingCompared()));
   expect(text).toMatch(
     /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: failed .*versus [\d.]+ ms/,
   );
@@ -113,7 +108,7 @@ test('a comparison names the side whose operations failed, and ranks it higher',
 
 test('a sizing gives the size, its confidence, and why a smaller one fails', async () => {
   const report = await renderSizing(sizing());
-  const text = textOf(report);
+  const text = reportText(report);
   expect(text).toContain(
     '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
   );
@@ -125,7 +120,7 @@ test('a sizing gives the size, its confidence, and why a smaller one fails', asy
 });
 
 test('a sizing without an answer does not make one up', async () => {
-  const text = textOf(await renderSizing(sizingWithoutAnswer()));
+  const text = reportText(await renderSizing(sizingWithoutAnswer()));
   expect(text).toContain('**ANSWER** None of the 5 values tested is shown to meet p99(users) < 20ms');
   expect(text).toContain('too few operations');
   expect(text).not.toContain('chosen');
@@ -133,7 +128,7 @@ test('a sizing without an answer does not make one up', async () => {
 
 test('a run with stations shows their metrics with theory, and lists no station among the clients', async () => {
   const report = await renderReport(stationRun(), { charts: ['stations-over-time'] });
-  const text = textOf(report);
+  const text = reportText(report);
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
   expect(text).toMatch(/\| server \| response time p99 \| .* ms \(.*\) \| 230 ms \|/);
   expect(text).toContain('server: M/M/1, exact (Kleinrock, Queueing Systems I (1975), §3.2)');
@@ -144,7 +139,7 @@ test('a run with stations shows their metrics with theory, and lists no station 
       ? { ...row, value: null, ciLow: null, ciHigh: null, missing: 'too few' as const }
       : row,
   );
-  const short = textOf(
+  const short = reportText(
     await renderReport({ ...few, result: { ...few.result, rows } }, { charts: ['throughput'] }),
   );
   expect(short).toMatch(/\| server \| response time p99\.9 \| too few \|/);
@@ -163,17 +158,19 @@ test('many stations are collapsed', async () => {
 });
 
 test('a sweep with observations shows where each is violated, what it costs and how to reproduce it', async () => {
-  const text = textOf(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
+  const text = reportText(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
   for (const line of [
     '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | lowest success |',
     '| consensus | **pass** | **pass** | **pass** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
     '| reads anywhere | **fail** (always; seed 3) | **fail** (partition; seed 3) | **pass** | 11.0 ms |',
     '| quorum | **pass** | **pass** | **not checked** | 12.0 ms |',
-    '**condition: partition**',
+    'condition: partition\n',
     '| quorum | **pass** | **pass** | **inconclusive** | 13.0 ms (',
     "foretell run x.yaml --seed 3 --runs 1 --set 'mode=a b'",
     'which is not a proof',
   ])
     expect(text).toContain(line);
-  expect(textOf(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain('## Observed expectations'); // control
+  expect(reportText(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain(
+    '## Observed expectations',
+  ); // control
 });

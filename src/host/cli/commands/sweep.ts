@@ -13,6 +13,8 @@ import { formatCount } from '../../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
 import { planSweep, type SweepPlan, type SweepRequest } from '../../../experiment/sweep/plan.js';
 import { runSweep } from '../../../experiment/sweep/run.js';
+import { firstFew, listed } from '../../../kernel/text.js';
+import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -26,6 +28,8 @@ import { openStore } from '../store.js';
 export interface SweepOptions extends Omit<SweepRequest, 'report'>, OutputOptions, RunnerOptions {
   readonly resume?: boolean;
 }
+
+const VALUES_MAX = 8;
 
 /** Returns the exit code. */
 export async function sweep(file: string, options: SweepOptions): Promise<number> {
@@ -42,8 +46,9 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
-  const { families } = await loadModels(source.modelFiles([]));
-  const contents = () => contentsOf(result, store, { ...options, families });
+  const { families, models } = await loadModels(source.modelFiles([]));
+  const assumptions = assumptionsOf({ scenario: plan.scenario, models }, sweptText(plan));
+  const contents = () => contentsOf(result, store, { ...options, families, assumptions });
   await keepAndPrint(
     result,
     place,
@@ -59,13 +64,21 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
 async function contentsOf(
   result: SweepResult,
   all: Iterable<SweepPoint>,
-  options: OutputOptions & Pick<ReportOptions, 'families'>,
+  options: OutputOptions & Pick<ReportOptions, 'families' | 'assumptions'>,
 ): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));
   if (points.some(({ informational }) => informational.length > 0))
     contents.set('informational.csv', informationalLines(parameters, all));
   return contents.set('rows.csv', sweepLines(parameters, all));
+}
+
+function sweptText({ parameters }: SweepPlan): string {
+  const each = parameters.map(({ label, values }) => {
+    const texts = values.map(({ text }) => text);
+    return `${label} (${firstFew(texts, VALUES_MAX)})`;
+  });
+  return `The sweep sets ${listed(each)}`;
 }
 
 /** Lists all inputs that affect a sweep's results. Their hash names the result folder. */

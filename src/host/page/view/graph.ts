@@ -1,48 +1,78 @@
-/** Draws the system diagram. Each node and link is a button whose `data-name` attribute holds its name. */
+/**
+ * Draws the system diagram so that it fills its area without scrolling. Each node and link is a button whose `data-name`
+ * attribute holds its name.
+ */
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
-import type { Scene, SceneEdge, SceneNode } from '../../../../reports/charts/system/scene.js';
+import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/charts/system/scene.js';
+import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
-/** The smallest scale of the graph. A graph that is still too wide scrolls, so that its texts stay readable. */
-const SCALE_MIN = 0.7;
+/** A small diagram is enlarged by at most this factor. */
+const SCALE_MAX = 1.6;
 
-export function showGraph({ width, height, nodes, edges }: Scene): void {
-  const style = `max-width: ${width}px; min-width: ${SCALE_MIN * width}px; max-height: max(100%, ${SCALE_MIN * height}px)`;
-  refill(byId('graph'), [
-    svg(
-      'svg',
-      { viewBox: `0 0 ${width} ${height}`, style, role: 'group', 'aria-label': 'Call graph' },
-      ...edges.map(link),
-      ...nodes.map(node),
-    ),
-  ]);
-}
+export function createGraph() {
+  const area = byId('graph');
+  let diagram: Diagram | undefined;
+  let at_s: number | undefined;
+  let highlighted: readonly string[] = [];
 
-/** Highlights the named node groups and links, and clears any previous highlight. */
-export function highlight(names: readonly string[]): void {
-  for (const each of byId('graph').querySelectorAll<SVGElement>('.part'))
-    each.classList.toggle('current', names.includes(each.dataset.name!));
+  function draw(): void {
+    if (diagram === undefined) return;
+    // On a narrow screen, the area grows with the diagram up to a maximum height.
+    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.clientHeight || 1;
+    // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
+    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
+    const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
+    const attributes = {
+      viewBox: `0 0 ${width} ${height}`,
+      style: `max-width: ${SCALE_MAX * width}px`,
+      role: 'group',
+      'aria-label': `System diagram. ${title}`,
+    };
+    refill(area, [svg('svg', attributes, ...nodes.map(node), ...edges.map(link))]);
+    highlight(highlighted);
+  }
+
+  /** Highlights the named groups and links, and clears any previous highlight. */
+  function highlight(names: readonly string[]): void {
+    highlighted = names;
+    for (const each of area.querySelectorAll<SVGElement>('.part'))
+      each.classList.toggle('current', names.includes(each.dataset.name!));
+  }
+
+  new ResizeObserver(() => requestAnimationFrame(draw)).observe(area);
+  return {
+    highlight,
+    /** @param time_s the moment to show, or `undefined` for the whole run */
+    show(next: Diagram | undefined, time_s: number | undefined): void {
+      [diagram, at_s] = [next, time_s];
+      draw();
+    },
+  };
 }
 
 const link = (edge: SceneEdge) =>
   part('link', edge, [
+    svg('path', { d: edge.path, class: 'reach' }),
     svg('path', {
       d: edge.path,
+      class: 'line',
       'stroke-width': edge.thickness,
       'stroke-dasharray': edge.isOneWay ? '5 4' : 'none',
     }),
     svg('path', { d: edge.arrowhead, class: 'solid' }),
-    svg('rect', { ...edge.label }),
+    svg('rect', { ...edge.label, class: 'label' }),
   ]);
 
-function node(each: SceneNode) {
+function node(each: SceneNode): SVGElement {
   const { box, stack, icon, bar, kind } = each;
   const drawn = part('node', each, [
-    ...[...stack, box].map((card) => svg('rect', { ...card, rx: 8 })),
-    svg('path', { d: icon.path, transform: `translate(${icon.x} ${icon.y})`, 'stroke-width': 1.5 }),
+    ...stack.map((card) => svg('rect', { ...card, rx: 8, class: 'replica' })),
+    svg('rect', { ...box, rx: 8, class: 'box' }),
+    svg('path', { d: icon.path, transform: `translate(${icon.x} ${icon.y})`, class: 'icon' }),
     ...(bar
       ? [
-          svg('rect', { ...bar.track, rx: 2.5 }),
+          svg('rect', { ...bar.track, rx: 2.5, class: 'track' }),
           svg('rect', { ...bar.track, width: bar.track.width * bar.utilisation, rx: 2.5, class: 'solid' }),
         ]
       : []),
@@ -59,17 +89,28 @@ const part = (
   svg(
     'g',
     {
-      class: `part ${role} ${state}`,
+      class: `part ${role}`,
       role: 'button',
       tabindex: 0,
       'data-name': name,
-      'aria-label': `${role} ${name}: ${texts.map(({ text }) => text).join(', ')}`,
+      'data-state': state,
+      'aria-label': `${role} ${name}: ${texts
+        .map(({ text }) => text)
+        .filter((text) => text !== name)
+        .join(', ')}`,
     },
     ...shapes,
-    ...texts.map(({ x, y, text, size, isBold, anchor }) =>
+    ...texts.map(({ x, y, text, size, isBold, anchor, tone }) =>
       svg(
         'text',
-        { x, y, style: `font-size: ${size}px; font-weight: ${isBold ? 700 : 400}; text-anchor: ${anchor}` },
+        {
+          x,
+          y,
+          'font-size': size,
+          'font-weight': isBold ? 600 : 400,
+          'text-anchor': anchor,
+          'data-tone': tone,
+        },
         text,
       ),
     ),
