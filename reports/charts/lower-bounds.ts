@@ -44,12 +44,6 @@ export function raised<T extends { readonly missing?: NoValue }>(
   return rows.map((row) => (row.missing === 'failed' ? { ...row, [metric]: top } : row));
 }
 
-/** Cuts a curve after its first unmeasurable percentile, because all higher percentiles are unmeasurable too. */
-export function upToNoResponse<T extends Latency>(curve: readonly T[]): readonly T[] {
-  const first = curve.findIndex(({ missing }) => missing !== undefined);
-  return first < 0 ? curve : curve.slice(0, first + 1);
-}
-
 /** Compares latencies, slowest first; failed operations count as slowest. */
 export const slower = (a: Latency, b: Latency): number =>
   Number(b.missing !== undefined) - Number(a.missing !== undefined) || b.latency_ms - a.latency_ms;

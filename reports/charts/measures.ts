@@ -8,7 +8,7 @@ import { dotPanel } from './dot-panel.js';
 import { byName, notDrawn, runFrame } from './frame.js';
 import { group, metricsIn } from './marks.js';
 import { brief, capital, short, shortNames } from './text.js';
-import { SERIES, WIDTH } from './theme.js';
+import { SERIES, widthBeside } from './theme.js';
 import { type Bounded, boundsOf } from './verdicts.js';
 
 const PANELS_MAX = 2;
@@ -54,12 +54,20 @@ function spec(data: ReportData): Spec {
   const all = measuresOf(data);
   const drawn = all.slice(0, PANELS_MAX);
   const isLog = drawn.every((rows) => rows[0]!.unit !== 'ratio' && spreadsWidely(valuesOf(rows)));
+  const namesOf = (rows: Rows) =>
+    shortNames(
+      rows.map(({ of }) => of),
+      30,
+    );
+  // The panels are aligned, so all of them leave room for the names beside the dots.
+  const width = widthBeside(drawn.filter((rows) => rows[0]!.unit === 'ratio').flatMap(namesOf));
   const panels = drawn.map((rows) => {
+    const names = namesOf(rows);
     const bounds = boundsOn(data, rows);
     const { measure, unit } = rows[0]!;
     const isShare = unit === 'ratio';
-    const dots = rows.map(({ of, value, ciLow, ciHigh }) => ({
-      series: of,
+    const dots = rows.map(({ value, ciLow, ciHigh }, i) => ({
+      series: names[i]!,
       value,
       low: ciLow,
       high: ciHigh,
@@ -70,10 +78,10 @@ function spec(data: ReportData): Spec {
     ];
     const x = isLog
       ? logAxis(values, measure, unit)
-      : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], measure, unit, WIDTH);
+      : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], measure, unit, width);
     const panel = isShare
-      ? dotPanel({ rows: dots, names: rows.map(({ of }) => of), x })
-      : distribution(rows.filter(isOnCurve), x, drawn.length > 1 ? 130 : 250);
+      ? dotPanel({ rows: dots, names, x, width })
+      : distribution(rows.filter(isOnCurve), x, width, drawn.length > 1 ? 130 : 250);
     return {
       ...panel,
       layer: [...(panel.layer as Spec[]), ...bounds.slice(0, 1).flatMap((bound) => boundRule(bound, x))],
@@ -93,7 +101,7 @@ function spec(data: ReportData): Spec {
 const valuesOf = (rows: Rows): number[] => rows.filter(isOnCurve).map(({ value }) => value!);
 
 /** The empirical distribution function of each group. */
-function distribution(rows: Rows, x: Spec, height: number): Spec {
+function distribution(rows: Rows, x: Spec, width: number, height: number): Spec {
   const groups = [...new Set(rows.map((row) => row.of))].slice(0, SERIES.length);
   const names = shortNames(groups, 30);
   const values = rows
@@ -105,7 +113,7 @@ function distribution(rows: Rows, x: Spec, height: number): Spec {
     color: byName('group', names, null),
     order: { field: 'share' },
   };
-  return { width: WIDTH, height, layer: group(values, encoding, [{ mark: { type: 'line' } }]) };
+  return { width, height, layer: group(values, encoding, [{ mark: { type: 'line' } }]) };
 }
 
 const boundRule = ({ text, metric }: Bounded, x: Spec): Spec[] =>

@@ -61,7 +61,7 @@ function spec(data: ReportData): Spec {
   return runFrame(
     data,
     {
-      title: `${unsuccessful || 'None'} of the ${counted(inside.length, sampled ? 'sampled operation' : 'operation')} from ${period} failed or timed out`,
+      title: `${unsuccessful || 'None'} of ${counted(inside.length, sampled ? 'sampled operation' : 'operation')} from ${period} ${unsuccessful > 1 ? 'fail' : 'fails'} or time${unsuccessful > 1 ? '' : 's'} out`,
       subtitle: [
         lanes.length < processes.length &&
           `${lanes.length} of ${processes.length} client processes are shown.`,

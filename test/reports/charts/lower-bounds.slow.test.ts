@@ -6,7 +6,6 @@ import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
-import { ARROWS_LEGEND } from '../../../reports/charts/lower-bounds.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
