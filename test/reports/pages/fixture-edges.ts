@@ -130,8 +130,11 @@ export function degenerateRun(): ReportData {
       operations: [{ ...row, from_s: 0.2, to_s: 0.2, input: { nested: [1, { a: 'b' }] }, failing: true }],
       series: [
         { node: 'n', series: 's', value: 0, from_s: 0, to_s: 1e-9 },
-        { node: '', series: '', value: '', from_s: 0, to_s: 1 },
-        { node: 'm', series: 'large', value: 1e18, from_s: 0, to_s: 1 },
+        { node: 'n', series: 's', value: 1, from_s: 1e-9, to_s: 2e-9 },
+        { node: '', series: '', value: '', from_s: 0, to_s: 0.5 },
+        { node: '', series: '', value: ' ', from_s: 0.5, to_s: 1 },
+        { node: 'm', series: 'large', value: 1e18, from_s: 0, to_s: 0.5 },
+        { node: 'm', series: 'large', value: 2e18, from_s: 0.5, to_s: 1 },
       ],
       window: {
         from_s: 0,
@@ -146,7 +149,10 @@ export function degenerateRun(): ReportData {
     latencyOverTime: [
       { client: 'app', operation: 'all', time_s: 0, quantile: 0.5, latency_ms: 0, operations: 1 },
     ],
-    throughputOverTime: [{ client: 'app', time_s: 0, outcome: 'ok', rate_per_s: 0 }],
+    throughputOverTime: [
+      { client: 'app', time_s: 0, outcome: 'ok', rate_per_s: 0 },
+      { client: 'app', time_s: 0, outcome: 'fail', rate_per_s: 1e-9 },
+    ],
     latencyPercentiles: [
       { client: 'app', operation: 'all', quantile: 0, latency_ms: 0, ciLow_ms: null, ciHigh_ms: null },
       { client: 'app', operation: 'all', quantile: 0.5, latency_ms: 0, ciLow_ms: 0, ciHigh_ms: 1e-9 },

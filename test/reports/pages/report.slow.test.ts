@@ -91,7 +91,7 @@ test('a report of an empty run says that it is empty', async () => {
   expect(page).toContain('**INCONCLUSIVE**');
   expect(page).not.toMatch(/omitted|How to read this chart/);
   expect(reportText(await renderReport(emptyRun(), { charts: ['throughput'] }))).toContain(
-    'Throughput: omitted, because there are no operations that ended.',
+    'Throughput and error rate: omitted, because there are no operations that ended.',
   );
   expect(page).toContain('No faults were injected.');
 });
