@@ -1,5 +1,4 @@
 /** Collects the data of the system diagram from one run. */
-import { edgeName } from '../analysis/format.js';
 import { quantileOf } from '../analysis/metrics/histogram.js';
 import {
   type Metrics,
@@ -11,26 +10,22 @@ import {
 } from '../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../analysis/metrics/resource.js';
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
-import { firstToFail } from '../analysis/results/first-to-fail.js';
-import type { EdgeMetrics, System } from '../analysis/results/system.js';
-import { isIdle, type RunRecord } from '../analysis/run-record.js';
-import type { Verdict } from '../analysis/verdict.js';
-import { sumOf } from '../kernel/collect.js';
+import type { EdgeMetrics } from '../analysis/results/system.js';
+import { isIdle } from '../analysis/run-record.js';
+import { greatest, sumOf } from '../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../kernel/time.js';
-import { groupOf } from '../scenario/expectations/index.js';
+import type { AnyModel } from '../model/model.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Load } from '../sim/spans/loads.js';
 import { ratio } from '../sim/spans/series.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
+import { blame, type Evidence } from './blame.js';
 import type { Models } from './simulate.js';
 
-interface Run {
-  readonly record: RunRecord;
+interface Run extends Evidence {
   readonly metrics: Metrics;
-  /** The results of the scenario's expectations, in order. */
-  readonly expectations: readonly { readonly verdict: Verdict }[];
-  /** Without span tracing, the only edges are those from the clients to their targets. */
-  readonly system: System | undefined;
+  /** Whether the experiment fails and a backlog grows without bound. */
+  readonly isOverloaded?: boolean;
   /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
   readonly loads?: readonly Load[] | undefined;
   /** The faults that reruns have shown to be the cause. */
@@ -53,14 +48,16 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     system?.edges
       .map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD))
       .filter(isBetweenGroups(scenario)) ?? scenario.clients.map((client) => clientEdge(client, metrics));
-  const failure = failureOf(scenario, run, edges);
+  const backlog = run.isOverloaded ? greatest(used, ({ waiting }) => waiting) : undefined;
+  const failure: Diagram['failure'] =
+    blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
   return {
     step_s: metrics.step / SECOND,
     groups: [
       ...scenario.clients.map(({ name }) => ({ name, kind: 'client' as const, count: 1 })),
-      ...scenario.nodes.map(({ name, model, count }) => ({
+      ...scenario.nodes.map(({ name, model, count, params }) => ({
         name,
-        kind: models.get(model)?.kind ?? 'service',
+        kind: kindOf(models.get(model)!, params),
         count,
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
@@ -68,12 +65,15 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     faults: record.faults
       .filter((fault) => !isIdle(fault) && fault.notReached !== true)
       .map(({ kind, text, nodes, from, to }) => ({
-        ...{ kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
+        ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
         isCause: causes.includes(text),
       })),
     ...(failure && { failure }),
   };
 }
+
+const kindOf = ({ kind = 'service' }: AnyModel, settings: Scenario['nodes'][number]['params']) =>
+  typeof kind === 'string' ? kind : kind(settings);
 
 /** Three digits are all that the diagram shows. */
 const rounded = (values: readonly number[]) => values.map((value) => Number(value.toPrecision(3)));
@@ -141,31 +141,4 @@ function clientEdge({ name, target }: ClientGroup, metrics: Metrics): DiagramEdg
     retryRates_per_s: [],
     failures: rounded(windows.map(failed)),
   };
-}
-
-function failureOf(
-  scenario: Scenario,
-  { expectations, system }: Run,
-  edges: readonly DiagramEdge[],
-): Diagram['failure'] {
-  const index = expectations.findIndex(({ verdict }) => verdict === 'fail');
-  const failed = scenario.expect[index];
-  if (failed === undefined) return undefined;
-  const expectation = failed.text;
-  const subject = groupOf(failed);
-  // Saturation explains a missed bound, but not a violated guarantee such as linearizability.
-  const isBound = failed.kind === 'bound' || failed.kind === 'measured';
-  const first = isBound ? firstToFail(system?.timeline ?? []) : undefined;
-  if (
-    first?.kind === 'full' ||
-    first?.kind === 'backlog' ||
-    first?.kind === 'failing' ||
-    first?.kind === 'breaker'
-  )
-    return { expectation, at: first.at, evidence: first.kind, time_s: first.time_s };
-  const tail = system?.paths.find(({ client, among }) => client === subject && among === 'slowest')?.hops[0];
-  if (isBound && tail !== undefined) return { expectation, at: tail.at, evidence: 'tail', time_s: 0 };
-  const calls =
-    scenario.clients.some(({ name }) => name === subject) && edges.find(({ from }) => from === subject);
-  return { expectation, at: calls ? edgeName(calls) : subject, evidence: 'subject', time_s: 0 };
 }
