@@ -1,12 +1,10 @@
 /**
- * Draws values as curves or dots, with confidence intervals, theoretical values, and arrows for lower bounds.
+ * Draws values as curves or dots, with confidence intervals and theoretical values.
  *
  * Each function returns a group of layers over the same rows, which inherit the axes and colours of `encoding`.
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import type { NoValue } from '../../src/analysis/results/result.js';
-import { ARROWS_LEGEND, arrows } from './lower-bounds.js';
 import { INK } from './theme.js';
 
 /** A row of chart data. The value is in a column named with its unit; `series` is the name of its curve. */
@@ -15,8 +13,6 @@ export interface Row extends Spec {
   readonly high?: number | null;
   /** The value that theory predicts. */
   readonly theory?: number | null;
-  /** If set, the value is only a lower bound and is drawn as an arrow. */
-  readonly missing?: NoValue;
 }
 
 export interface Reading {
@@ -34,20 +30,17 @@ export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = 
   const { shape, ...shared } = encoding;
   const orient = along === 'x' ? { orient: 'horizontal' } : {};
   const theory = { color: { value: INK.text }, detail: { field: 'series', type: 'nominal' } };
-  return [
-    ...group(rows, shared, [
-      has(rows, 'low') && { mark: { type: 'area', ...orient }, encoding: interval(along) },
-      {
-        mark: { type: 'line', ...mark },
-        encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
-      },
-      has(rows, 'theory') && {
-        mark: { type: 'line', style: 'theory' },
-        encoding: { [along]: { field: 'theory' }, ...theory },
-      },
-    ]),
-    ...arrows(rows, shared, { statistic: metric, along }),
-  ];
+  return group(rows, shared, [
+    has(rows, 'low') && { mark: { type: 'area', ...orient }, encoding: interval(along) },
+    {
+      mark: { type: 'line', ...mark },
+      encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
+    },
+    has(rows, 'theory') && {
+      mark: { type: 'line', style: 'theory' },
+      encoding: { [along]: { field: 'theory' }, ...theory },
+    },
+  ]);
 }
 
 /** Draws one dot per row, with a bar for the confidence interval and a tick for the theoretical value. */
@@ -55,24 +48,20 @@ export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}
   const { statistic: metric = 'value', along = 'x', mark = {} } = reading;
   const { shape, ...shared } = encoding;
   const orient = along === 'x' ? 'vertical' : 'horizontal';
-  const measured = rows.filter(({ missing }) => missing === undefined);
-  return [
-    ...group(measured, shared, [
-      has(rows, 'low') && {
-        mark: { type: 'rule', strokeWidth: 3, opacity: 0.45 },
-        encoding: interval(along),
-      },
-      {
-        mark: { type: 'point', ...mark },
-        encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
-      },
-      has(rows, 'theory') && {
-        mark: { type: 'tick', orient, size: 22 },
-        encoding: { [along]: { field: 'theory' }, color: { value: INK.text } },
-      },
-    ]),
-    ...arrows(rows, shared, { statistic: metric, along }),
-  ];
+  return group(rows, shared, [
+    has(rows, 'low') && {
+      mark: { type: 'rule', strokeWidth: 3, opacity: 0.45 },
+      encoding: interval(along),
+    },
+    {
+      mark: { type: 'point', ...mark },
+      encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
+    },
+    has(rows, 'theory') && {
+      mark: { type: 'tick', orient, size: 22 },
+      encoding: { [along]: { field: 'theory' }, color: { value: INK.text } },
+    },
+  ]);
 }
 
 /** Combines Vega-Lite layers that share the same data and encoding. Returns an empty list if there are no rows. */
@@ -108,5 +97,4 @@ export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
 export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
   has(rows, 'theory') && `${theory}: the value that theory predicts.`,
-  has(rows, 'missing') && ARROWS_LEGEND,
 ];

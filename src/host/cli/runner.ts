@@ -30,6 +30,13 @@ const printLine = (line: string): void =>
 
 /** With fewer runs than this, starting threads costs more time than it saves. */
 const MIN_RUNS_FOR_THREADS = 4;
+/**
+ * Every thread compiles the simulator anew, which takes more than a second of CPU time. A search therefore stays in
+ * this thread until its next step has enough events for several seconds, or until the search as a whole is long.
+ */
+const STEP_EVENTS_MAX = 10_000_000;
+const SEARCH_EVENTS_MAX = 20_000_000;
+const SEARCH_MS_MAX = 60_000;
 
 const DUPLICATE_SIGNAL_MS = 200;
 
@@ -88,7 +95,7 @@ export async function withRunner<T>(
       get stopped() {
         return isStopped();
       },
-      async executor(runs = Infinity) {
+      async executor(runs = Infinity, isPart = false) {
         if (on !== undefined) {
           const { createFleet } = await import('../fleet/sender.js');
           const { openQueue } = await import('../fleet/queue.js');
@@ -100,7 +107,14 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const threads = jobs ?? (runs < MIN_RUNS_FOR_THREADS ? 1 : availableParallelism());
+        const { lastEvents, events, cpuMs } = here.cost;
+        const isLong = isPart
+          ? others !== undefined ||
+            runs * lastEvents > STEP_EVENTS_MAX ||
+            events > SEARCH_EVENTS_MAX ||
+            cpuMs > SEARCH_MS_MAX
+          : runs >= MIN_RUNS_FOR_THREADS;
+        const threads = jobs ?? (isLong ? availableParallelism() : 1);
         if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');
         others ??= createWorkerPool(options, threads);
@@ -113,10 +127,18 @@ export async function withRunner<T>(
           limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
         };
         return {
-          update: (done, before = '', clocks) =>
+          update: (done, before = '', clocks, estimate) =>
             line.show(
               work.label,
-              () => before + progressText(limited, done, performance.now() - began, others?.workers, clocks),
+              () =>
+                before +
+                progressText(
+                  { ...limited, estimate },
+                  done,
+                  performance.now() - began,
+                  others?.workers,
+                  clocks,
+                ),
             ),
           end: line.end,
         };

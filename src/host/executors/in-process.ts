@@ -9,6 +9,8 @@ import { throttled } from './throttled.js';
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
+  /** The number of simulated events in the last run and in all runs, and the CPU time of all runs. */
+  readonly cost: { readonly lastEvents: number; readonly events: number; readonly cpuMs: number };
 }
 
 /** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
@@ -19,13 +21,15 @@ export function createInProcess(options: RunOptions): InProcess {
   let lastPoint: Job['point'] | undefined;
   let running: Job | undefined;
   let areRunsShort = false;
+  const cost = { lastEvents: 0, events: 0, cpuMs: 0 };
   return {
     atOnce: 1,
+    cost,
     get running() {
       return running;
     },
     async run(job, isOver, advanced) {
-      const began = performance.now();
+      const [began, cpuBefore] = [performance.now(), process.cpuUsage()];
       const listener = throttled((clock) => {
         advanced?.(clock);
         if (isOver?.()) throw ABANDONED;
@@ -35,12 +39,16 @@ export function createInProcess(options: RunOptions): InProcess {
       lastPoint = job.point;
       running = job;
       try {
-        return withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+        const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
+        cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
+        cost.events += cost.lastEvents;
+        return outcome;
       } catch (error) {
         if (error === ABANDONED) return dropped(job);
         throw error;
       } finally {
         running = undefined;
+        cost.cpuMs += process.cpuUsage(cpuBefore).user / 1000;
         areRunsShort = performance.now() - began < SHORT_RUN_MS;
         await setImmediate(); // lets Ctrl-C be handled between two runs
       }

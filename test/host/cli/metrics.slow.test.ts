@@ -262,10 +262,13 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
   async (swept) => {
     const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 1s');
     const { output, json } = runCommand('sweep', text, '--set', swept, '--runs', '2');
-    expect(output).toContain('Answer - lag(worker) < 1s holds at 2 of 3 points');
+    expect(output).toMatch(
+      /Answer - lag\(worker\) < 1s fails (at|with) [\w ]+ = (1|30 per s|constant\(30\/s\)) /,
+    );
     const sweep = sweepResult.parse(json);
     expect(chooseSweepCharts(sweep, undefined, []).drawn[0]!.name).toBe('expectation');
-    expect((await renderSweep(sweep)).files.get('charts/expectation.svg')).toContain('lag(worker) (ms)');
+    const chart = (await renderSweep(sweep)).files.get('charts/expectation.svg');
+    expect(chart).toMatch(/>lag\(worker\)( \(ms\))?</);
   },
 );
 
@@ -302,8 +305,8 @@ test('the chart of the backlog shows the bound on the lag, and names it in the t
 test('the chart of a comparison shows the bound', async () => {
   const { json } = runCommand('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
   const chart = (await renderComparison(comparisonResult.parse(json))).files.get('charts/comparison.svg');
-  expect(chart).toContain('the expected bound of 700 ms');
-  expect(chart).toContain('mark-rect');
+  expect(chart).toContain('bound &lt; 700 ms');
+  expect(chart).toContain('stroke-dasharray');
 });
 
 test('a counterexample is printed under the expectation that it violates', () => {

@@ -7,8 +7,8 @@ import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/cha
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
-/** A small diagram is enlarged by at most this factor. */
-const SCALE_MAX = 1.6;
+/** Room around the scene, for stacked replicas and the outline of the selection. */
+const MARGIN = 4;
 
 export function createGraph() {
   const area = byId('graph');
@@ -24,8 +24,8 @@ export function createGraph() {
     const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
     const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
     const attributes = {
-      viewBox: `0 0 ${width} ${height}`,
-      style: `max-width: ${SCALE_MAX * width}px`,
+      viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
+      style: `max-width: calc(var(--scale-max) * ${width}px)`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
