@@ -77,13 +77,14 @@ describe('the answer', () => {
     });
 
   test('of a passing run names the tightest bound, whose chart comes first', () => {
-    const lead = (data: ReportData) => chooseCharts(data, undefined, []).drawn[0]!.name;
+    const lead = (data: ReportData) =>
+      JSON.stringify(chooseCharts(data, undefined, []).drawn[0]!.spec(data).title);
     expect(overviewOf(withBounds(90, 0.999)).answer).toBe(
       'All 3 expectations pass: p50(app) is 5.00 ms (bound: 100 ms), and p99(app) is 90.0 ms (bound: 100 ms).',
     );
-    expect(lead(withBounds(90, 0.999))).toMatch(/^latency-/);
+    expect(lead(withBounds(90, 0.999))).toContain('p99(app) < 100 holds');
     expect(overviewOf(withBounds(20, 0.992)).answer).toContain('availability(app) is 99.2 % (bound: 99 %)');
-    expect(lead(withBounds(20, 0.992))).toBe('throughput');
+    expect(lead(withBounds(20, 0.992))).toContain('availability(app) > 0.99 holds');
   });
 
   test('of a failing run has the value and the bound, with enough digits to tell them apart', () => {
