@@ -82,9 +82,9 @@ describe('the answer', () => {
     expect(overviewOf(withBounds(90, 0.999)).answer).toBe(
       'All 3 expectations pass: p50(app) is 5.00 ms (bound: 100 ms), and p99(app) is 90.0 ms (bound: 100 ms).',
     );
-    expect(lead(withBounds(90, 0.999))).toContain('p99(app) < 100 holds');
+    expect(lead(withBounds(90, 0.999))).toContain('p99(app) is 90 ms');
     expect(overviewOf(withBounds(20, 0.992)).answer).toContain('availability(app) is 99.2 % (bound: 99 %)');
-    expect(lead(withBounds(20, 0.992))).toContain('availability(app) > 0.99 holds');
+    expect(lead(withBounds(20, 0.992))).toContain('availability(app) is 99.2');
   });
 
   test('of a failing run has the value and the bound, with enough digits to tell them apart', () => {
