@@ -55,7 +55,11 @@ test('the utilisation law leads to the answer, with the same steps for any numbe
     '2 fail',
   ]);
   expect(sizingFinding(one)).not.toContain('so far');
-  expect(one.runs).toBeLessThanOrEqual(10);
+  const [first, answer, cheaper] = one.steps.map(({ runs }) => runs) as [number, number, number];
+  expect(Math.max(first, cheaper)).toBeLessThanOrEqual(2);
+  // The one further run is that of the distant value.
+  expect(one.runs).toBe(first + answer + cheaper + 1);
   expect(many.steps).toEqual(one.steps);
-  expect(many.runs).toBeLessThanOrEqual(16);
+  // Threads start runs only up to the next check, which is after five runs.
+  expect(many.runs).toBeLessThanOrEqual(5 + answer + 5 + 1);
 });
