@@ -9,7 +9,8 @@ import type { ComparisonResult, SizingResult, SweepResult } from '../../src/anal
 import { aborts } from './aborts.js';
 import { expectation } from './bounds.js';
 import { comparison } from './comparison.js';
-import { expectationByValue, leadBound, sweptBound } from './expectation.js';
+import { leadBound, sweptBound } from './expectation.js';
+import { expectationByValue } from './expectation-by-value.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';

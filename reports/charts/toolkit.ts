@@ -9,10 +9,9 @@ export {
   timeAxis,
   valueScale,
 } from './axes.js';
+export { barMarks, barTable } from './bar-table.js';
 export { boundLine, periodsOf } from './bound.js';
-export { colorIn } from './cells.js';
-export { dotPanel } from './dot-panel.js';
-export { timePanel } from './fault-bands.js';
+export { faultBands, timePanel } from './fault-bands.js';
 export {
   byName,
   frame,
@@ -22,12 +21,14 @@ export {
   sentences,
   stacked,
 } from './frame.js';
-export { ARROWS_LEGEND, type Latency, latencyOf, raised } from './lower-bounds.js';
-export { curves, group, has, marksLegend, metricsIn, type Row } from './marks.js';
-export { levelName } from './sweep-times.js';
+export { curves, group, has, metricsIn, type Row } from './marks.js';
+export { outlinedTextsAt } from './pixels.js';
+export { isReported, levelName } from './sweep-times.js';
+export { boundOn, cellOf, cellsOf, limitsOf, measuredText, rangeText, valuesAt } from './sweep-values.js';
 export {
   axisOf,
   parameterTitle,
+  settingsInSentence,
   settingsText,
   valueText,
   variantsAlone,

@@ -17,15 +17,24 @@ describe('the frame', () => {
   const LONG = 'The queue of the payment service grows without limit while its database is slower than usual';
   const framed = (title: string, subtitle: Remarks = []) => {
     const spec = frame({ scenario: 'Shop', seeds: ['1'], version: '1.0.0' }, { title, subtitle }, {});
-    return { ...(spec.title as { text: string[]; subtitle?: string[] }), ...(spec.usermeta as { notes: string[] }) };
+    return {
+      ...(spec.title as { text: string[]; subtitle?: string[] }),
+      ...(spec.usermeta as { notes: string[] }),
+    };
   };
 
   test('the first remark stands under the title, and the others and the source are notes', () => {
-    expect(framed('Title', [false, 'One.', 'Two.'])).toMatchObject({ subtitle: ['One.'], notes: ['Two.', SOURCE] });
+    expect(framed('Title', [false, 'One.', 'Two.'])).toMatchObject({
+      subtitle: ['One.'],
+      notes: ['Two.', SOURCE],
+    });
   });
 
   test('a remark that is too long is split only between sentences', () => {
-    expect(framed('Title', [`${LONG}. ${LONG}.`])).toMatchObject({ subtitle: [`${LONG}.`], notes: [`${LONG}.`, SOURCE] });
+    expect(framed('Title', [`${LONG}. ${LONG}.`])).toMatchObject({
+      subtitle: [`${LONG}.`],
+      notes: [`${LONG}.`, SOURCE],
+    });
     expect(framed('Title', [`${LONG} and ${LONG}.`]).subtitle).toBeUndefined();
   });
 
@@ -68,11 +77,18 @@ describe('faults', () => {
 
   test('bands are clipped to the time range, and bands outside it are omitted', () => {
     const all = [fault('crash a', [], 0, 5), fault('crash a', [], 8, 20), fault('crash a', [], 30, 40)];
-    expect(faultsWithin(all, [2, 10])).toMatchObject([{ from_s: 2, to_s: 5 }, { from_s: 8, to_s: 10 }]);
+    expect(faultsWithin(all, [2, 10])).toMatchObject([
+      { from_s: 2, to_s: 5 },
+      { from_s: 8, to_s: 10 },
+    ]);
   });
 
   const labelsAt = (starts: readonly number[]) =>
-    faultLabels(starts.map((at, i) => fault(`crash service-${i}`, [], at, at + 1)), [0, 100], { width: 600 });
+    faultLabels(
+      starts.map((at, i) => fault(`crash service-${i}`, [], at, at + 1)),
+      [0, 100],
+      { width: 600 },
+    );
 
   test('labels share a line if there is room, and are stacked otherwise', () => {
     expect(labelsAt([10, 60]).map(({ line }) => line)).toEqual([0, 0]);
@@ -91,7 +107,13 @@ describe('faults', () => {
   test('a bound applies always, outside the faults, or during them', () => {
     const faults = [fault('crash a', [], 10, 20), fault('crash b', [], 15, 25), fault('crash c', [], 50, 70)];
     expect(periodsOf('always', faults, [5, 60])).toEqual([[5, 60]]);
-    expect(periodsOf('outside faults', faults, [5, 60])).toEqual([[5, 10], [25, 50]]);
-    expect(periodsOf('during faults', faults, [5, 60])).toEqual([[10, 25], [50, 60]]);
+    expect(periodsOf('outside faults', faults, [5, 60])).toEqual([
+      [5, 10],
+      [25, 50],
+    ]);
+    expect(periodsOf('during faults', faults, [5, 60])).toEqual([
+      [10, 25],
+      [50, 60],
+    ]);
   });
 });

@@ -1,7 +1,7 @@
 /** How the latency charts show percentiles that fall among failed operations. */
 import { describe, expect, test } from 'vitest';
 import { heatMap } from '../../../reports/charts/heat-map.js';
-import type { Chart, Spec } from '../../../reports/charts/index.js';
+import type { Chart } from '../../../reports/charts/index.js';
 import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
@@ -10,25 +10,15 @@ import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
-import type { Json } from '../../../src/kernel/json.js';
 import { sizing } from '../pages/fixture-decisions.js';
 import { smallRun } from '../pages/fixture-edges.js';
 import { grid, hockeyStick } from '../pages/fixture-sweeps.js';
 import { subtitleOf, texts, titleOf, vegaLite } from './contract.js';
 
-/** Rows of all layers that draw arrows. */
-function arrowsIn(value: Json): Spec[] {
-  if (typeof value !== 'object' || value === null) return [];
-  if (Array.isArray(value)) return value.flatMap(arrowsIn);
-  const { mark, data } = value as { mark?: { shape?: string }; data?: { values: Spec[] } };
-  const own = mark?.shape === 'arrow' ? data!.values : [];
-  return [...own, ...Object.values(value as Spec).flatMap(arrowsIn)];
-}
-
 function drawn<Data>(chart: Chart<Data>, data: Data) {
   const spec = chart.spec(data);
   expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
-  return { arrows: arrowsIn(spec), title: titleOf(spec), subtitle: subtitleOf(spec), spec };
+  return { title: titleOf(spec), subtitle: subtitleOf(spec), spec };
 }
 
 /** No operation succeeded in the second from 2 s on, so percentiles from p90 up are undefined. */
@@ -99,14 +89,16 @@ describe('charts of a run', () => {
 describe('charts of a sweep', () => {
   const loads = [10, 50, 80, 90];
 
-  test('against load: states the load at which failures begin, and the highest throughput', () => {
-    const { arrows, title } = drawn(
+  test('against load: states the load at which failures begin, and draws no latency there', () => {
+    const sweep = hockeyStick({ loads });
+    const { title, spec } = drawn(
       latencyAgainstLoad,
-      overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
+      overloaded(sweep, ([at]) => at! >= 2),
     );
-    expect(title).toMatch(/; from 80 per s on, more than 1 % of operations fail/);
-    expect(title).toContain('10 per s to 50 per s;'); // no statement about a knee beyond the measured loads
-    expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
+    expect(title).toMatch(/^More than 1 % of the operations of \w+ fail at users arrivals ≥ 80 per s$/);
+    expect(texts(spec)).toContain('requests fail');
+    expect(JSON.stringify(spec)).toContain('"series":"p99","x":80,"value":null');
+    expect(texts(latencyAgainstLoad.spec(sweep))).not.toContain('requests fail');
   });
 
   test('the chart says so if most operations fail at every load', () => {
@@ -119,30 +111,27 @@ describe('charts of a sweep', () => {
       ),
     }));
     expect(drawn(latencyAgainstLoad, { ...all, points }).title).toMatch(
-      /^At any users arrivals, more than 50 % of operations fail/,
+      /^More than 50 % of the operations of \w+ fail at every tested value of users arrivals$/,
     );
   });
 
-  test('in a heat map such cells are black and explained', () => {
-    const { title, subtitle, spec } = drawn(
+  test('in a heat map such cells count as overloaded', () => {
+    const { title, spec } = drawn(
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toContain(
-      'at 1 of 72 combinations it cannot be measured, because too many operations fail',
-    );
-    expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
-    expect(JSON.stringify(spec)).toContain('"kind":"unmeasurable"');
+    expect(title).toBe('27 of 72 combinations are overloaded');
+    expect(JSON.stringify(spec)).toContain('"value":null,"kind":"overloaded"');
   });
 });
 
-test('sizing: a value at which requests are rejected has an arrow above the bound', () => {
+test('sizing: a value at which requests are rejected is shaded instead of marked', () => {
   const found = sizing();
   const steps = found.steps.map((step) =>
     step.verdict === 'fail'
       ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'failed' as const, at_least_ms: 3 }
       : step,
   );
-  const { arrows } = drawn(sizingChart, { ...found, steps });
-  expect(arrows.map(({ x }) => x).sort()).toEqual([2, 3]);
+  expect(texts(drawn(sizingChart, { ...found, steps }).spec)).toContain('requests fail');
+  expect(texts(drawn(sizingChart, found).spec)).not.toContain('requests fail');
 });
