@@ -9,7 +9,7 @@ import type { ComparisonResult, SizingResult, SweepResult } from '../../src/anal
 import { aborts } from './aborts.js';
 import { expectation } from './bounds.js';
 import { comparison } from './comparison.js';
-import { leadBound, sweptBound } from './expectation.js';
+import { isViolation, leadBound, sweptBound } from './expectation.js';
 import { expectationByValue } from './expectation-by-value.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
@@ -138,7 +138,8 @@ export function chooseCharts(
   families: FamilyCharts,
 ): Choice {
   const { failure } = data.detail;
-  const isExplained = failure !== undefined && (failure.operations.length > 0 || failure.context !== '');
+  const isExplained =
+    failure !== undefined && (failure.operations.length > 0 || (failure.context !== '' && isViolation(data)));
   const rank = ({ name }: Chart) => Number(!isExplained && OF_A_FAILURE.includes(name));
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
   const lead = proofsOf(data, ordered, selected)

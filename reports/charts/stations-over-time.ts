@@ -72,17 +72,17 @@ function finding(data: ReportData): string {
     uneven?.utilisation == null
       ? ''
       : ` (${uneven.node ?? 'its busiest node'}: ${share(uneven.utilisation)})`;
-  const busy = `${share(meanUtilisation(rows))} busy on average${node}`;
+  const busy = `${share(meanUtilisation(rows))} on average${node}`;
   const usual = sumOf(rows, ({ waiting }) => waiting) / rows.length;
   const queue =
     worst.waiting <= 1.5 * usual
       ? `stays near ${number(usual)}`
       : `reaches ${number(worst.waiting)} ${atTime(worst)}`;
-  if (worst.utilisation === null) return `The queue of ${name} ${queue}`;
-  if (queued.length > 0) return `${name} is ${busy}, and its queue ${queue}`;
+  if (worst.utilisation === null) return `The mean queue length of ${name} ${queue}`;
+  if (queued.length > 0) return `Utilisation of ${name} is ${busy}, and the mean queue length ${queue}`;
   return stations.length > 1
-    ? `The busiest resource is ${name}, which is ${busy}`
-    : `${name} is ${busy}, and no queue builds up`;
+    ? `Utilisation is highest for ${name}, at ${busy}`
+    : `Utilisation of ${name} is ${busy}, and no queue builds up`;
 }
 
 const share = (value: number): string =>
@@ -133,11 +133,11 @@ function spec(data: ReportData): Spec {
     data,
     {
       title: bounds[0] === undefined ? finding(data) : verdictTitle(bounds[0]),
-      subtitle: [bounds.length > 0 && `${finding(data)}.`],
-      notes: [
+      subtitle: [
+        bounds.length > 0 && `${finding(data)}.`,
         `Each point is the mean over ${seconds(step)} of ${counted(data.result.seeds.length, 'run')}.`,
-        notDrawn(left, 'less busy resource'),
       ],
+      notes: [notDrawn(left, 'less busy resource')],
       span,
     },
     windowPanels(data, span, panels),

@@ -4,9 +4,8 @@ import { edgeName, formatDuration, formatNumber, formatRatio } from '../../src/a
 import { firstOf, OF_CLIENTS } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
-import { greatest } from '../../src/kernel/collect.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { failedBound } from '../charts/expectation.js';
+import { failedBound, isViolation } from '../charts/expectation.js';
 import { seconds } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { command, type Remark, remark } from './overview.js';
@@ -38,8 +37,15 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     faults.map(({ text }) => text),
     FAULTS_MAX,
   );
+  // The timeline and the critical paths come from one run, unlike the numbers above them.
+  const ofOneRun = (text: string | undefined) =>
+    text && result.seeds.length > 1
+      ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
+      : text;
+  const measured = measuresText(relevantMeasures(data));
   const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Cause', isFailed && cause?.text],
+    ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [
       'Per year',
@@ -48,17 +54,23 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
-    ['Bottleneck', isOfLoad && saturated && since(saturated)],
-    ['Impact', isOfLoad && impact && since(impact)],
-    ['Recovery', isOfLoad && recovery?.text],
+    ['Bottleneck', isOfLoad && saturated && ofOneRun(since(saturated))],
+    ['Impact', isOfLoad && impact && ofOneRun(since(impact))],
+    ['Recovery', isOfLoad && ofOneRun(recovery?.text)],
     ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
     [
       'Slowest',
-      isOfLoad && saturated === undefined && impact?.kind !== 'failed' && isOfLatency && slowestText(result),
+      isOfLoad &&
+        saturated === undefined &&
+        impact?.kind !== 'failed' &&
+        isOfLatency &&
+        ofOneRun(slowestText(result)),
     ],
-    ['Measured', (!isFailed || !isOfLoad) && measuresText(data)],
+    ['Measured', !isFailed && measured],
   ];
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
+  const others = found.length === 0 && !isFailed && measuresText(data.measures);
+  if (others) found.push(remark('Measured', others));
   // Whoever asks for the sensitivity wants to see it, but not instead of the cause of a failure.
   return found.toSpliced(isFailed ? 1 : 0, 0, ...sensitivityRemarks(result.sensitivity));
 }
@@ -85,10 +97,12 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       `Retries on ${retries.at} add to the overload. Try a retry budget or a circuit breaker there, or limit the queue of ${full.at}`,
     );
-  const group = nodes.find(({ name }) => name === full?.at);
+  const backlog = firstOf(timeline, ['backlog']);
+  const consumers = edges.filter(({ from }) => from === backlog?.at).map(({ to }) => to);
+  const group = nodes.find(({ name }) => name === (full?.at ?? (consumers.length === 1 && consumers[0])));
   if (group !== undefined)
     return next(
-      `Test whether more capacity helps: run again with --set nodes.${group.name}.count=${2 * group.count}`,
+      `Test whether more capacity at ${group.name} helps: run again with --set nodes.${group.name}.count=${2 * group.count}`,
     );
   if (edges.some((edge) => edgeName(edge) === full?.at))
     return next(`Test whether a larger connection pool on ${full!.at} helps`);
@@ -103,18 +117,13 @@ function remedyOf(data: ReportData): Remark[] {
     : next('Run again with --sensitivity to find the inputs that affect the result most');
 }
 
-/** Whether the failure consists of specific operations, messages or states, rather than of a metric. */
-const isViolation = ({ detail: { failure } }: ReportData): boolean =>
-  failure !== undefined &&
-  (failure.operations.length > 0 || failure.steps !== undefined || failure.context !== '');
-
 const saturationOf = (timeline: readonly TimelineEvent[]) => firstOf(timeline, ['full', 'backlog']);
 
 const since = ({ time_s, text }: TimelineEvent): string =>
   `From ${seconds(time_s, 1)}, ${text.replace(/^(The|A|An) /, (word) => word.toLowerCase())}`;
 
 function busiestText({ resources = [] }: Result): string | false {
-  const most = greatest(resources, ({ utilisation }) => utilisation ?? 0);
+  const [most] = resources;
   const utilisation = most?.utilisation ?? 0;
   return (
     utilisation >= BUSY_MIN &&
@@ -131,8 +140,19 @@ function slowestText({ system }: Result): string | undefined {
   );
 }
 
-/** The means of the first measures that the models define. */
-const measuresText = ({ measures }: ReportData): string =>
+/** The measures of the groups that the result is about: the only group, or those that are bounded, blamed or hit by a fault. */
+function relevantMeasures({ measures, result, detail, diagram }: ReportData): ReportData['measures'] {
+  if (diagram?.groups.filter(({ kind }) => kind !== 'client').length === 1) return measures;
+  const groups = [
+    diagram?.failure?.at,
+    ...result.expectations.map(({ metric }) => metric?.row.of),
+    ...detail.faults.flatMap(({ nodes }) => nodes.map((node) => node.split('/')[0])),
+  ];
+  return measures.filter(({ of }) => groups.includes(of));
+}
+
+/** The means of the first measures. */
+const measuresText = (measures: ReportData['measures']): string =>
   measures
     .filter(
       ({ quantile, value, unfinished, after_ms }) =>

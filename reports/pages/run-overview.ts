@@ -2,7 +2,7 @@
 
 import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
-import { leadBound } from '../charts/expectation.js';
+import { isViolation, leadBound } from '../charts/expectation.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
@@ -16,7 +16,9 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const { text: answer, reason, rest = '' } = answerOf(data);
   const { failure } = detail;
   const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
-  const context = (verdict === 'fail' && failure?.context) || '';
+  // The context of a missed bound lists the active faults, which would repeat the cause.
+  const isRepeated = !isViolation(data) && Boolean(result.cause?.faults.length);
+  const context = (verdict === 'fail' && !isRepeated && failure?.context) || '';
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
@@ -90,8 +92,7 @@ function failedText(data: ReportData, expectation: ExpectationResult): string {
 function clientTable({ result: { rows, faults } }: ReportData): Overview['numbers'] {
   const clients = clientNames(rows);
   if (clients.length === 0) return undefined;
-  const hasOutage =
-    faults.length > 0 && clients.some((client) => clientMetric(rows, client, 'worst outage')?.value);
+  const hasOutage = faults.length > 0 && clients.some((client) => hasNotableOutage(rows, client));
   const body = clients.map((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
     const rate = of('throughput')?.value;
@@ -108,6 +109,15 @@ function clientTable({ result: { rows, faults } }: ReportData): Overview['number
     table: table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body),
     noun: 'client group',
   };
+}
+
+/** If no operation fails, a gap between responses is an outage only if it is this long and twice the median latency. */
+const OUTAGE_MS_MIN = 100;
+
+function hasNotableOutage(rows: readonly Row[], client: string): boolean {
+  const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile)?.value;
+  const usual = (of('availability') ?? 0) < 1 ? 0 : Math.max(OUTAGE_MS_MIN, 2 * (of('latency', 0.5) ?? 0));
+  return (of('worst outage') ?? 0) > usual;
 }
 
 /** A value, or the reason why it is missing in words that need no key. */

@@ -160,7 +160,11 @@ function failure(
     ...only('pages', [
       ...(rows.length === 0
         ? []
-        : [paragraph('No order of these operations explains their results:'), operations]),
+        : [
+            paragraph('No order of these operations explains their results:'),
+            operations,
+            note(processNote(rows[0]!)),
+          ]),
       ...(rows.length > FAILING_MAX
         ? [note(`Showing the first ${FAILING_MAX} of ${rows.length} operations.`)]
         : []),
@@ -176,6 +180,9 @@ function failure(
     { kind: 'code', about: 'Replay', text: timeline.replay },
   ];
 }
+
+const processNote = (row: OperationRow): string =>
+  `${processName(row)} is process ${row.process} of ${row.client}, which sends one operation at a time. Processes run on client nodes such as ${row.client}/1, and are numbered independently of them.`;
 
 type EvaluatedExpectation = Pick<
   ReportData['result']['informational'][number],

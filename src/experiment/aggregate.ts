@@ -155,7 +155,7 @@ export function createAggregate(
         ...boundedRows(metrics, rows, runs.length),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => withTheory(row, theory)),
-      resources: resourceResults(merged),
+      resources: resourceResults(scenario, merged),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
       ...extensionOf(scenario, runs),
       faults: faultsOf(runs),

@@ -2,7 +2,7 @@
 import type { Evaluation } from '../analysis/check/evaluation.js';
 import { edgeName } from '../analysis/format.js';
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
-import { firstToFail } from '../analysis/results/first-to-fail.js';
+import { firstOf, firstToFail } from '../analysis/results/first-to-fail.js';
 import type { System } from '../analysis/results/system.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import type { Verdict } from '../analysis/verdict.js';
@@ -37,8 +37,20 @@ export function blame(scenario: Scenario, run: Evidence, edges: readonly Diagram
   const client = scenario.clients.find(({ name }) => name === subject);
   // Saturation and errors explain a missed target, but not a violated guarantee such as linearizability.
   const isStuck = system?.timeline.some(({ kind }) => kind === 'not recovered');
-  if (failed.kind === 'bound' || failed.kind === 'measured' || (isStuck && witnesses.length === 0)) {
-    const first = firstToFail(system?.timeline ?? []);
+  const hasMetric = value !== undefined;
+  if (
+    failed.kind === 'bound' ||
+    failed.kind === 'measured' ||
+    ((isStuck || hasMetric) && witnesses.length === 0)
+  ) {
+    const timeline = system?.timeline ?? [];
+    const isLatency = failed.kind === 'bound' && isOfMeasure(failed.metric);
+    // A percentile is infinite if it falls on an operation that failed.
+    const isOfErrors = isLatency
+      ? value === Infinity
+      : failed.kind === 'bound' && ['availability', 'errors'].includes(failed.metric.kind);
+    // Waiting is explained by what saturated, even if some calls failed before that.
+    const first = (isOfErrors ? undefined : firstOf(timeline, ['full', 'backlog'])) ?? firstToFail(timeline);
     const evidence = (['full', 'backlog', 'failing', 'breaker'] as const).find(
       (kind) => kind === first?.kind,
     );
@@ -48,11 +60,6 @@ export function blame(scenario: Scenario, run: Evidence, edges: readonly Diagram
       ({ failed: share }) => share,
     );
     if (client && calls && failed.kind === 'bound') {
-      const isLatency = isOfMeasure(failed.metric);
-      // A percentile is infinite if it falls on an operation that failed.
-      const isOfErrors = isLatency
-        ? value === Infinity
-        : ['availability', 'errors'].includes(failed.metric.kind);
       if (isOfErrors && calls.failed > 0)
         return { ...whole, at: edgeName(originOf(calls, edges)), evidence: 'failing' };
       const tail = system?.paths.find((path) => path.client === subject && path.among === 'slowest')?.hops[0];

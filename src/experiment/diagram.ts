@@ -20,6 +20,7 @@ import type { Load } from '../sim/spans/loads.js';
 import { ratio } from '../sim/spans/series.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { blame, type Evidence } from './blame.js';
+import { busiestOf } from './limit/resources.js';
 import type { Models } from './simulate.js';
 
 interface Run extends Evidence {
@@ -51,6 +52,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const backlog = run.isOverloaded ? greatest(used, ({ waiting }) => waiting) : undefined;
   const failure: Diagram['failure'] =
     blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
+  const busiest = busiestOf(scenario, used);
   return {
     step_s: metrics.step / SECOND,
     groups: [
@@ -68,6 +70,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
         ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
         isCause: causes.includes(text),
       })),
+    ...(busiest && { busiest: busiest.group }),
     ...(failure && { failure }),
   };
 }

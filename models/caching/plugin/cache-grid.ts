@@ -81,7 +81,7 @@ function metricsOf(variants: readonly CacheVariant[]): readonly Metric[] {
     store === undefined
       ? { title: ['fetches', 'per window'], of: (each) => each.fetches }
       : {
-          title: ['requests', `at ${store}`],
+          title: ['in flight', `at ${store}`],
           of: (each) => each.atStore,
           limit: ({ storeServers }) =>
             storeServers === null ? undefined : { value: storeServers, label: 'capacity' },

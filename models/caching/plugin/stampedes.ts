@@ -56,7 +56,7 @@ function spec(result: SweepResult): Spec {
     column('Fetches in a run', 'fetches'),
     column('Reads that waited', 'waits'),
     column('Mean wait', 'wait', 'ms'),
-    column(store === undefined ? 'Peak fetches' : `Peak requests at ${store}`, 'load'),
+    column(store === undefined ? 'Peak fetches' : `Peak in flight at ${store}`, 'load'),
   ];
   const fetches = drawn.map(({ fullName: name }, i) => ({ name, value: metrics[i]!.fetches }));
   const notes = [

@@ -90,7 +90,10 @@ function spec(data: ReportData): Spec {
     theory.length > 0 && `In the fluid model, the backlog ${describeBacklog(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];
-  const title = failed === undefined ? course : `${failed.text} fails: ${failed.observed}`;
+  const title =
+    failed === undefined
+      ? course
+      : `${failed.text} fails${failed.observed.startsWith('fails ') ? failed.observed.slice('fails'.length) : `: ${failed.observed}`}`;
   return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
 }
 

@@ -29,6 +29,7 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
   const { width, height, title, nodes, edges } = sceneOf(diagram);
   const margin = Math.max(0, Math.floor((PAGE_WIDTH - width) / 2));
   const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
+  const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
   const styles = groupedBy(
     [...nodes, ...edges].flatMap(({ texts }) => texts),
     ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
@@ -62,7 +63,9 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
     source,
     {
       title: name === '' ? title : `${name}: ${title}`,
-      subtitle: [isSteady ? false : 'Rates and utilisation are means over the whole run.'],
+      subtitle: [
+        `Values are from ${run}.${isSteady ? '' : ' Rates and utilisation are means over the whole run.'}`,
+      ],
     },
     // A narrow diagram is centred under the title.
     {

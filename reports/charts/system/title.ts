@@ -29,7 +29,9 @@ export function titleOf(diagram: Diagram): string {
   const most = greatest(
     groups.flatMap((group) => {
       const { busiest } = loadOf(group, undefined);
-      return busiest === undefined ? [] : { group, ...busiest };
+      return busiest === undefined || (diagram.busiest ?? group.name) !== group.name
+        ? []
+        : { group, ...busiest };
     }),
     ({ utilisation }) => utilisation,
   );

@@ -9,6 +9,9 @@ import type { StationMetrics } from './station.js';
 export interface ResourceWindow {
   waiting: number;
   busy: number;
+  /** The work that arrived and completed in the window. Only meters count it. */
+  offered?: number;
+  completed?: number;
 }
 
 export interface ResourceMetrics {
@@ -50,9 +53,14 @@ export function emptyResource(
 /** Adds `source` to `target`. */
 export function mergeResource(target: ResourceMetrics, source: ResourceMetrics): void {
   for (const name of SUMS) target[name] += source[name];
-  source.windows.forEach(({ waiting, busy }, i) => {
+  source.windows.forEach(({ waiting, busy, offered = 0, completed = 0 }, i) => {
     const window = target.windows[i] ?? { waiting: 0, busy: 0 };
-    target.windows[i] = { waiting: window.waiting + waiting, busy: window.busy + busy };
+    target.windows[i] = {
+      waiting: window.waiting + waiting,
+      busy: window.busy + busy,
+      offered: (window.offered ?? 0) + offered,
+      completed: (window.completed ?? 0) + completed,
+    };
   });
 }
 

@@ -71,6 +71,9 @@ export const diagram = record('The data of the system diagram.', {
   groups: list('The client groups, then the node groups, in scenario order.', group),
   edges: list('The edges.', edge),
   faults: list('The faults, in plan order.', fault),
+  busiest: text(
+    'The group with the busiest resource, not counting resources that merely wait for another. Absent if no resource has a utilisation.',
+  ).exactOptional(),
   failure: failure.exactOptional(),
 });
 

@@ -1,14 +1,21 @@
 /** The rates, queue length and utilisation of every resource that was used, for the result of a run. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
 import type { ResourceResult } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { busiestOf } from '../limit/resources.js';
 
-/** Lists the resources in order of decreasing utilisation, followed by the plain queues. */
-export const resourceResults = (metrics: Metrics): readonly ResourceResult[] =>
-  resourcesIn(metrics)
-    .filter(({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0)
+/** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
+export function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
+  const used = resourcesIn(metrics).filter(
+    ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
+  );
+  const busiest = busiestOf(scenario, used);
+  const rank = (each: ResourceMetrics) => (each === busiest ? 2 : (utilisationOf(each) ?? -1));
+  return used
+    .toSorted((a, b) => rank(b) - rank(a))
     .map((resource) => {
       const { group, name, time, offered, completed, rejected, waiting } = resource;
       return {
@@ -21,5 +28,5 @@ export const resourceResults = (metrics: Metrics): readonly ResourceResult[] =>
         queue: waiting / time,
         utilisation: utilisationOf(resource) ?? null,
       };
-    })
-    .sort((a, b) => (b.utilisation ?? -1) - (a.utilisation ?? -1));
+    });
+}

@@ -120,7 +120,7 @@ export function windowRows(
   const { from, to, messages } = readable(shown, trace, between);
   const marks = [
     ...trace.marks.filter(({ node }) => drawn.has(node)),
-    ...requested.flatMap((of) => operationMarks(of, shown.to)),
+    ...requested.flatMap((of) => operationMarks(of, names[of.node]!.split('/')[0]!, shown.to)),
   ]
     .filter(({ at }) => at >= from && at <= to)
     .sort((a, b) => a.at - b.at || a.node - b.node);
@@ -175,12 +175,13 @@ function clientNode(client: string, { invokedAt }: Operation, { messages }: Trac
 
 function operationMarks(
   { node, operation }: { readonly node: NodeId; readonly operation: Operation },
+  client: string,
   until: Instant,
 ): readonly { readonly node: NodeId; readonly at: Instant; readonly text: string }[] {
   const { f, input, output, outcome, process, invokedAt, completedAt } = operation;
   const what = `${f}${input === null || isSteps(input) ? '' : ` ${JSON.stringify(input)}`}`;
   const result = output === null ? '' : ` ${JSON.stringify(output)}`;
-  const begin = { node, at: invokedAt, text: `invoke ${what} (process ${process})` };
+  const begin = { node, at: invokedAt, text: `invoke ${what} (${client}#${process})` };
   if (completedAt === undefined || completedAt > until) return [begin];
   return [
     begin,

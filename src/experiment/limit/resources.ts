@@ -8,7 +8,7 @@ import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
-import { sumOf } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 import { changeOf } from '../steadiness/constant-load.js';
@@ -62,6 +62,18 @@ export function resourcesOf(
       fullAt: load === undefined ? null : load / utilisation,
     };
   });
+}
+
+/** The resource with the highest utilisation or, if it merely waits for one that is about as busy, that resource. */
+export function busiestOf(
+  scenario: Scenario,
+  resources: readonly ResourceMetrics[],
+): ResourceMetrics | undefined {
+  const all = resources
+    .map((resource): Used => ({ resource, share: utilisationOf(resource) ?? 0 }))
+    .filter(({ share }) => share > 0);
+  const most = greatest(all, ({ share }) => share);
+  return most && bottleneckBehind(most, all, scenario).resource;
 }
 
 /** Follows saturated threads, connections and queues to the downstream resource that they are waiting for. */

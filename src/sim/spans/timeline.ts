@@ -52,7 +52,9 @@ export function timelineOf(
   );
   const { horizon, silentFrom } = trafficOf(latencies, end);
   const detector = new Detector(triggers, warmUp, horizon);
-  const symptoms = groups.flatMap((group) => groupSymptoms(group, detector, queueBefore(group, records)));
+  const symptoms = groups.flatMap((group) =>
+    groupSymptoms(group, detector, queueBefore(group, records), { step: records.step, end }),
+  );
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
     // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.

@@ -76,11 +76,19 @@ class Total {
       capacity: rate ?? capacity,
       isRate: rate !== undefined,
     });
-    for (let i = 0; i < windowCount(timing); i++) this.metrics.windows.push({ waiting: 0, busy: 0 });
+    for (let i = 0; i < windowCount(timing); i++)
+      this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0 });
   }
 
   isMeasured(at = this.timing.clock.now): boolean {
     return at >= this.timing.warmUp && at < this.timing.duration;
+  }
+
+  /** Counts work that arrives or completes, in its time window and, after the warm-up, in the total. */
+  count(what: 'offered' | 'completed', count: number, at = this.timing.clock.now): void {
+    const window = this.metrics.windows[Math.floor(at / this.timing.step)];
+    if (window !== undefined) window[what] = (window[what] ?? 0) + count;
+    if (this.isMeasured(at)) this.metrics[what] += count;
   }
 
   /**
@@ -142,17 +150,16 @@ export class NodeMeter implements Meter {
   constructor(private readonly total: Total) {}
 
   offered(count = 1): void {
-    if (this.total.isMeasured()) this.total.metrics.offered += count;
+    this.total.count('offered', count);
   }
 
   completed(count = 1, key: string | number = ''): void {
     const { total } = this;
     const { metrics, timing } = total;
-    const isMeasured = total.isMeasured();
-    if (isMeasured) metrics.completed += count;
+    total.count('completed', count);
     if (!metrics.isRate || timing.clock.now >= timing.duration) return;
     metrics.windows[Math.floor(timing.clock.now / timing.step)]!.busy += count * SECOND;
-    if (isMeasured) total.credit(count * SECOND, key);
+    if (total.isMeasured()) total.credit(count * SECOND, key);
   }
 
   rejected(count = 1): void {
@@ -203,7 +210,7 @@ export class NodeMeter implements Meter {
     const { ends, total } = this;
     while (ends?.first !== undefined && ends.first <= total.timing.clock.now) {
       const end = ends.shift()!;
-      if (total.isMeasured(end)) total.metrics.completed++;
+      total.count('completed', 1, end);
       this.change(end, Math.max(0, ends.length - 1), Math.min(1, ends.length));
     }
   }

@@ -83,7 +83,9 @@ describe('latency distribution', () => {
 describe('stations over time', () => {
   test('says which station had the longest queue, and when; faults are shaded', () => {
     const spec = stationsOverTime.spec(stationRun());
-    expect(titleOf(spec)).toMatch(/^server is \d\d % busy on average, and its queue reaches 301 at 30 s$/);
+    expect(titleOf(spec)).toMatch(
+      /^Utilisation of server is \d\d % on average, and the mean queue length reaches 301 at 30 s$/,
+    );
     expect(texts(spec)).toContain('server is 3× slower');
     expect(spec.vconcat).toHaveLength(2);
   });
@@ -113,7 +115,7 @@ describe('stations over time', () => {
         }),
       );
     expect(title('server/1')).toMatch(
-      /^server is \d\d % busy on average \(server\/1: 100 %\), and its queue reaches 301 at 30 s$/,
+      /^Utilisation of server is \d\d % on average \(server\/1: 100 %\), and the mean queue length reaches 301 at 30 s$/,
     );
     expect(title(null)).toContain('(its busiest node: 100 %)');
   });

@@ -69,11 +69,18 @@ test('the system recovers when the backlog has drained', () => {
   expect(Math.abs(timeline.find(({ kind }) => kind === 'recovered')!.time_s - 15)).toBeLessThanOrEqual(1);
 });
 
+test('a backlog has the rates at which it grew, which cancel out over the whole run', () => {
+  const { backlogs } = timelineOf('48ms', PAUSE);
+  expect(backlogs[0]!.text).toMatch(
+    /Until 10 s, items arrive there at 10\.0\/s and complete at 0(\.\d+)?\/s/,
+  );
+});
+
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
   const { timeline, backlogs } = timelineOf('198ms');
   expect(backlogs).toHaveLength(1);
   expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
-    /arrive at [45]\.\d+\/s.*spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
+    /take 198 ms.*spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
   );
 });
 

@@ -60,7 +60,9 @@ function faultOn(
   const own = during.findLast(({ nodes }) => node !== undefined && nodes.includes(node));
   if (own !== undefined) return `, ${describeFault(own, read.invokedAt)}`;
   const other = during.at(-1);
-  return other === undefined ? '' : `, while ${other.text} was active (since ${formatInstant(other.from)})`;
+  if (other === undefined) return '';
+  if (other.to < read.invokedAt) return `, after ${other.text} (which ended at ${formatInstant(other.to)})`;
+  return `, while ${other.text} was active (since ${formatInstant(other.from)})`;
 }
 
 const DESCRIPTIONS: ReadonlyMap<string, string> = new Map([

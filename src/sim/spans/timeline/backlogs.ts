@@ -1,6 +1,7 @@
 /** Backlogs at the resources that models report with `ctx.meter`, such as the queue of a broker. */
-import { formatCount, formatRate } from '../../../analysis/format.js';
+import { formatCount, formatInstant, formatRate } from '../../../analysis/format.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { type Period, ratio } from '../series.js';
 
@@ -64,16 +65,29 @@ export function backlogsOf(
     return {
       from,
       to,
-      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource)}`,
+      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, end, { from, to })}`,
     };
   });
 }
 
 export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name} of ${group}`;
 
-export function ratesOf({ offered, completed, time }: ResourceMetrics): string {
-  const rate = (count: number) => formatRate(ratio(count * SECOND, time));
-  return `On average, items arrive there at ${rate(offered)} and complete at ${rate(completed)}.`;
+/** States the rates of a queue from the start of a period until the queue is longest. Over a whole run they cancel out. */
+export function ratesOf(
+  { windows }: ResourceMetrics,
+  step: Duration,
+  end: Instant,
+  { from, to }: Pick<Backlog, 'from' | 'to'>,
+): string {
+  const first = Math.floor(from / step);
+  const within = windows.slice(first, Math.max(first + 1, Math.ceil(Math.min(to, end) / step)));
+  // The queue may already drain in the window in which it is longest.
+  const longest = within.indexOf(greatest(within, ({ waiting }) => waiting)!);
+  const growing = within.slice(0, Math.max(1, longest));
+  const until = Math.min(end, (first + growing.length) * step);
+  const rate = (what: 'offered' | 'completed') =>
+    formatRate(ratio(SECOND * sumOf(growing, (window) => window[what] ?? 0), until - first * step));
+  return `Until ${formatInstant(until)}, items arrive there at ${rate('offered')} and complete at ${rate('completed')}.`;
 }
 
 /** Returns the ranges of windows whose queue length is above the threshold, as inclusive indices. */

@@ -10,7 +10,7 @@ import {
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import type { TimelineEvent } from '../../../analysis/results/system.js';
 import { groupedBy } from '../../../kernel/collect.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
 import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
@@ -41,9 +41,10 @@ export function groupSymptoms(
   group: GroupRecord,
   detector: Detector,
   queue: ResourceMetrics | undefined,
+  { step, end }: { readonly step: Duration; readonly end: Instant },
 ): Symptom[] {
-  const inFront =
-    queue === undefined ? '' : ` Requests reach ${group.name} through ${nameOf(queue)}. ${ratesOf(queue)}`;
+  const inFront = (episode: Episode) =>
+    queue && ` They come from ${nameOf(queue)}. ${ratesOf(queue, step, end, episode)}`;
   const { name, working, resources } = group;
   return [
     ...symptomsOf(
@@ -53,7 +54,7 @@ export function groupSymptoms(
       (episode) => `${name} slows down. Its work per request takes ${longer(working, episode, detector)}.`,
     ),
     ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
-      filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector) + inFront),
+      filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector, inFront(episode))),
     ),
   ];
 }
@@ -127,7 +128,12 @@ function filled(
       const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
       return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
     }
-    const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
+    const all =
+      gauge.size === 1
+        ? 'there is only one, and it is'
+        : gauge.size === 2
+          ? 'both are'
+          : `all ${formatCount(gauge.size)} are`;
     // Look for the cause only while the queue grows, because the cause may be gone by the time it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
@@ -150,21 +156,26 @@ function filled(
   });
 }
 
-function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: Episode, detector: Detector) {
+/** `inFront` describes the queue that feeds the group. Its rates replace the arrival rate, which the group itself limits. */
+function whyBusy(
+  { arriving, working, abandoned, edges }: GroupRecord,
+  episode: Episode,
+  detector: Detector,
+  inFront: string | undefined,
+) {
   const { rate } = summaryOf(arriving, episode);
   const usual = detector.usual(arriving)?.rate ?? rate;
   const { cause, causeShare, mean } = summaryOf(working, episode);
   const callee = [...edges.values()].find(({ name }) => name === cause)?.to;
   const wasted = summaryOf(abandoned, episode).mean;
   const instead = rate > 1.2 * usual ? ` instead of ${formatRate(usual * SECOND)}` : '';
-  const work = mean > 0 ? ` and take ${formatDuration(mean)} of work each` : '';
-  const use =
-    callee === undefined
-      ? work
-      : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
+  const work = mean > 0 ? `take ${formatDuration(mean)} of work each` : '';
+  const use = callee === undefined ? work : `spend ${percent(causeShare)} of their time calling ${callee}`;
+  const and = use && (callee === undefined ? ' and ' : ' and, once started, ');
   const waste =
     wasted < 0.1 ? '' : ` ${percent(wasted)} of them are processed after their caller has stopped waiting.`;
-  return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
+  if (inFront !== undefined) return ` Requests ${use || 'wait'}.${waste}${inFront}`;
+  return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${and}${use}.${waste}`;
 }
 
 /** States how many connections are needed, by Little's law. `empty` is the number of exhausted pools. */

@@ -1,0 +1,79 @@
+/** The overview of a run names the resource that explains the result, and omits what is unrelated to it. */
+import { expect, test } from 'vitest';
+import { chooseCharts } from '../../../reports/charts/index.js';
+import { titleOf } from '../../../reports/charts/system/title.js';
+import { composePage } from '../../../reports/pages/run-page.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { scenarioWith, service } from '../../sim/spans/followed.js';
+import { models } from '../../support/small-scenario.js';
+
+function diagnose(seeds: readonly string[], ...parts: Parameters<typeof scenarioWith>) {
+  const scenario = scenarioWith(...parts);
+  const experiment = createExperiment(scenario, models, {
+    seeds,
+    version: '0',
+    file: 'a.yaml',
+    follow: 'system',
+  });
+  for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
+  const { report } = experiment.conclude();
+  const { findings, steps, numbers } = composePage(report, { charts: [], missing: [] }).overview;
+  const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
+  return { report, lines, table: JSON.stringify(numbers), diagram: titleOf(report.diagram!) };
+}
+
+const load = { arrivals: 'constant(15/s)' };
+const workers = {
+  a: service(['publish q']),
+  q: { model: 'messaging/queue', params: { consumers: 'w', prefetch: 1 } },
+  w: service(['wait 100ms'], { count: 2 }, { threads: 1 }),
+};
+const crash = (group: string) => ({ duration: '12s', faults: [{ at: '2s', for: '5s', crash: group }] });
+
+test('a missed bound on lag is explained by the saturated consumers', () => {
+  const { report, lines, table, diagram } = diagnose(['1'], workers, load, {
+    ...crash('w/1'),
+    expect: ['lag(w) < 1s'],
+  });
+  expect(lines.Bottleneck).toMatch(
+    /threads of w .* arrive there at 1[45]\.\d\/s and complete at 9\.\d+\/s\.$/,
+  );
+  expect(lines.Next).toContain('nodes.w.count=4');
+  expect(lines).not.toHaveProperty('Evidence');
+  expect(table).not.toContain('Longest outage');
+  expect(diagram).toContain('w saturates');
+  expect(
+    chooseCharts(report, undefined, [])
+      .drawn.slice(0, 3)
+      .map(({ name }) => name),
+  ).not.toContain('operations');
+});
+
+test('a resource that merely waits for another is not the busiest', () => {
+  const { report, lines, diagram } = diagnose(['1'], workers, load);
+  const [threads, slots] = report.result.resources!;
+  expect(slots!.utilisation).toBeGreaterThan(threads!.utilisation!); // negative control
+  expect(lines.Busiest).toMatch(/^threads of w/i);
+  expect(diagram).toContain('w is busiest');
+});
+
+test('latency is blamed on what saturates, not on calls that fail earlier, and one run is labelled', () => {
+  const nodes = {
+    a: service(['call b', { 'if failed': ['call c'] }]),
+    b: service(['wait 1ms']),
+    c: service(['wait 80ms'], {}, { threads: 1 }),
+  };
+  const { lines, diagram } = diagnose(['1', '2'], nodes, load, {
+    ...crash('b'),
+    expect: ['p90(users) < 200ms'],
+  });
+  expect(diagram).toContain('c saturates');
+  expect(lines.Bottleneck).toMatch(/threads of c .*\(seed 1\)\.$/);
+});
+
+test('the measures of a group are shown only if the result concerns that group', () => {
+  const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
+  expect(diagnose(['1'], nodes, load).lines).not.toHaveProperty('Measured');
+  expect(diagnose(['1'], nodes, load, crash('c')).lines).toHaveProperty('Measured');
+});
