@@ -1,7 +1,7 @@
 /** Writes the findings of `foretell limit`: the sustainable load, the bottleneck, and the recovery from overload. */
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
-import { confidenceText, lastSteps, nextCheaperText, sizingFinding, sloText } from './sizing.js';
+import { lastSteps, nextCheaperText, requiredConfidence, sizingFinding, sloText } from './sizing.js';
 import { counted, listed, number } from './text.js';
 
 /** Formats a load, such as `700/s` or `40 clients`. */
@@ -13,7 +13,7 @@ export const timeText = (seconds: number): string => formatDuration(seconds * 1e
 
 const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'load';
 
-/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms, 99.9 % confidence`. */
+/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms (at least 95 % confidence)`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
@@ -23,7 +23,7 @@ export function limitFinding(result: LimitResult): string {
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}`;
   }
   const held = `${nextCheaper === null || interrupted ? 'at least ' : ''}${loadText(result, answer.number)}`;
-  return `The design sustains ${held} with ${slo} (${confidenceText(answer.confidenceReached)})`;
+  return `The design sustains ${held} with ${slo} (${requiredConfidence(result)})`;
 }
 
 /** The sentences that follow the finding. */

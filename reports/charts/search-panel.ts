@@ -4,13 +4,14 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, metricsUpTo, sweptAxis, tidy } from './axes.js';
 import { byName } from './frame.js';
+import { type Box, freePlace } from './free-place.js';
 import { dots, group, metricsIn } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { parameterTitle } from './sweep-variants.js';
-import { limitLines, type Plot } from './swept-panel.js';
+import type { Plot } from './swept-panel.js';
 import { quantity, short, withUnit } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { unmeasuredBands } from './unmeasured.js';
+import { bandLabelBoxes, unmeasuredBands } from './unmeasured.js';
 
 const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -75,8 +76,8 @@ export function searchPanel(
       at,
       [{ mark: { type: 'point', style: 'ring', size: 360 } }],
     ),
-    ...limitLines([{ y: bound, label: `SLO: ${short(result.deciding ?? result.slo, 60)}` }], rows, plot),
-    ...labels(result, rows, plot, bound),
+    ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+    ...labels(result, rows, plot, bound, bandLabelBoxes(places, x, WIDTH, height)),
     // The horizontal axis must exist even if all values are off the scale.
     ...group(rows.length === 0 ? all : [], { x }, [{ mark: { type: 'point', opacity: 0 } }]),
   ];
@@ -96,23 +97,51 @@ function verticalAxis(values: readonly number[], title: string, isNearAll: boole
   return { ...axis, scale, axis: { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" } };
 }
 
-/** Labels the chosen value and the next cheaper one, on opposite sides of their marks so that they do not collide. */
+/** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
+const [MARK, RING, TEXT] = [6, 12, 7];
+
+/** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
 function labels(
-  { answer, nextCheaper, parameter, unit }: Search,
-  rows: readonly { readonly x: number; readonly value: number | null }[],
+  { answer, nextCheaper, parameter, unit, deciding, slo }: Search,
+  rows: readonly ({ readonly x: number } & Readonly<Record<'value' | 'low' | 'high', number | null>>)[],
   { x, y, width, height }: Plot,
   bound: number,
+  reserved: readonly Box[],
 ): Spec[] {
-  const isOver = (rows.find((row) => row.x === answer?.number)?.value ?? 0) > bound;
-  const placed = [answer, nextCheaper].flatMap((step, i) => {
-    const row = rows.find((each) => each.x === step?.number);
-    if (step === null || row === undefined) return [];
+  const levelOf = (value: number) => height - pixelOn(y, value, height);
+  const around = (left: number, level: number, dx: number, dy = dx): Box => ({
+    ...{ x: left - dx, x2: left + dx, y: level - dy, y2: level + dy },
+  });
+  const points = rows.map((row) => ({ row, x: pixelOn(x, row.x, width), y: levelOf(row.value!) }));
+  const taken = [
+    ...reserved,
+    around(width / 2, levelOf(bound), width / 2, 1),
+    ...points.flatMap(({ row, ...at }) => [
+      around(at.x, at.y, row.x === answer?.number ? RING : MARK),
+      { x: at.x - 3, x2: at.x + 3, y: levelOf(row.high ?? row.value!), y2: levelOf(row.low ?? row.value!) },
+    ]),
+  ];
+  const place = (text: string, length: number, wanted: (box: Box) => number) => {
+    const box = freePlace({ width: length, height: 2 * TEXT }, { width, height }, taken, points, wanted);
+    taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
+    return { text, x: box.x, y: box.y + TEXT };
+  };
+  const name = `SLO: ${short(deciding ?? slo, 60)}`;
+  // The label of the bound stays next to its line, and preferably above its left end.
+  const ofBound = place(name, textWidth(name, LABEL_SIZE), (box) => {
+    const offset = box.y + TEXT - levelOf(bound);
+    return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
+  });
+  const ofValues = [answer, nextCheaper].flatMap((step) => {
+    const at = points.find(({ row }) => row.x === step?.number);
+    if (step === null || at === undefined) return [];
     const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
     const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${quantity(step.value, unit)}`;
-    const length = textWidth(text, LABEL_SIZE, 'bold');
-    const left = Math.max(2, Math.min(pixelOn(x, row.x, width) - length / 2, width - length - 2));
-    const level = height - pixelOn(y, row.value!, height) + (isOver === (i === 0) ? -21 : 21);
-    return [{ text, x: Math.round(left), y: level > height - 8 ? level - 42 : level }];
+    const distance = (box: Box) =>
+      Math.max(0, box.x - at.x, at.x - box.x2) +
+      Math.abs(box.y + TEXT - at.y) +
+      Math.abs((box.x + box.x2) / 2 - at.x) / 20;
+    return [place(text, textWidth(text, LABEL_SIZE, 'bold'), distance)];
   });
-  return outlinedTextsAt(placed, { fontWeight: 'bold' });
+  return [...outlinedTextsAt([ofBound]), ...outlinedTextsAt(ofValues, { fontWeight: 'bold' })];
 }

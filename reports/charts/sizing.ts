@@ -53,13 +53,13 @@ const survivingText = (faults: Search['surviving']): string =>
 
 /**
  * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1
- * ms), 99.93 % confidence`.
+ * ms), at least 95 % confidence`.
  */
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${confidenceText(answer.confidenceReached)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${requiredConfidence(result)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const { violated } = steps.findLast((step) => step.violated !== undefined) ?? {};
@@ -71,7 +71,7 @@ export function sizingFinding(result: Search): string {
   return `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}${violated === undefined ? near : `; ${violated}`}`;
 }
 
-/** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % confidence`; or says that there is none. */
+/** Describes the next cheaper value: `3 fails: 95.3 ms, at least 95 % confidence`; or says that there is none. */
 export function nextCheaperText(result: Search): string | undefined {
   const { answer, nextCheaper, parameter } = result;
   if (answer === null) return undefined;
@@ -85,14 +85,20 @@ export function nextCheaperText(result: Search): string | undefined {
   const summary = `${value}, the next ${next} value${result.interrupted ? ' tested' : ''}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
   if (nextCheaper.confidenceReached === null) return summary;
   const confidence = confidenceText(nextCheaper.confidenceReached);
-  return fails ? `${summary}, ${confidence}` : `${summary}; the runs reach only ${confidence}`;
+  return fails
+    ? `${summary}, ${requiredConfidence(result)}`
+    : `${summary}; the runs reach only ${confidence}`;
 }
+
+/** The confidence that every verdict has. Findings state it, and only the table of steps lists the confidence reached. */
+export const requiredConfidence = ({ confidence }: Search): string =>
+  `at least ${confidenceText(confidence)}`;
 
 /** The confidence, rounded down: `99.3 % confidence`. */
 export function confidenceText(confidenceReached: number | null): string {
   if (confidenceReached === null) return 'unknown confidence';
   if (confidenceReached >= 0.9999) return 'more than 99.99 % confidence';
-  return `${Number((Math.floor(confidenceReached * 10_000) / 100).toFixed(2))} % confidence`;
+  return `${Number((Math.floor(confidenceReached * 10_000 + 1e-9) / 100).toFixed(2))} % confidence`;
 }
 
 function metricOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
@@ -122,7 +128,7 @@ function spec(result: Search): Spec {
     result,
     {
       title: sizingHeadline(result),
-      subtitle: [answer !== null && `It meets the SLO with ${confidenceText(answer.confidenceReached)}.`],
+      subtitle: [answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],
     },
     searchPanel(result, lastSteps(result), metricName(result), 270),

@@ -2,6 +2,7 @@
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue } from '../../src/analysis/results/result.js';
+import type { Box } from './free-place.js';
 import { atPixels, pixelOn, textsAt } from './pixels.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 
@@ -36,8 +37,7 @@ export interface Place {
   readonly missing?: Reason | undefined;
 }
 
-/** Shades the parts of the axis `x` in which nothing was measured, and names the reason. `places` must be ascending. */
-export function unmeasuredBands(places: readonly Place[], x: Spec, width: number, height: number): Spec[] {
+function bandsOf(places: readonly Place[], x: Spec, width: number, height: number) {
   const pixels = places.map((place) => pixelOn(x, place.x, width));
   const edge = (i: number) => (i === 0 ? 0 : i === places.length ? width : (pixels[i - 1]! + pixels[i]!) / 2);
   const bands: { x: number; x2: number; reasons: Reason[] }[] = [];
@@ -58,6 +58,21 @@ export function unmeasuredBands(places: readonly Place[], x: Spec, width: number
       fits: textWidth(text, LABEL_SIZE) + 6 <= x2 - x,
     };
   });
+  return { bands, labels };
+}
+
+/** The space that the labels of {@link unmeasuredBands} take. */
+export function bandLabelBoxes(places: readonly Place[], x: Spec, width: number, height: number): Box[] {
+  return bandsOf(places, x, width, height).labels.map(({ text, fits, ...at }) => {
+    const [along, across] = [textWidth(text, LABEL_SIZE) / 2 + 3, LABEL_SIZE / 2 + 2];
+    const [dx, dy] = fits ? [along, across] : [across, along];
+    return { x: at.x - dx, x2: at.x + dx, y: at.y - dy, y2: at.y + dy };
+  });
+}
+
+/** Shades the parts of the axis `x` in which nothing was measured, and names the reason. `places` must be ascending. */
+export function unmeasuredBands(places: readonly Place[], x: Spec, width: number, height: number): Spec[] {
+  const { bands, labels } = bandsOf(places, x, width, height);
   const color = (reasons: readonly Reason[]) => (isUnbounded(reasons[0]) ? OKABE_ITO.vermillion : INK.line);
   return [
     ...atPixels(

@@ -5,6 +5,7 @@ import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { groupedBy } from '../../src/kernel/collect.js';
 import { sweptBound } from '../charts/expectation.js';
 import { levelName, mainLevel, rowAt, subjectName, subjectsOf } from '../charts/sweep-times.js';
 
@@ -69,12 +70,13 @@ function standardMetrics(result: SweepResult): PointMetrics {
   const hasRow = ({ rowOf }: PointMetric) =>
     points.map(rowOf).some((row) => row !== undefined && (row.value !== null || row.missing !== undefined));
   const allSucceeded = points.every((point) => (succeeded.rowOf(point)?.value ?? 1) === 1);
+  const resource = mainResource(points);
   const loads = [
     metricOf('per s', 6, { metric: 'throughput', of: client }),
     ...(allSucceeded ? [] : [succeeded]),
     metricOf('aborted', 7.5, { metric: 'aborted', of: client }),
-    { title: 'busy', weight: 7, rowOf: busiest },
-    { title: 'at peak', weight: 6.5, rowOf: atPeak },
+    metricOf('busy', 7, { metric: 'utilisation', of: resource }),
+    metricOf('at peak', 6.5, { metric: AT_PEAK, of: resource }),
   ].filter(hasRow);
   if (subject === undefined) return { what: undefined, statistics: loads, main: loads[0] };
   const main = mainLevel(points, subject);
@@ -144,19 +146,33 @@ const metricOf = (title: string, weight: number, which: Which): PointMetric => (
 const clientOf = (points: readonly SweepPoint[]): string | undefined =>
   points.flatMap(({ rows }) => rows).find(({ metric }) => metric === 'availability')?.of;
 
-/** Names the resources that are the busiest at any point of the sweep, such as `shards` or `front or shards`. */
-export function busiestStations(points: readonly SweepPoint[]): string {
-  return [...new Set(points.flatMap((point) => busiest(point)?.of ?? []))].join(' or ');
+/** From this utilisation on, a resource counts as saturated. */
+const SATURATED = 0.95;
+/** Smaller differences in utilisation between points may be noise. */
+const CHANGE_MIN = 0.05;
+
+/**
+ * Names the resource whose utilisation the tables show. Resources that saturate at a failing point come first. Among
+ * the candidates, it is the one whose utilisation varies most, or the busiest one if none varies.
+ */
+export function mainResource(points: readonly SweepPoint[]): string | undefined {
+  const rowsOf = (some: readonly SweepPoint[], metrics: readonly string[]) =>
+    some.flatMap(({ rows }) =>
+      rows.filter(
+        ({ metric, operation, value }) => metrics.includes(metric) && operation === 'all' && value !== null,
+      ),
+    );
+  const failing = points.filter(({ verdict }) => verdict === 'fail');
+  const saturated = new Set(
+    rowsOf(failing, ['utilisation', AT_PEAK]).flatMap(({ of, value }) => (value! >= SATURATED ? [of] : [])),
+  );
+  const ranked = [...groupedBy(rowsOf(points, ['utilisation']), ({ of }) => of)]
+    .filter(([name]) => saturated.size === 0 || saturated.has(name))
+    .map(([name, rows]) => {
+      const values = rows.map(({ value }) => value!).sort((a, b) => a - b);
+      const change = values.at(-1)! - values[0]!;
+      return { name, highest: values.at(-1)!, change: change < CHANGE_MIN ? 0 : change };
+    })
+    .sort((a, b) => b.change - a.change || b.highest - a.highest);
+  return ranked[0]?.name;
 }
-
-/** The utilisation of the busiest station in its busiest time window, if that is much higher than its mean. */
-const atPeak = (point: SweepPoint): Row | undefined => {
-  const of = busiest(point)?.of;
-  return point.rows.find((row) => row.metric === AT_PEAK && row.of === of);
-};
-
-/** Utilisation of the busiest station. */
-const busiest = ({ rows }: SweepPoint): Row | undefined =>
-  rows
-    .filter(({ metric, operation }) => metric === 'utilisation' && operation === 'all')
-    .sort((a, b) => (b.value ?? 0) - (a.value ?? 0))[0];

@@ -8,7 +8,7 @@ import { counted, listed } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { type Check, command, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
 import { type Cell, left, right, type Table, table, verdictCell } from './page.js';
-import { pointMetrics } from './sweep-metrics.js';
+import { mainResource, pointMetrics } from './sweep-metrics.js';
 
 /** Maximum number of columns in a table of two parameters. */
 const ACROSS_MAX = 7;
@@ -147,11 +147,12 @@ function pointTable(result: SweepResult): Table {
   const heaviest = statistics.toSorted((a, b) => b.weight - a.weight).slice(0, METRICS_MAX);
   const metrics = statistics.filter((each) => each === main || heaviest.includes(each));
   const { columns, cellsOf } = namesOf(result);
+  const titles = titlesOf(mainResource(result.points));
   const hasVerdicts = result.verdict !== 'pass';
   return table(
     [
       ...columns,
-      ...metrics.map(({ title, weight }) => right(TITLES[title] ?? title, weight)),
+      ...metrics.map(({ title, weight }) => right(titles[title] ?? title, weight)),
       ...(hasVerdicts ? [left('verdict', 9.5)] : []),
     ],
     notable(result, ({ verdict }) => verdict !== 'pass').map((point) => [
@@ -163,11 +164,11 @@ function pointTable(result: SweepResult): Table {
 }
 
 /** Column titles that need no key. */
-const TITLES: Readonly<Record<string, string>> = {
+const titlesOf = (resource = ''): Readonly<Record<string, string>> => ({
   'per s': 'successes/s',
-  busy: 'utilisation',
-  'at peak': 'peak utilisation',
-};
+  busy: `${resource} busy`,
+  'at peak': 'busy at peak',
+});
 
 /** A cell without an interval or an abbreviation. */
 function plainCell(row: Parameters<typeof measuredCell>[0]): Cell {

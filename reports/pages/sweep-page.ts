@@ -28,7 +28,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
-import { busiestStations, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
+import { mainResource, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
 import { axesOf, namingParameters, sweepOverview } from './sweep-overview.js';
 import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
@@ -182,14 +182,14 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
     String(point.seeds.length),
   ]);
   const times = what === undefined ? '' : `Times are the ${what}. `;
-  const busy = busiestStations(result.points);
+  const busy = mainResource(result.points);
   const peak = metrics.some(({ title }) => title === 'at peak')
     ? '. At peak: its utilisation in the busiest time window'
     : '';
   const notes = [
     ...steadinessNotes(result.points).map((text) => note(text)),
     note(
-      `${times}Per s: successful operations per second. Busy: utilisation of the busiest resource${busy === '' ? '' : `, ${busy}`}${peak}.`,
+      `${times}Per s: successful operations per second${busy === undefined ? '' : `. Busy: utilisation of ${busy}`}${peak}.`,
     ),
     note(
       'Parentheses show the 95 % confidence interval over the runs. rows.csv lists every metric.',

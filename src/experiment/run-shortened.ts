@@ -10,10 +10,16 @@ import { needsPilots } from './warm-up.js';
 /** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
 const SHARE = 0.25;
 
+const soFar = <T extends { readonly observed: string }>(each: T): T => ({
+  ...each,
+  observed: `${each.observed} so far`,
+});
+
 /**
  * An abandoned run has no result, so this function repeats its beginning as a complete, shorter run. The verdict is
- * always inconclusive. Returns `undefined` if the run had hardly left its warm-up, or if the scenario has faults,
- * because a shorter run would miss them.
+ * always inconclusive, and no expectation passes.
+ * Returns `undefined` if the run had hardly left its warm-up, or if the scenario has faults, because a shorter run
+ * would miss them.
  *
  * @param reached the simulated time at which the run was abandoned
  */
@@ -36,8 +42,17 @@ export function runShortened(
   experiment.add(runJob({ scenario, models, simulateHere: experiment.simulate }, seed) as FinishedRun);
   const concluded = experiment.conclude(false, false);
   const reason = `interrupted during the first run; this preliminary result covers the first ${formatCount(seconds)} of ${formatCount(Math.round(full.duration / SECOND))} s`;
+  // Only the commands that reproduce the run need the shorter duration. It is not one of the user's overrides.
+  const { settings: _, expectations, informational, ...rest } = concluded.result;
   const result = {
-    ...concluded.result,
+    ...rest,
+    ...(options.settings?.length ? { settings: options.settings } : {}),
+    expectations: expectations.map((each) =>
+      each.verdict === 'pass' ? { ...soFar(each), verdict: 'inconclusive' as const } : each,
+    ),
+    informational: informational.map((each) =>
+      each.finding === 'pass' ? { ...soFar(each), finding: 'inconclusive' as const } : each,
+    ),
     verdict: 'inconclusive' as const,
     reasons: [reason, ...concluded.result.reasons],
   };

@@ -5,13 +5,19 @@ import { type Verdict, worst } from '../analysis/verdict.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
 import type { SweptPath } from '../scenario/read/sweep.js';
+import type { Scenario } from '../scenario/scenario.js';
 import { sweptNumbers } from '../scenario/swept-number.js';
 import { indexOf, listedPoints, sizeOf } from './sweep/grid.js';
 import { scalabilityOf } from './sweep/scalability.js';
 
+type Groups = readonly Pick<Scenario['nodes'][number], 'name' | 'model'>[];
+
 /** Describes the swept parameters in the form that results use. */
-export function parametersOf(swept: readonly SweptPath[]): readonly SweepParameter[] {
-  const labels = labelsOf(swept.map(({ path }) => path));
+export function parametersOf(swept: readonly SweptPath[], groups: Groups = []): readonly SweepParameter[] {
+  const labels = labelsOf(
+    swept.map(({ path }) => path),
+    groups,
+  );
   return swept.map(({ path, values }, i): SweepParameter => {
     const { unit, numbers } = sweptNumbers(values);
     const label = labels[i]!;
@@ -26,9 +32,12 @@ export function describePoint(parameters: readonly SweepParameter[], at: readonl
   return (changing.length > 0 ? changing : all).join(', ');
 }
 
-/** Short unique labels: the last words of each path, as many as necessary. */
-export function labelsOf(paths: readonly string[]): readonly string[] {
-  const words = paths.map(wordsOf);
+/**
+ * Short unique labels: the last words of each path, as many as necessary. The label of a model's parameter names the
+ * group if another of `groups` has the same model, and therefore the same parameter.
+ */
+export function labelsOf(paths: readonly string[], groups: Groups = []): readonly string[] {
+  const words = paths.map((path) => wordsOf(path, groups));
   const lengths = words.map(({ least }) => least);
   const labelAt = (i: number) => words[i]!.words.slice(-lengths[i]!).join(' ');
   for (let round = 0; round < LONGEST_LABEL; round++) {
@@ -43,12 +52,21 @@ export function labelsOf(paths: readonly string[]): readonly string[] {
 const LONGEST_LABEL = 10;
 
 /** The informative words of a path, and the minimum number of them for a label. */
-function wordsOf(path: string): { readonly words: readonly string[]; readonly least: number } {
+function wordsOf(
+  path: string,
+  groups: Groups,
+): { readonly words: readonly string[]; readonly least: number } {
   const steps = path.split(/[.[\]]+/).filter((step) => step !== '');
   const [section, group] = steps;
   const spoken = steps.map((step) => (/^\d+$/.test(step) ? String(Number(step) + 1) : spaced(step)));
-  if (section === 'nodes' && steps[2] === 'params')
-    return { words: [group ?? '', ...spoken.slice(3)], least: Math.max(1, steps.length - 3) };
+  if (section === 'nodes' && steps[2] === 'params') {
+    const own = groups.find(({ name }) => name === group);
+    const isShared = groups.some((other) => other !== own && other.model === own?.model);
+    return {
+      words: [group ?? '', ...spoken.slice(3)],
+      least: Math.max(1, steps.length - (isShared ? 2 : 3)),
+    };
+  }
   if (section === 'nodes' || section === 'clients')
     return { words: [group ?? '', ...spoken.slice(2)], least: steps.length - 1 };
   if (section === 'faults') return { words: ['fault', ...spoken.slice(1)], least: steps.length };

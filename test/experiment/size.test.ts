@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import type { SizingOutcome } from '../../src/experiment/size/outcome.js';
-import { findSize, type SizingOptions } from '../../src/experiment/size/run.js';
+import { findSize, requireEnoughRuns, type SizingOptions } from '../../src/experiment/size/run.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { MS } from '../analysis/operations.js';
 import { bound, content, many, record, scenario } from './runs.js';
@@ -124,3 +124,25 @@ test('after a predicted answer, a distant value is listed only if its single run
   expect(odd.answer?.number).toBe(4);
   expect(odd.notes).toEqual([expect.stringContaining('10 servers fails although it should be safer')]);
 });
+
+test('a search is refused if its runs are too few for a bound on a percentile to pass', () => {
+  const p99 = {
+    expect: [below10, bound('p99(app) < 1s', { kind: 'quantile', quantile: 0.99 }, '<', 1000 * MS)],
+  };
+  expect(() => requireEnoughRuns(p99, 3, 0.95)).toThrow(/^3 runs .* p99\(app\) < 1s .* --runs 5 or more$/);
+  expect(() => requireEnoughRuns(p99, 7, 0.99)).toThrow('--runs 8 ');
+  expect(() => requireEnoughRuns(p99, 5, 0.95)).not.toThrow();
+  expect(() => requireEnoughRuns({ expect: [below10] }, 3, 0.95)).not.toThrow();
+});
+
+test.each([
+  [4, null],
+  [5, 1],
+])(
+  'with %i runs in which no operation exceeds a bound on a percentile, the answer is %s',
+  async (runs, expected) => {
+    const p50 = bound('p50(app) < 1s', { kind: 'quantile', quantile: 0.5 }, '<', 1000 * MS);
+    const { answer } = await size({ took: () => 5 }, { seeds: seedsOf('1', runs) }, [p50]);
+    expect(answer?.number ?? null).toBe(expected);
+  },
+);

@@ -38,6 +38,17 @@ describe('labels', () => {
   ])('%j', (paths, labels) => {
     expect(labelsOf(paths)).toEqual(labels);
   });
+
+  test('a label names the group if another group has the same model', () => {
+    const groups = Object.entries({ api: 'service', db: 'service', cache: 'cache' }).map(([name, model]) => ({
+      name,
+      model,
+    }));
+    expect(labelsOf(['nodes.db.params.cores', 'nodes.cache.params.capacity'], groups)).toEqual([
+      'db cores',
+      'capacity',
+    ]);
+  });
 });
 
 const parameters = parametersOf([

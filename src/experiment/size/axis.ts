@@ -1,5 +1,6 @@
 /** Describes the parameter that a search varies (its axis): its range, and the settings for each value. */
 import type { SizingResult } from '../../analysis/results/sweep.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { sweptNumbers } from '../../scenario/swept-number.js';
 import { textOf, type Varied } from '../../scenario/vary.js';
@@ -15,11 +16,11 @@ export interface Axis {
 }
 
 /** Creates the search axis that varies one number in the scenario file. */
-export function axisOf(varied: Varied): Axis {
+export function axisOf(varied: Varied, groups: Scenario['nodes'] = []): Axis {
   const { path } = varied;
   const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)]);
   return {
-    parameter: { path, label: labelsOf([path])[0]!, unit: unitAt(varied.from).unit },
+    parameter: { path, label: labelsOf([path], groups)[0]!, unit: unitAt(varied.from).unit },
     range: varied,
     settingsAt: (number) => [{ path, value: textOf(varied, number), before: '--vary ' }],
     describe: (number) => ({ text: textOf(varied, number), number: unitAt(number).numbers[0] ?? number }),

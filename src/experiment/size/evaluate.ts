@@ -20,6 +20,7 @@ import { boundVerdict } from '../../analysis/stats/bound.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import type { Tail } from '../../analysis/stats/pooled-quantile.js';
 import { shareVerdict } from '../../analysis/stats/share-interval.js';
+import { pow } from '../../kernel/math.js';
 import type { Duration } from '../../kernel/time.js';
 import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
@@ -92,6 +93,16 @@ export function checkpointsOf(runsMax: number): readonly number[] {
   const checkpoints: number[] = [];
   for (let runs = FIRST_CHECK_RUNS; runs < runsMax; runs *= 2) checkpoints.push(runs);
   return [...checkpoints, runsMax];
+}
+
+/**
+ * The smallest limit on the number of runs, from `from` on, with which a value can pass if all its runs agree. This is
+ * the case for a bound on a percentile that no operation exceeds, and only the sign test then applies (`boundVerdict`).
+ */
+export function runsToPass(confidence: number, from: number): number {
+  let runs = from;
+  while (1 - checkpointsOf(runs).length * pow(0.5, runs) < confidence) runs += 1;
+  return runs;
 }
 
 /**

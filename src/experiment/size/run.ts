@@ -6,6 +6,7 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { SizingResult } from '../../analysis/results/sweep.js';
+import { UsageError } from '../../kernel/thrown.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -24,7 +25,7 @@ import { withWarmUp } from '../warm-up.js';
 import type { Axis } from './axis.js';
 import { createBatches, type Values } from './batches.js';
 import { bestSoFar, valuesLeft } from './bracket.js';
-import { createSizeEvaluator, type EvaluatorOptions, type SizeEvaluation } from './evaluate.js';
+import { createSizeEvaluator, type EvaluatorOptions, runsToPass, type SizeEvaluation } from './evaluate.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
 import { saturationOf } from './saturation.js';
 import { type Goal, type Range, searchSize } from './search.js';
@@ -83,6 +84,7 @@ export async function runSizing(
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
+  requireEnoughRuns(base.scenario, seeds.length, confidence);
   const { parameter, describe } = axis;
   const batches = createBatches(file, runner);
   const sized = await findSize({
@@ -144,6 +146,22 @@ export async function runSizing(
     files: {},
   };
   return { result, undecided, interrupted, tried, chosen };
+}
+
+/** Throws {@link UsageError} if the runs are so few that the values which meet a bound best could never pass. */
+export function requireEnoughRuns(
+  { expect }: Pick<Scenario, 'expect'>,
+  runs: number,
+  confidence: number,
+): void {
+  const percentile = expect.find(
+    (each) => (each.kind === 'bound' || each.kind === 'measured') && each.metric.kind === 'quantile',
+  );
+  const needed = runsToPass(confidence, runs);
+  if (percentile === undefined || needed === runs) return;
+  throw new UsageError(
+    `${formatCount(runs, 'run')} per value are too few to show ${percentile.text} with ${percentNotation(confidence)} confidence, even if no operation exceeds the bound. Use --runs ${needed} or more`,
+  );
 }
 
 export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLimits {

@@ -71,7 +71,7 @@ export async function planSweep(
     );
   }
   await checkValues(source, given);
-  const parameters = parametersOf(swept);
+  const parameters = parametersOf(swept, scenario.nodes);
   const parse = async (index: number): Promise<PlannedPoint> => {
     const at = placeOf(swept, index);
     const settings = swept.map(({ path, values }, i) => ({ path, value: values[at[i]!]! }));

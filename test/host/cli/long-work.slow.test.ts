@@ -37,6 +37,10 @@ test.each(['1', '2'])(
     const { status, result } = foretell('run', ...ENDLESS, '--for', '3s', '--jobs', jobs);
     expect([status, result.verdict]).toEqual([2, 'inconclusive']);
     expect(result.reasons[0]).toMatch(/preliminary result covers the first [\d,]+ of 360,000 s/);
+    expect(result.settings.filter((each: string) => each.startsWith('duration='))).toEqual(['duration=100h']);
+    expect(result.expectations).toMatchObject([
+      { verdict: 'inconclusive', observed: expect.stringMatching(/so far$/) },
+    ]);
   },
 );
 

@@ -1,0 +1,31 @@
+/** The tables of a sweep show the utilisation of the resource that explains its results. */
+import { expect, test } from 'vitest';
+import { mainResource } from '../../../reports/pages/sweep-metrics.js';
+import { AT_PEAK } from '../../../src/analysis/metrics/metrics.js';
+import type { SweepPoint } from '../../../src/analysis/results/sweep.js';
+import { row } from './fixture-sweeps.js';
+
+function point(
+  verdict: 'pass' | 'fail',
+  means: Record<string, number>,
+  peaks: Record<string, number> = {},
+): SweepPoint {
+  const rowsOf = (metric: string, values: Record<string, number>) =>
+    Object.entries(values).map(([of, value]) => row({ metric, of, unit: 'ratio' }, value, 0, 1));
+  const rows = [...rowsOf('utilisation', means), ...rowsOf(AT_PEAK, peaks)];
+  return { at: [0], verdict, reasons: [], digest: '', seeds: ['1'], lost: [], informational: [], rows };
+}
+
+test('the resource is the one that varies most, or the busiest one if none varies', () => {
+  const first = point('pass', { db: 0.5, worker: 0.6 });
+  expect(mainResource([first, point('pass', { db: 0.3, worker: 0.6 })])).toBe('db');
+  expect(mainResource([first, point('pass', { db: 0.49, worker: 0.6 })])).toBe('worker');
+});
+
+test('a resource that saturates at a failing point comes first', () => {
+  const points = (verdict: 'pass' | 'fail') => [
+    point(verdict, { db: 0.5, api: 0.6 }, { db: 1 }),
+    point('pass', { db: 0.4, api: 0.2 }),
+  ];
+  expect([mainResource(points('fail')), mainResource(points('pass'))]).toEqual(['db', 'api']);
+});
