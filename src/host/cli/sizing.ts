@@ -86,7 +86,7 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
   // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
   let { from } = read.value;
   while (whole && open && !accepts(source, at(from))) from++;
-  return axisOf({ ...read.value, from }, loaded.scenario.nodes);
+  return axisOf({ ...read.value, from }, source.loadAgain(fixed).scenario.nodes);
 }
 
 /** Returns the default value and the limits of a setting that the file does not specify. */
