@@ -16,8 +16,14 @@ export function groupsNamed(setting: ParamSetting): readonly string[] {
   if (typeof setting !== 'object') return [];
   if ('nodes' in setting) return setting.nodes;
   if ('routes' in setting) return setting.routes.map(({ group }) => group);
-  return 'steps' in setting ? setting.steps.flatMap(({ steps }) => groupsCalled(steps)) : [];
+  return groupsInSteps(setting);
 }
+
+/** Lists the node groups that the steps of a parameter value call. */
+export const groupsInSteps = (setting: ParamSetting): readonly string[] =>
+  typeof setting === 'object' && 'steps' in setting
+    ? setting.steps.flatMap(({ steps }) => groupsCalled(steps))
+    : [];
 
 /**
  * Whether the scenario is a system of services, in which node groups call each other through steps or call policies.
@@ -26,9 +32,7 @@ export const isSystem = ({ nodes }: Pick<Scenario, 'nodes'>): boolean =>
   nodes.some(
     ({ params, calls }) =>
       Object.keys(calls).length > 0 ||
-      Object.values(params).some(
-        (setting) => typeof setting === 'object' && 'steps' in setting && groupsNamed(setting).length > 0,
-      ),
+      Object.values(params).some((setting) => groupsInSteps(setting).length > 0),
   );
 
 /** A node group, and all groups that its requests may be forwarded to. */

@@ -9,6 +9,7 @@ import type { Message } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Models, simulate } from '../simulate.js';
+import { groupsInSteps } from './called-groups.js';
 
 /** Observed behaviour of one node group. */
 export interface ProbedBehaviour {
@@ -40,6 +41,9 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
   const watched = new Map([...models].map(([name, model]) => [name, spiedOn(model, seen)]));
   let [busy, idle] = [0, 0];
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
+    // Steps make their calls without the context, so their callees are read from the scenario.
+    for (const { name, params } of variant.nodes)
+      for (const callee of Object.values(params).flatMap(groupsInSteps)) seen.get(name)?.add(`to ${callee}`);
     busy += eventsPerNs(variant, watched);
     idle += eventsPerNs({ ...variant, clients: [], faults: [], expect: [] }, models);
   }
