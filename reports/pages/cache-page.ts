@@ -3,18 +3,8 @@
 import { formatBytes, formatCount } from '../../src/analysis/format.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
 import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } from '../charts/miss-ratio.js';
-import { remark, sentence } from './overview.js';
-import {
-  type Block,
-  chartBlocks,
-  type Drawn,
-  note,
-  only,
-  type ResultPage,
-  right,
-  table,
-  titled,
-} from './page.js';
+import { type ResultPage, remark, sentence } from './overview.js';
+import { type Block, chartBlocks, type Drawn, note, only, right, table, titled } from './page.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 /** Terminal width available for the policy columns. */

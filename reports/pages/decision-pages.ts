@@ -30,6 +30,7 @@ import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
 import { checkTable } from './check-table.js';
 import { comparisonOverview, sizingOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
+import type { ResultPage } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -38,7 +39,6 @@ import {
   left,
   note,
   question,
-  type ResultPage,
   right,
   table,
   titled,

@@ -10,7 +10,8 @@ import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { escapeHtml, POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
 import { writeSummary } from './html-summary.js';
-import { type Block, type ChartBlock, capped, type ResultPage, shownOn, table, titled } from './page.js';
+import type { ResultPage } from './overview.js';
+import { type Block, type ChartBlock, capped, shownOn, table, titled } from './page.js';
 
 const SHOWN_MAX = { rows: 12, charts: 3 };
 

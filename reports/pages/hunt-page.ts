@@ -13,6 +13,7 @@ import {
   unknownBlocks,
 } from './hunt-tables.js';
 import { howOften, regressionsText, seedsText, shrunkText, totalsText, warningsOf } from './hunt-text.js';
+import type { ResultPage } from './overview.js';
 import {
   type Block,
   capped,
@@ -21,7 +22,6 @@ import {
   only,
   paragraph,
   question,
-  type ResultPage,
   right,
   table,
   titled,

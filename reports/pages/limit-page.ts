@@ -14,6 +14,7 @@ import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
 import { limitOverview } from './decision-overviews.js';
 import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './metric-cells.js';
+import type { ResultPage } from './overview.js';
 import {
   type Block,
   capped,
@@ -22,7 +23,6 @@ import {
   left,
   note,
   question,
-  type ResultPage,
   right,
   table,
   titled,

@@ -5,8 +5,8 @@
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { checkTable } from './check-table.js';
 import { escapeMarkdown, inlineCode, writeBlocks } from './markdown.js';
-import { type Remark, stopped } from './overview.js';
-import { type Block, capped, paragraph, type ResultPage } from './page.js';
+import { type Remark, type ResultPage, stopped } from './overview.js';
+import { type Block, capped, paragraph } from './page.js';
 
 const PICTURES_MAX = 3;
 const FINDINGS_MAX = 4;

@@ -7,7 +7,7 @@
 
 import type { Verdict } from '../../src/analysis/verdict.js';
 import { capital, seedsText } from '../charts/text.js';
-import type { ChartBlock, Table } from './page.js';
+import type { ChartBlock, Page, Table } from './page.js';
 
 export interface Overview {
   /** The scenario's question and the overrides from the command line. May be empty. */
@@ -33,6 +33,11 @@ export interface Overview {
   /** The first chart proves the answer. */
   readonly charts: readonly ChartBlock[];
   readonly diagram?: ChartBlock | undefined;
+}
+
+/** The page of a command's result. The blocks are the complete result, which `--verbose` prints. */
+export interface ResultPage extends Page {
+  readonly overview: Overview;
 }
 
 /** An expectation with its result. */

@@ -8,18 +8,12 @@
 import type { InformationalResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import type { FamilyCharts } from '../charts/index.js';
-import type { Overview } from './overview.js';
 import { printable } from './printable.js';
 import { verdictLabel } from './terminal-text.js';
 
 export interface Page {
   readonly title: string;
   readonly blocks: readonly Block[];
-}
-
-/** The page of a command's result. The blocks are the complete result, which `--verbose` prints. */
-export interface ResultPage extends Page {
-  readonly overview: Overview;
 }
 
 export type Block = Content & {

@@ -11,6 +11,7 @@ import type { Failure, OperationRow, ReportData } from '../../src/analysis/resul
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
+import type { ResultPage } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -22,7 +23,6 @@ import {
   only,
   paragraph,
   question,
-  type ResultPage,
   right,
   table,
   titled,

@@ -8,7 +8,7 @@ import { counted } from '../charts/text.js';
 import { checkTable } from './check-table.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf } from './overview.js';
+import { basisOf, type ResultPage } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -21,7 +21,6 @@ import {
   paragraph,
   question,
   questionText,
-  type ResultPage,
   right,
   table,
   titled,

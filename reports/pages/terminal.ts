@@ -4,7 +4,8 @@
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
-import { type Block, type Drawn, type Page, type ResultPage, shownOn } from './page.js';
+import type { ResultPage } from './overview.js';
+import { type Block, type Drawn, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
 import { overviewLines } from './terminal-overview.js';
 import { tableLines } from './terminal-table.js';

@@ -2,7 +2,6 @@
 
 import type { Measurable } from '../metrics/measure.js';
 import type { Share } from '../metrics/metrics.js';
-import type { Span } from './chart.js';
 
 export interface BoundSeries {
   /** The text of the expectation. */
@@ -15,8 +14,8 @@ export interface BoundSeries {
   /** Whether a latency is that of a client group, or the waiting time or total time at a resource. */
   readonly measuredAt: 'client' | 'wait' | 'sojourn';
   readonly during: Share;
-  /** The measured part of the run, which excludes the warm-up. */
-  readonly span: Span;
+  /** Start and end of the measured part of the run, in seconds. The warm-up is excluded. */
+  readonly span: readonly [number, number];
   /** Length of a window. Windows are longer than in other charts if the metric needs more operations. */
   readonly step_s: number;
   /** The windows in which operations started, over all runs. Empty for a resource. */

@@ -3,6 +3,8 @@
  *
  * Each caller uses only its own observations. The algorithms that compare servers are in `model/balancing/`.
  */
+
+import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
@@ -13,7 +15,6 @@ import { smoothWeighted } from '../../model/balancing/round-robin.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Balance, Cause } from '../../model/policy.js';
-import { hashOf, mix } from './identity.js';
 import { withPenalties } from './penalties.js';
 
 export const BALANCES: readonly Variant[] = [

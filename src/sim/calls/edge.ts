@@ -7,6 +7,7 @@
  */
 
 import { cached } from '../../kernel/cached.js';
+import { hashOf, mix } from '../../kernel/hash.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
@@ -20,7 +21,7 @@ import { type Budget, createBudget } from './budget.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
-import { hashOf, mix, type Tokens } from './identity.js';
+import type { Tokens } from './identity.js';
 import { createPool, type Pool } from './limit.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
 import { Pace } from './pace.js';

@@ -1,12 +1,13 @@
 /**
  * The step `by chance` takes one of several branches at random. A repeated request takes the same branch on any server.
  */
+
+import { drawFrom, hashOf } from '../../kernel/hash.js';
 import { fail, ok } from '../../language/expression.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import { join } from '../../language/section.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
-import { drawFrom, hashOf } from '../calls/identity.js';
 import type { Phrase, Step, StepKeyword } from './step.js';
 
 interface ByChance {

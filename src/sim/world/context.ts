@@ -5,6 +5,7 @@
  */
 
 import { reportVersion } from '../../analysis/history/version-order.js';
+import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -25,7 +26,6 @@ import type {
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process } from '../../model/process.js';
-import { drawFrom, hashOf } from '../calls/identity.js';
 import type { Callers } from './callers.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';

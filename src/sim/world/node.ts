@@ -10,16 +10,16 @@ import type { Handle } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Context } from '../../model/context.js';
-import type { Failure, Message, NodeId } from '../../model/message.js';
+import type { Failure, Message, NodeId, Request } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Monitor } from '../../model/monitor.js';
 import type { Draw } from '../../model/params.js';
 import type { Callee, Policy } from '../../model/policy.js';
+import type { Process } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
 import type { NodeTimers } from './node-timers.js';
-import type { Processes } from './processes.js';
 import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
 
@@ -68,7 +68,7 @@ export interface Node {
   readonly ctx: ContextWithTimers;
   readonly clock: Clock;
   readonly disk: NodeDisk;
-  processes: Processes | undefined;
+  processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
   /** The edge used last, to save the look-up. */
@@ -168,4 +168,9 @@ export function deepCopy<T>(value: T): T {
   const proto: unknown = Object.getPrototypeOf(value);
   invariant(proto === Object.prototype || proto === null, 'a value passed to ctx.persist is plain JSON');
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, deepCopy(part)])) as T;
+}
+
+/** The processes of one node; see `processes.ts`. */
+export interface NodeProcesses {
+  start(process: Process, request: Request | undefined, operation: string | undefined): void;
 }

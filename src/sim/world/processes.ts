@@ -5,17 +5,18 @@
  * derive their identities from the request that it handles (see `calls/identity.ts`).
  */
 
+import { mix } from '../../kernel/hash.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Ticket, WorkOptions } from '../../model/job.js';
 import { type CallResult, type Relayed, type Request, unknownOutcome } from '../../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
 import type { Edge, Operation } from '../calls/edge.js';
-import { type Identity, mix, stepOf } from '../calls/identity.js';
+import { type Identity, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
 import type { Callers } from './callers.js';
 import type { WorldCore } from './core.js';
-import { type Node, ownSession } from './node.js';
+import { type Node, type NodeProcesses, ownSession } from './node.js';
 import type { NodeResource } from './resource/node-resource.js';
 
 /** What processes need from the world. */
@@ -64,7 +65,7 @@ interface Session {
   sequence: number;
 }
 
-export class Processes {
+export class Processes implements NodeProcesses {
   private running = 0;
   private readonly freeSessions: Session[] = [];
   /** Processes that wait for the result of shared work, by key. */

@@ -32,7 +32,7 @@ import { MeasureRegistry } from './measures.js';
 import { DISK, Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
-import { deepFreeze, type Group, type Node } from './node.js';
+import { deepFreeze, type Group, type Node, type NodeProcesses } from './node.js';
 import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import { Processes } from './processes.js';
@@ -365,7 +365,7 @@ export class World implements WorldCore {
     this.current = undefined;
   }
 
-  private processesOf(node: Node): Processes {
+  private processesOf(node: Node): NodeProcesses {
     node.processes ??= new Processes(this, node);
     return node.processes;
   }
