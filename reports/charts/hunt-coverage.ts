@@ -61,6 +61,15 @@ function rowsOf(
   );
 }
 
+/** Column headers that are wider than their cells alternate between two lines, or else stand upright. */
+function headerLayout(kinds: readonly string[], cell: number): Spec {
+  const widest = widestOf(kinds) + 4;
+  if (widest <= cell) return {};
+  if (widest > 2 * cell) return { labelAngle: -90, labelAlign: 'left', labelBaseline: 'middle' };
+  const expr = `4 + ${LABEL_SIZE + 3} * (indexof(${JSON.stringify(kinds)}, datum.value) % 2)`;
+  return { labelOverlap: false, labelPadding: { expr } };
+}
+
 function spec(result: HuntResult): Spec {
   const { scenario, version, seeds, conditions } = result;
   const shown = conditions.slice(0, ROWS_MAX);
@@ -80,7 +89,7 @@ function spec(result: HuntResult): Spec {
     x: nameAxis('fault', kinds, {
       title: 'while a fault of this kind was active',
       orient: 'top',
-      ...(widestOf(kinds) > width / kinds.length - 2 && { labelAngle: -45, labelAlign: 'left' }),
+      ...headerLayout(kinds, width / kinds.length),
     }),
     y: nameAxis('condition', names, { labelOverlap: false, grid: false, labelPadding: 6 }),
   };

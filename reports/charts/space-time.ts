@@ -50,7 +50,8 @@ function spec(data: ReportData): Spec {
   const whole: Span = [window.from_s, window.to_s];
   const close = closeUp(window, between, whole);
   const spans = close === undefined ? [whole] : [whole, close];
-  const laneHeight = nodes.length > 6 ? 42 : close === undefined ? 64 : 54;
+  // Half a lane holds one or two lines of event labels, so that they stay below the labels of faults.
+  const laneHeight = nodes.length > 6 ? 42 : 64;
   const width = widthBeside(shortNames(nodes, 22)) - 8;
   const parts = spans.map((span) => part(window, { nodes, span, width, laneHeight }));
   const kinds = kindNames(parts.flatMap((it) => it.drawn));
