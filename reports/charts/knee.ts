@@ -6,6 +6,8 @@ export interface Knee {
   readonly x: number;
   readonly y: number;
   readonly lowest: number;
+  /** The first point of the curve at which the metric is at least twice its minimum. */
+  readonly doubled: { readonly x: number; readonly y: number };
   readonly highest: { readonly x: number; readonly y: number };
 }
 
@@ -43,6 +45,7 @@ export function kneeOf(
     x: log.x ? exp(x) : x,
     y: 2 * lowest,
     lowest,
+    doubled: after,
     highest: curve[high]!,
   };
 }

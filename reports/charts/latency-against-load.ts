@@ -7,7 +7,7 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
-import { gapsText, loadFinding } from './load-text.js';
+import { gapsText, growingPlaces, loadFinding } from './load-text.js';
 import { kneeAt, type LoadView, limitsAt, loadView } from './load-view.js';
 import { has } from './marks.js';
 import {
@@ -22,6 +22,7 @@ import {
 import { curveOf, errorsOf, limitsOf } from './sweep-values.js';
 import {
   axisOf,
+  isWhole,
   parameterTitle,
   pointsDone,
   type Variant,
@@ -113,7 +114,10 @@ function byLevel(view: LoadView): Part[] {
     const places = only.points.map(({ x, point }) => ({ x, missing: rowAt(point, each, main)?.missing }));
     // The knee is marked only if it is the finding.
     const isKnee =
-      knee !== undefined && each === subject && !places.some(({ missing }) => missing === 'growing');
+      knee !== undefined &&
+      each === subject &&
+      !places.some(({ missing }) => missing === 'growing') &&
+      !growingPlaces(only).some(({ is }) => is);
     return {
       ...(others.length > 0
         ? { heading: capital(subjectName(each)), title: 'ms' }
@@ -124,7 +128,11 @@ function byLevel(view: LoadView): Part[] {
       ...(isKnee &&
         !view.hasErrors &&
         knee.highest.y < (view.limit ?? Infinity) && {
-          knee: { x: knee.x, y: knee.y, label: `${levelName(main)} doubles` },
+          knee: {
+            x: knee.x,
+            y: knee.y,
+            label: `${levelName(main)} ${isWhole(view.axis) ? 'has doubled' : 'doubles'}`,
+          },
         }),
     };
   });

@@ -3,7 +3,7 @@ import type { SweepParameter, SweepResult } from '../../src/analysis/results/swe
 import { kneeAt, type LoadView, loadView, metricsAt } from './load-view.js';
 import { isSaturated, levelName, rowAt, subjectName } from './sweep-times.js';
 import { rangeText, valuesAt } from './sweep-values.js';
-import { about, setting, type Variant } from './sweep-variants.js';
+import { about, isWhole, setting, type Variant } from './sweep-variants.js';
 import { quantity, range } from './text.js';
 import { isFailure, isUnbounded } from './unmeasured.js';
 
@@ -41,8 +41,15 @@ export function loadFinding(result: SweepResult): string {
       ? `More than ${quantity(1 - view.main, 'ratio')} of the operations of ${view.subject.of} fail ${where}`
       : `The ${nameOf(view)} grows without bound ${where}`;
   }
+  const growing = growingPlaces(view.variants[0]!);
+  if (growing.some(({ is }) => is))
+    return `A backlog grows without bound ${whereText(axis.parameter, growing)}`;
   return `The ${nameOf(view)} ${rise(view)}`;
 }
+
+/** Whether a backlog grows at each point of a variant. A latency may have a value at such a point. */
+export const growingPlaces = ({ points }: Variant) =>
+  points.map(({ x, point }) => ({ x, is: point.steadiness?.kind === 'growing' }));
 
 /** Describes how the main percentile of the only variant changes over the sweep. */
 function rise(view: LoadView): string {
@@ -51,7 +58,12 @@ function rise(view: LoadView): string {
   const knee = kneeAt(view, view.variants[0]!);
   if (knee !== undefined) {
     const { x, y } = knee.highest;
-    return `doubles at ${parameter.label} ${about(parameter, knee.x)} and reaches ${quantity(y, 'ms')} at ${quantity(x, parameter.unit ?? 'count')}`;
+    const peak = `${quantity(y, 'ms')} at ${quantity(x, parameter.unit ?? 'count')}`;
+    if (!isWhole(view.axis))
+      return `doubles at ${parameter.label} ${about(parameter, knee.x)} and reaches ${peak}`;
+    if (knee.x !== x) return `has doubled at ${setting(parameter, knee.x)} and reaches ${peak}`;
+    const lowest = all.find((each) => each.y === knee.lowest)!;
+    return `rises from ${quantity(lowest.y, 'ms')} at ${setting(parameter, lowest.x)} to ${peak}`;
   }
   const ys = all.map(({ y }) => y);
   if (all.length === 0) return 'could not be measured';

@@ -14,7 +14,7 @@ import {
   subjectsOf,
 } from './sweep-times.js';
 import { errorsOf, limitsOf } from './sweep-values.js';
-import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
+import { type Axis, axisOf, isWhole, type Variant, variantsOf } from './sweep-variants.js';
 import type { Limit } from './swept-panel.js';
 import { atMost, quantity } from './text.js';
 import { SERIES } from './theme.js';
@@ -101,6 +101,8 @@ export const metricsAt = ({ points }: Variant, subject: Subject, level: Level): 
     return y == null ? [] : [{ x, y }];
   });
 
-/** The knee of a variant's main metric. */
-export const kneeAt = ({ subject, main, log }: LoadView, variant: Variant): Knee | undefined =>
-  kneeOf(metricsAt(variant, subject, main), log);
+/** The knee of a variant's main metric. On an axis of whole numbers it is a tested value, and is not interpolated. */
+export function kneeAt({ axis, subject, main, log }: LoadView, variant: Variant): Knee | undefined {
+  const knee = kneeOf(metricsAt(variant, subject, main), log);
+  return knee !== undefined && isWhole(axis) ? { ...knee, ...knee.doubled } : knee;
+}

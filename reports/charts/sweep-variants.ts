@@ -67,6 +67,10 @@ export function axisOf(result: SweepResult): Axis | undefined {
     .sort((a, b) => b.values.length - a.values.length)[0];
 }
 
+/** Whether the parameter on an axis is a whole number, such as a number of servers. */
+export const isWhole = ({ parameter, values }: Axis): boolean =>
+  parameter.unit === 'count' && values.every(Number.isInteger);
+
 /** A set of points that differ only in the parameter on the chart's axis. */
 export interface Variant {
   /** The values of the other parameters, or empty if there are none. Legends show it under {@link variantTitle}. */
@@ -125,8 +129,7 @@ export const setting = ({ label, unit }: Named, value: number): string =>
 
 /** Formats an interpolated value with rounding, such as `≈ 54 per s`. */
 export function about({ unit }: Pick<SweepParameter, 'unit'>, value: number): string {
-  const rounded = unit === 'count' ? Math.round(value) : Number(value.toPrecision(2));
-  return `≈ ${quantity(rounded, unit ?? 'count')}`;
+  return `≈ ${quantity(Number(value.toPrecision(2)), unit ?? 'count')}`;
 }
 
 /** Title of an axis or column: `users arrivals (per s)`. */

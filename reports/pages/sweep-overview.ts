@@ -39,8 +39,10 @@ export function sweepOverview(
   const [replay] = points.flatMap(({ informational }) => informational.flatMap((each) => each.replay ?? []));
   const outcomes = outcomesOf(result);
   const failed = outcomes.find((each) => each.verdict === 'fail');
-  const [answer = verdict.text, ...others] = [...(failed ? [failureText(result, failed)] : []), ...found];
-  const reasons = verdict.reasons.slice(0, 1).map((text) => remark('Reason', text));
+  const failure = failed ? failureText(result, failed) : otherFailureText(result);
+  const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...found];
+  const isExplained = failed === undefined && failure !== undefined;
+  const reasons = isExplained ? [] : verdict.reasons.slice(0, 1).map((text) => remark('Reason', text));
   return {
     verdict: result.verdict,
     answer: sentence(answer),
@@ -107,6 +109,19 @@ function failureText(result: SweepResult, outcome: Outcome): string {
   if (isRising && at.length > 1 && at.at(-1) === points[at.length - 1])
     return `${lead}: at ${nameOf(at.at(-1)!)} and below`;
   return `${lead}: at ${listed(at.map(nameOf), NAMED_MAX)}`;
+}
+
+/** Says where and why a sweep fails although no expectation does, for example because a backlog grows. */
+function otherFailureText(result: SweepResult): string | undefined {
+  const { points } = result;
+  const at = points.filter(({ verdict }) => verdict === 'fail');
+  const [first] = at;
+  if (first === undefined) return undefined;
+  const where = failureText(result, { text: 'The design', verdict: 'fail', at, evaluated: points.length });
+  const [why] = first.reasons;
+  if (why === undefined) return where;
+  const place = settingsText(result, namingParameters(result), first.at, true);
+  return `${where}. ${at.length === 1 ? sentence(why) : `At ${place}, ${why}`}`;
 }
 
 /** One check per expectation. If several expectations hold at all points, they share one. */

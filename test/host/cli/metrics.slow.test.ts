@@ -268,7 +268,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
     const sweep = sweepResult.parse(json);
     expect(chooseSweepCharts(sweep, undefined, []).drawn[0]!.name).toBe('expectation');
     const chart = (await renderSweep(sweep)).files.get('charts/expectation.svg');
-    expect(chart).toMatch(/>lag\(worker\)( \(ms\))?</);
+    expect(chart).toMatch(/>lag\(worker\)( \(ms\)(, log scale)?)?</);
   },
 );
 

@@ -47,7 +47,34 @@ test('with the number of servers on the axis, the knee is in the opposite direct
         'count',
       ),
     ),
-  ).toBe('The p99 latency of users doubles at servers ≈ 3 and reaches 900 ms at 1');
+  ).toBe('The p99 latency of users has doubled at servers = 2 and reaches 900 ms at 1');
+});
+
+test('no knee is interpolated between two whole numbers', () => {
+  const ends = [
+    [1, 400],
+    [3, 120],
+  ] as const;
+  expect(title(curve(ends, 'count'))).toBe(
+    'The p99 latency of users rises from 120 ms at servers = 3 to 400 ms at 1',
+  );
+  expect(title(curve(ends))).toContain('doubles at arrivals ≈ 2.1 per s');
+});
+
+test('a growing backlog is the finding, even if the latency has a value there', () => {
+  const sweep = curve(
+    [
+      [1, 400],
+      [3, 120],
+    ],
+    'count',
+  );
+  const [first, second] = sweep.points;
+  const points = [{ ...first!, steadiness: { kind: 'growing', text: '' } as const }, second!];
+  const spec = latencyAgainstLoad.spec({ ...sweep, points });
+  expect(titleOf(spec)).toBe('A backlog grows without bound at servers = 1');
+  expect(texts(spec)).not.toContain('p99 has doubled');
+  expect(texts(latencyAgainstLoad.spec(sweep))).toContain('p99 has doubled');
 });
 
 test('a latency that never doubles is described as steady, and a single point by its value', () => {

@@ -107,6 +107,21 @@ describe('the answer', () => {
       'fails at 2 of 4 points: at users arrivals 50/s and users arrivals 90/s.',
     );
   });
+
+  test('of a sweep says where and why it fails, even if no expectation fails', () => {
+    const sweep = hockeyStick({ loads: [20, 50, 80, 90] });
+    const failingFrom = (first: number) => {
+      const failure = { verdict: 'fail', reasons: ['the backlog of b grows without bound'] } as const;
+      const points = sweep.points.map((point, i) => (i < first ? point : { ...point, ...failure }));
+      return flat(sweepSummary({ ...sweep, points, verdict: 'fail' }, plain));
+    };
+    expect(failingFrom(3)).toContain(
+      'users notice? The design fails at 1 of 4 points: at users arrivals 90/s. The backlog of b grows without bound.',
+    );
+    expect(failingFrom(2)).toContain(
+      'users notice? The design fails at 2 of 4 points: at users arrivals 80/s and above. At users arrivals 80/s, the backlog of b grows',
+    );
+  });
 });
 
 describe('the default output in a terminal', () => {
