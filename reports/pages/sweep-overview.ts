@@ -8,7 +8,7 @@ import { counted, listed } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { type Check, command, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
 import { type Cell, left, right, type Table, table, verdictCell } from './page.js';
-import { pointMetrics } from './sweep-metrics.js';
+import { mainResource, pointMetrics } from './sweep-metrics.js';
 
 /** Maximum number of columns in a table of two parameters. */
 const ACROSS_MAX = 7;
@@ -39,8 +39,10 @@ export function sweepOverview(
   const [replay] = points.flatMap(({ informational }) => informational.flatMap((each) => each.replay ?? []));
   const outcomes = outcomesOf(result);
   const failed = outcomes.find((each) => each.verdict === 'fail');
-  const [answer = verdict.text, ...others] = [...(failed ? [failureText(result, failed)] : []), ...found];
-  const reasons = verdict.reasons.slice(0, 1).map((text) => remark('Reason', text));
+  const failure = failed ? failureText(result, failed) : otherFailureText(result);
+  const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...found];
+  const isExplained = failed === undefined && failure !== undefined;
+  const reasons = isExplained ? [] : verdict.reasons.slice(0, 1).map((text) => remark('Reason', text));
   return {
     verdict: result.verdict,
     answer: sentence(answer),
@@ -109,6 +111,19 @@ function failureText(result: SweepResult, outcome: Outcome): string {
   return `${lead}: at ${listed(at.map(nameOf), NAMED_MAX)}`;
 }
 
+/** Says where and why a sweep fails although no expectation does, for example because a backlog grows. */
+function otherFailureText(result: SweepResult): string | undefined {
+  const { points } = result;
+  const at = points.filter(({ verdict }) => verdict === 'fail');
+  const [first] = at;
+  if (first === undefined) return undefined;
+  const where = failureText(result, { text: 'The design', verdict: 'fail', at, evaluated: points.length });
+  const [why] = first.reasons;
+  if (why === undefined) return where;
+  const place = settingsText(result, namingParameters(result), first.at, true);
+  return `${where}. ${at.length === 1 ? sentence(why) : `At ${place}, ${why}`}`;
+}
+
 /** One check per expectation. If several expectations hold at all points, they share one. */
 function checksOf(outcomes: readonly Outcome[]): Check[] {
   const [first] = outcomes;
@@ -147,11 +162,12 @@ function pointTable(result: SweepResult): Table {
   const heaviest = statistics.toSorted((a, b) => b.weight - a.weight).slice(0, METRICS_MAX);
   const metrics = statistics.filter((each) => each === main || heaviest.includes(each));
   const { columns, cellsOf } = namesOf(result);
+  const titles = titlesOf(mainResource(result.points));
   const hasVerdicts = result.verdict !== 'pass';
   return table(
     [
       ...columns,
-      ...metrics.map(({ title, weight }) => right(TITLES[title] ?? title, weight)),
+      ...metrics.map(({ title, weight }) => right(titles[title] ?? title, weight)),
       ...(hasVerdicts ? [left('verdict', 9.5)] : []),
     ],
     notable(result, ({ verdict }) => verdict !== 'pass').map((point) => [
@@ -163,11 +179,11 @@ function pointTable(result: SweepResult): Table {
 }
 
 /** Column titles that need no key. */
-const TITLES: Readonly<Record<string, string>> = {
+const titlesOf = (resource = ''): Readonly<Record<string, string>> => ({
   'per s': 'successes/s',
-  busy: 'utilisation',
-  'at peak': 'peak utilisation',
-};
+  busy: `${resource} busy`,
+  'at peak': 'busy at peak',
+});
 
 /** A cell without an interval or an abbreviation. */
 function plainCell(row: Parameters<typeof measuredCell>[0]): Cell {
