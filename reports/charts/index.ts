@@ -145,11 +145,25 @@ export function chooseCharts(
   const lead = proofsOf(data, ordered, selected)
     .filter((chart) => chart.applies(data))
     .slice(0, 1);
-  const isSaturated = firstOf(data.result.system?.timeline ?? [], ['full']) !== undefined;
-  const cause = isSaturated && !isExplained && lead.length > 0 ? [stationsOverTime] : [];
+  const cause = !isExplained && lead.length > 0 ? saturationCharts(data, ordered) : [];
   const isBounded = leadBound(data) !== undefined;
   const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
+}
+
+/**
+ * The charts that follow the first one if a resource saturated. If work waits in a backlog in front of that resource, its
+ * own queue shows nothing, and the charts of the other bounds show how far the effect reached.
+ */
+function saturationCharts({ result }: ReportData, all: readonly Chart[]): readonly Chart[] {
+  const { timeline = [], nodes = [] } = result.system ?? {};
+  const full = firstOf(timeline, ['full']);
+  if (full === undefined) return [];
+  const hasNoQueue = nodes
+    .find(({ name }) => name === full.at)
+    ?.resources.every(({ queueMax }) => queueMax === 0);
+  if (!hasNoQueue || firstOf(timeline, ['backlog']) === undefined) return [stationsOverTime];
+  return result.expectations.flatMap(({ metric }) => all.filter(({ name }) => name === metric?.chart));
 }
 
 /** The charts that can prove the answer of a run, best first. */

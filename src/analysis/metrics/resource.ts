@@ -86,6 +86,9 @@ function ofStation(station: StationMetrics): ResourceMetrics {
   };
 }
 
+/** A downstream resource counts as the real bottleneck if its utilisation is at least this share of the highest. */
+export const AS_BUSY = 0.95;
+
 /** The busiest node's utilisation is reported in place of the group's mean if it exceeds the mean by this factor. */
 const IMBALANCE_FACTOR = 1.1;
 

@@ -5,7 +5,12 @@
  * models", Computing Surveys 10 (1978).
  */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import {
+  AS_BUSY,
+  type ResourceMetrics,
+  resourcesIn,
+  utilisationOf,
+} from '../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
@@ -13,8 +18,6 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 import { changeOf } from '../steadiness/constant-load.js';
 
-/** A downstream resource counts as the real bottleneck if its utilisation is at least this share of the highest. */
-const AS_BUSY = 0.95;
 /** A queue is overloaded if it completes less than this share of what is offered. */
 const KEEPS_UP = 0.97;
 

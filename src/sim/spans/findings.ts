@@ -1,7 +1,7 @@
 /** Writes the sentences that summarise a traced run. */
 
 import { formatDuration, formatRatio } from '../../analysis/format.js';
-import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
+import { AS_BUSY, type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
 import { firstOf, firstToFail, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
 import type { CriticalPath, System, TimelineEvent } from '../../analysis/results/system.js';
 import { greatest } from '../../kernel/collect.js';
@@ -14,7 +14,7 @@ const ABANDONED_MIN = 0.1;
 
 /** `cause` describes the cause confirmed by reruns. It replaces the sentence about the fault. */
 export function findingsOf(
-  { timeline, paths, nodes }: Pick<System, 'timeline' | 'paths' | 'nodes'>,
+  { timeline, paths, nodes, edges }: Pick<System, 'timeline' | 'paths' | 'nodes' | 'edges'>,
   meters: readonly ResourceMetrics[],
   cause: string | undefined,
 ): readonly string[] {
@@ -44,7 +44,9 @@ export function findingsOf(
     trigger &&
       (cause === undefined || trigger.kind === 'load') &&
       `${trigger.text}${triggers.length > 1 ? ` The run has ${triggers.length} faults and load peaks in total.` : ''}`,
-    first ? `First sign of overload or failure, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
+    first
+      ? `First sign of overload or failure, at ${when(first)}: ${first.text}`
+      : busiest(nodes, edges, meters),
     ...timeline
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
@@ -62,15 +64,23 @@ export function findingsOf(
   ].filter((text) => typeof text === 'string');
 }
 
-/** Describes the resource that has the highest utilisation on any single node. */
-function busiest(groups: System['nodes'], meters: readonly ResourceMetrics[]): string | undefined {
+/** Describes the resource that has the highest utilisation on any single node, or the one that it waits for. */
+function busiest(
+  groups: System['nodes'],
+  edges: System['edges'],
+  meters: readonly ResourceMetrics[],
+): string | undefined {
   const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
   const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));
   const metered = meters.flatMap((meter) => {
     const utilisation = utilisationOf(meter);
     return utilisation === undefined ? [] : { name: meter.name, at: meter.group, utilisation };
   });
-  const most = greatest([...all, ...metered], ({ utilisation }) => utilisation);
+  const sorted = [...all, ...metered].sort((a, b) => b.utilisation - a.utilisation);
+  const busy = sorted.filter(({ utilisation }) => utilisation >= AS_BUSY * sorted[0]!.utilisation);
+  const calls = (caller: string, callee: string) =>
+    edges.some(({ from, to }) => from !== to && from === caller.split('/')[0] && to === callee.split('/')[0]);
+  const most = busy.find(({ at }) => !busy.some((other) => calls(at, other.at))) ?? sorted[0];
   return (
     most &&
     `The busiest resource is ${most.name} at ${most.at}, with ${formatRatio(most.utilisation, 2)} utilisation.`

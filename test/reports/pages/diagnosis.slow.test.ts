@@ -56,6 +56,7 @@ test('a resource that merely waits for another is not the busiest', () => {
   expect(slots!.utilisation).toBeGreaterThan(threads!.utilisation!); // negative control
   expect(lines.Busiest).toMatch(/^threads of w/i);
   expect(diagram).toContain('w is busiest');
+  expect(report.result.system!.findings[0]).toContain('The busiest resource is threads at w/');
 });
 
 test('latency is blamed on what saturates, not on calls that fail earlier, and one run is labelled', () => {
@@ -76,4 +77,24 @@ test('the measures of a group are shown only if the result concerns that group',
   const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
   expect(diagnose(['1'], nodes, load).lines).not.toHaveProperty('Measured');
   expect(diagnose(['1'], nodes, load, crash('c')).lines).toHaveProperty('Measured');
+});
+
+test('a stale read is not said to happen during a fault that has ended', () => {
+  const nodes = { a: { model: 'replication/leader-follower', count: 3, params: { replication: 'async' } } };
+  const clients = {
+    count: 6,
+    arrivals: 'poisson(60/s)',
+    operations: { read: '50%', write: '50%' },
+    keys: 'uniform(20)',
+    timeout: '500ms',
+  };
+  const faults = [{ at: '2s', for: '5s', partition: 'isolate(leader(a))' }];
+  const { report, lines } = diagnose(['1'], nodes, clients, {
+    duration: '10s',
+    faults,
+    expect: ['linearizable(users)'],
+  });
+  expect(lines.Evidence).toContain('No fault was active');
+  expect(report.result.reasons[0]).toMatch(/, after partition .* \(which ended at 7 s\)/);
+  expect(Object.keys(lines).slice(0, 3)).toEqual(['Cause', 'Measured', 'Evidence']);
 });

@@ -85,7 +85,9 @@ test('an overloaded consumer is shown with the rate that is offered to the queue
 });
 
 test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
-  const { timeline, findings } = timelineOf('48ms');
+  const { timeline, findings } = timelineOf('18ms');
   expect(timeline).toEqual([]);
-  expect(findings[0]).toBe('The busiest resource is sender at a, with 50 % utilisation.');
+  expect(findings[0]).toBe('The busiest resource is sender at a, with 20 % utilisation.');
+  // Now the sender spends 96 % of its time waiting for the thread.
+  expect(timelineOf('48ms').findings[0]).toBe('The busiest resource is threads at b, with 48 % utilisation.');
 });
