@@ -83,6 +83,7 @@ test('a stale read is not said to happen during a fault that has ended', () => {
   const nodes = { a: { model: 'replication/leader-follower', count: 3, params: { replication: 'async' } } };
   const clients = {
     count: 6,
+    history: true,
     arrivals: 'poisson(60/s)',
     operations: { read: '50%', write: '50%' },
     keys: 'uniform(20)',
