@@ -128,7 +128,6 @@ function finding(rows: readonly Point[], name: string): string {
   const changed = [...byNode.values()].flatMap((own) =>
     own.filter(({ value }, i) => i > 0 && value !== own[i - 1]!.value),
   );
-  if (changed.length === 0) return `${capital(name)} does not change on any node`;
   const first = changed.reduce((a, b) => (b.from_s < a.from_s ? b : a));
   return `${capital(name)} changes ${counted(changed.length, 'time')}, first on ${first.node} at ${seconds(first.from_s, 2)}`;
 }

@@ -44,7 +44,9 @@ describe('series', () => {
 
   test('are charted for 24 nodes, and the chart states the total', () => {
     const empty = emptyRun();
-    const rows = seriesRows(record('1', [], { series, faults: [] }));
+    // The chart omits a series that never changes.
+    const later = series.map((each) => ({ ...each, at: each.at + MS, value: 2 }));
+    const rows = seriesRows(record('1', [], { series: [...series, ...later], faults: [] }));
     const data = { ...empty, detail: { ...empty.detail, ...rows } };
     const spec = JSON.stringify(charts.find(({ name }) => name === 'leadership')!.spec(data));
     expect(spec).toContain('24 of 10,000 nodes are drawn.');
