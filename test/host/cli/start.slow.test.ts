@@ -44,6 +44,7 @@ test('run loads no other command or renderer, workers load no command, and a sec
     'dist/src/host/cli/commands/run.js',
   ]);
   expect(modulesOf('worker', /executors|commander|\/cli\/|reports\/(pages|charts\/index)|vega/)).toEqual([
+    'dist/src/host/executors/throttled.js',
     'dist/src/host/executors/worker.js',
   ]);
   const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);
