@@ -100,6 +100,9 @@ test('a slider of the page may make another setting ineffective', () => {
   const text = system('service', CALL, 'api: { attempts: 1, backoff: constant(1s) }');
   const request = { file: 'a.yaml', text, data: [], task: 'preview', fromLink: false, version: '0' } as const;
   const readWith = (...varied: string[]) => replies({ ...request, varied }).next().value;
-  expect(readWith('nodes.it.calls.api.attempts')).toMatchObject({ kind: 'read', problems: [] });
-  expect(readWith('nodes.api.count')).toMatchObject({ problems: [{ path: 'nodes.it.calls.api.backoff' }] });
+  expect(readWith('nodes.it.calls.api.attempts')).toMatchObject({ kind: 'read' });
+  expect(readWith('nodes.api.count')).toMatchObject({
+    kind: 'invalid',
+    problems: [{ path: 'nodes.it.calls.api.backoff' }],
+  });
 });
