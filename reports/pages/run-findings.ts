@@ -71,7 +71,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
-  // Whoever asks for the sensitivity wants to see it, but not instead of the cause of a failure.
+  // Show the result of `--sensitivity` early, but never in place of the cause of a failure.
   return found.toSpliced(isFailed ? 1 : 0, 0, ...sensitivityRemarks(result.sensitivity));
 }
 

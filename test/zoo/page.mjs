@@ -100,7 +100,7 @@ of seeds needed to find it. **faults** and **operations** are the median sizes o
 
 const HOW_TO_ADD = `## How to add one
 
-Add an entry to a file in \`catalogue/\`, then run \`npm run zoo -- --only WORDS\` with some words of its name.
+Add an entry to a file in \`catalogue/\`, then run \`npm run zoo -- --only WORDS\`, where WORDS is a part of the new entry's name.
 
 - \`name\` describes the bug, \`source\` cites the rule that it violates, and \`seen\` names a real system that had it.
 - \`find\` is the text in \`file\` that \`replace\` replaces. It must occur exactly once.
