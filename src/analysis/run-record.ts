@@ -25,6 +25,8 @@ export interface RunRecord extends Observed {
   readonly endedAt: Instant;
   /** The reason why the run was stopped early, or `undefined` if it ran to the end. */
   readonly stopped: string | undefined;
+  /** Set if the run was stopped because a program did not return. Finding that out takes seconds of real time. */
+  readonly isHung?: true;
   /** The history of each client group. Groups that record no history have an empty list of operations. */
   readonly clients: readonly ClientRecord[];
   /** Metrics of the groups without a history. */

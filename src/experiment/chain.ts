@@ -4,16 +4,18 @@
  * The run is repeated with a journal. Its steps are scored by their relevance, and the best are described. Nothing here
  * knows a protocol.
  */
-import type { Chain, ChainStep } from '../analysis/results/chain.js';
+import type { Chain } from '../analysis/results/chain.js';
 import type { FaultRecord, RunRecord } from '../analysis/run-record.js';
 import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Step } from '../sim/journal/step.js';
 import type { Journal } from '../sim/journal/world.js';
+import type { Logged } from '../sim/programs/machine.js';
 import { ofViolation } from './chain/conflict.js';
 import { describe, type Scene } from './chain/describe.js';
 import { factsOf } from './chain/facts.js';
 import { leavesOf } from './chain/leaves.js';
+import { loggedLines, type ScoredLine } from './chain/logged.js';
 import { merged } from './chain/merge.js';
 import { learn, type Nodes } from './chain/node-names.js';
 import { relevanceOf } from './chain/relevance.js';
@@ -23,6 +25,8 @@ import { ofOperations } from './chain/witnesses.js';
 import { type Models, simulate } from './simulate.js';
 
 export const STEPS_MAX = 30;
+/** An operation of a program takes several lines, so its log may be longer. */
+const LOGGED_MAX = 50;
 const FAULT_STEPS_MAX = 5;
 /** The maximum number of steps that are kept for the search. Older steps are dropped. */
 const JOURNAL_MAX = 100_000;
@@ -37,6 +41,7 @@ export interface ChainJournal extends Journal {
 
 export function journalFor(subject: Subject): ChainJournal {
   const steps: Step[] = [];
+  const logged: Logged[] = [];
   let nodes: Nodes = [];
   return {
     from: subject.from,
@@ -45,7 +50,17 @@ export function journalFor(subject: Subject): ChainJournal {
       nodes = world.nodes;
       if (steps.push(step) > JOURNAL_MAX) steps.splice(0, JOURNAL_MAX / 2);
     },
-    chain: (record) => chainOf(subject, steps, nodes, record),
+    log(line, world) {
+      nodes = world.nodes;
+      if (line.at <= subject.to && logged.push(line) > JOURNAL_MAX) logged.splice(0, JOURNAL_MAX / 2);
+    },
+    chain(record) {
+      if (logged.length === 0) return chainOf(subject, steps, nodes, record);
+      const faults = faultLines(record.faults, subject, LOGGED);
+      const lines = loggedLines(subject, logged, nodes, faults, LOGGED_MAX - faults.length);
+      const ranked = lines.toSorted((a, b) => b.score - a.score);
+      return lines.map((line) => ({ ...line.step, rank: ranked.indexOf(line) }));
+    },
   };
 }
 
@@ -70,7 +85,7 @@ function chainOf(subject: Subject, steps: readonly Step[], nodes: Nodes, record:
     nodes,
     facts,
   );
-  const faults = faultLines(record.faults, subject);
+  const faults = faultLines(record.faults, subject, TOLD_ELSEWHERE);
   const folds = selected(scores, STEPS_MAX - faults.length, witnesses.steps, facts);
   const lines = [
     ...faults,
@@ -99,21 +114,20 @@ function chainOf(subject: Subject, steps: readonly Step[], nodes: Nodes, record:
   }));
 }
 
-interface FaultLine {
-  readonly at: Instant;
-  readonly score: number;
-  readonly step: Omit<ChainStep, 'rank'>;
-}
-
 /** Crashes are steps of nodes, and a fault that hits a single message is told with that message. */
-const TOLD_ELSEWHERE: readonly string[] = ['crash', 'restart', 'hold-next', 'drop-next'];
+const LOGGED = ['crash', 'restart'];
+const TOLD_ELSEWHERE = [...LOGGED, 'hold-next', 'drop-next'];
 
-function faultLines(faults: readonly FaultRecord[], { from, to }: Subject): FaultLine[] {
+function faultLines(
+  faults: readonly FaultRecord[],
+  { from, to }: Subject,
+  omitted: readonly string[],
+): ScoredLine[] {
   const lines = faults
-    .filter((fault) => fault.affected > 0 && !fault.incidental && !TOLD_ELSEWHERE.includes(fault.kind))
+    .filter((fault) => fault.affected > 0 && !fault.incidental && !omitted.includes(fault.kind))
     .filter((fault) => fault.from <= to && (fault.to >= from || fault.left !== undefined))
     .flatMap((fault) => {
-      const line = (at: Instant, edge: keyof typeof OF_FAULT): FaultLine => {
+      const line = (at: Instant, edge: keyof typeof OF_FAULT): ScoredLine => {
         const event = `fault ${edge}`;
         const { text: effect, nodes } = fault;
         const step = { time_s: at / 1e9, nodes, text: `${event}: ${effect}`, event, effect };

@@ -91,7 +91,7 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       const known = found.find(({ signature }) => signature === failure?.signature);
       if (known !== undefined) known.seeds.push(seed);
       else if (failure !== undefined) found.push({ ...failure, seeds: [seed] });
-      return found.length > 0 && !all;
+      return (found.length > 0 && !all) || outcome.isHung === true;
     },
     get done() {
       return done;

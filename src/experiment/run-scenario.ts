@@ -3,7 +3,7 @@ import { UsageError } from '../kernel/thrown.js';
 import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
-import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
+import { codeOf, type LoadedScenario, type ScenarioFile } from '../scenario/source.js';
 import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { warmedUp } from './pilots.js';
 import { type PrecisionTracker, trackPrecision } from './precision.js';
@@ -107,7 +107,7 @@ async function runSeeds(
     ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
     : undefined;
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
-  const isBuiltIn = modelFiles.own.length + modelFiles.plugins.length === 0;
+  const isBuiltIn = codeOf(modelFiles).length === 0;
   const point = { ...warm!, simulateHere: isBuiltIn ? experiment.simulate : undefined };
   const jobs = seeds.map((seed) => ({ point, seed }));
   let reached = 0;

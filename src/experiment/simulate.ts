@@ -52,6 +52,7 @@ import { type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { recordOrders } from './simulate/orders.js';
 import { compileParams } from './simulate/params.js';
 import { preparationOf } from './simulate/preparation.js';
+import { programsOf } from './simulate/programs.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
@@ -163,6 +164,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       events: kernel.events,
       endedAt: kernel.now,
       stopped: world.stopped,
+      ...(world.programs?.isHung && { isHung: true }),
       clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
       unrecorded: live.clients,
       faults: faults.records(kernel.now),
@@ -342,6 +344,7 @@ function buildWorld(
   const { duration, warmUp } = scenario;
   world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
   world.meters.timing = world.measures.timing;
+  const programs = programsOf(world, scenario, models, options.journal);
   const numbers = numberNodes(scenario.nodes);
   for (const group of scenario.nodes) {
     const model = models.get(group.model);
@@ -349,7 +352,7 @@ function buildWorld(
     world.addGroup({
       name: group.name,
       count: group.count,
-      model,
+      model: programs?.hosting(model) ?? model,
       params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),
       prepared:

@@ -11,6 +11,7 @@ import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
 import { licencesOf } from './licences.js';
+import { bundleRuntime } from './programs/bundle-runtime.js';
 
 const FOLDER = 'dist/bundle';
 
@@ -30,11 +31,13 @@ const EXTERNAL = [
 /** The model families that have an `api.ts`, which custom models can import. */
 const FAMILY_APIS = readdirSync('models').filter((name) => existsSync(`models/${name}/api.ts`));
 
+const runtime = await bundleRuntime();
+
 /** Adds the licences of all bundled packages to the output. */
 const licences = {
   name: 'licences',
   generateBundle(_, files) {
-    const modules = Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds);
+    const modules = [...Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds), ...runtime.modules];
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
   },
 };
@@ -105,6 +108,7 @@ const { output } = await bundle.generate({
 });
 
 const files = new Map([
+  ['program-runtime.js', runtime.code],
   ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
   ...['code-cache.js', 'typescript-hooks.js'].map((name) => [
     name,

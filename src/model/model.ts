@@ -12,6 +12,7 @@ import type { Monitor, MonitoredGroup } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { AppliesWhen, MeasureSpec, ParamProblem, ParamsSpec } from './params.js';
 import type { Process } from './process.js';
+import type { Program } from './program.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
@@ -298,6 +299,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
+  /** The real code that the nodes run. Foretell sets it for a file that a scenario names as `code` or `driver`. */
+  readonly program?: Program;
   /** Creates the monitor that checks the group's invariants. It is called once per run. */
   readonly monitor?: (group: MonitoredGroup<T>) => Monitor<T>;
 }

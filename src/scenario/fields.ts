@@ -110,7 +110,14 @@ const nodeFields = {
     is: 'text',
     expected: 'the name of a model, such as consensus/raft',
     about: 'The model that the nodes run: the name of a model, or a file such as ./register.mjs.',
-  }),
+  }).optional(),
+  code: field({
+    is: 'text',
+    expected: 'the path of a program, such as ./src/server.ts',
+    about:
+      'A TypeScript or JavaScript file that the nodes run in place of a model, such as ./src/server.ts. It exports a fetch handler.',
+  }).optional(),
+  env: z.unknown().optional(),
   count: byDefault(
     field({ is: 'count', min: 1, max: MOST_NODES, about: 'The number of nodes in the group.' }),
     1,
@@ -172,6 +179,12 @@ const clientFields = (outside: Outside) => ({
     expected: 'the name of a node group',
     about: 'The node group that receives the requests.',
   }),
+  driver: field({
+    is: 'text',
+    expected: 'the path of a driver, such as ./test/driver.ts',
+    about:
+      'A TypeScript or JavaScript file that exports one function for each operation. The function performs the operation with fetch.',
+  }).optional(),
   arrivals: field({
     is: (value) => parseArrivals(value, outside),
     expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',

@@ -302,6 +302,11 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   const parts: Schema = {
     model,
     params: { type: 'object', description: 'Parameters of the model.' },
+    env: {
+      type: 'object',
+      description: 'The environment variables of a program.',
+      additionalProperties: { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] },
+    },
     calls: {
       type: 'object',
       description: 'The call policy for each node group that these nodes call.',
@@ -316,6 +321,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   };
   return {
     ...section(fields.node, parts),
+    oneOf: [{ required: ['model'] }, { required: ['code'] }],
     allOf: models.map((one) => ({
       if: { properties: { model: { const: one.name } }, required: ['model'] },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword

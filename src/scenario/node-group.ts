@@ -6,7 +6,10 @@ import type { OperationSteps } from '../sim/steps/index.js';
 
 export interface NodeGroup {
   readonly name: string;
+  /** The name of a model, or the path of a custom model or a program. */
   readonly model: string;
+  /** The environment variables of a program. Only a group that runs a program has this field. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly count: number;
   /** Every parameter of the model, with defaults. */
   readonly params: Readonly<Record<string, ParamSetting>>;

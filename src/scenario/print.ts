@@ -152,7 +152,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
     .filter(([name, setting]) => !isOffByDefault(setting, spec[name]) || 'like' in spec)
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   return {
-    model: group.model,
+    ...(group.env ? { code: group.model, env: unlessEmpty(group.env) } : { model: group.model }),
     count: unless(group.count, 1),
     params: unlessEmpty(Object.fromEntries(params)),
     calls: unlessEmpty(
@@ -255,6 +255,7 @@ export function clientTree(
   return {
     count: unless(group.count, 1),
     target: group.target,
+    driver: group.driver,
     arrivals: printArrivals(group.arrivals),
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),

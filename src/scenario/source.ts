@@ -20,7 +20,16 @@ export interface ModelFiles {
   readonly own: readonly ModuleFile[];
   /** The plugin modules, each of which exports a family or a keyword. */
   readonly plugins: readonly ModuleFile[];
+  /** The entry points of programs and drivers. */
+  readonly programs: readonly ModuleFile[];
 }
+
+/** All files with the user's code. */
+export const codeOf = ({ own, plugins, programs }: ModelFiles): readonly ModuleFile[] => [
+  ...own,
+  ...plugins,
+  ...programs,
+];
 
 export interface LoadedScenario {
   readonly scenario: Scenario;

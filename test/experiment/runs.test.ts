@@ -118,7 +118,7 @@ test('runs in the main thread can also be stopped between two runs', async () =>
     name: 'queue',
     scenario,
     models: queues,
-    modelFiles: { own: [], plugins: [] },
+    modelFiles: { own: [], plugins: [], programs: [] },
   };
   const runner = runnerOf();
   setTimeout(() => {

@@ -40,6 +40,15 @@ export function writeLog(
   const width = Math.max(...groups.map(({ name, count }) => `${name}/${count}`.length));
   const evidence = new Map();
   let lines = 0;
+  const logging = new Set(groups.flatMap((group) => ('env' in group || 'driver' in group ? group.name : [])));
+  const print = (at: Instant, name: string, text: () => string, world: { giveUp(why: string): void }) => {
+    const isOfNode = filter.nodes.some((each) => each === name || name.startsWith(`${each}/`));
+    if (filter.nodes.length > 0 && !isOfNode) return;
+    lines++;
+    const head = `${(at / 1e9).toFixed(6).padStart(10)} s  ${name.padEnd(width)}  `;
+    if (!write(head + text().replaceAll('\n', `\n${' '.repeat(head.length + 2)}`)))
+      world.giveUp('the log was closed');
+  };
   const { record } = simulate(scenario, models, {
     ...options,
     histories: 'needed',
@@ -49,13 +58,16 @@ export function writeLog(
       add(step, world) {
         if (step.at > filter.to) return world.giveUp('the log has ended');
         learn({ evidence }, step);
-        const { name } = world.nodes[step.node]!;
-        const isOfNode = filter.nodes.some((each) => each === name || name.startsWith(`${each}/`));
-        if (!isOfKey(step) || (filter.nodes.length > 0 && !isOfNode)) return;
-        lines++;
-        const time = (step.at / 1e9).toFixed(6).padStart(10);
-        if (!write(`${time} s  ${name.padEnd(width)}  ${stepText(step, { nodes: world.nodes, evidence })}`))
-          world.giveUp('the log was closed');
+        const { name, group } = world.nodes[step.node]!;
+        // A program logs what it does. Only the faults that hit it are added.
+        const isLogged = logging.has(group.name) && step.event.kind !== 'fault';
+        if (isOfKey(step) && !isLogged)
+          print(step.at, name, () => stepText(step, { nodes: world.nodes, evidence }), world);
+      },
+      log({ at, node, text, origin }, world) {
+        const isWanted = filter.keys.length === 0 || filter.keys.includes(String(origin?.key));
+        if (isWanted && at >= filter.from && at <= filter.to)
+          print(at, world.nodes[node]!.name, () => text, world);
       },
     },
   });

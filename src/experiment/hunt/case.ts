@@ -54,6 +54,8 @@ export interface CaseOutcome {
   readonly expectations: readonly { readonly expectation: string; readonly checked: number }[];
   /** Why the case is inconclusive, if it is. */
   readonly unknown: string | undefined;
+  /** Set if a program did not return. Each such case takes seconds, so the hunt ends. */
+  readonly isHung?: true;
   readonly conditions: readonly ConditionRecord[];
   /** The kind and planned duration of each fault, and whether it had any effect. */
   readonly faults: readonly { readonly kind: string; readonly hit: boolean; readonly length: Duration }[];
@@ -113,6 +115,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
     failures: distinct(failures),
     expectations,
     unknown,
+    ...(record.isHung && { isHung: true }),
     conditions,
     faults: mapped(faults, ({ kind, affected }, i) => ({
       kind,

@@ -117,6 +117,13 @@ export function minimalText(
   }));
   const known = new Map<string, AnyModel>(models);
   for (const { model } of scenario.nodes) known.set(modelPath(model), models.get(model)!);
+  const clients = scenario.clients.map((group) =>
+    group.driver ? { ...group, driver: modelPath(group.driver) } : group,
+  );
+  const programs = [
+    ...scenario.nodes.flatMap(({ model, env }) => (env ? model : [])),
+    ...scenario.clients.flatMap(({ driver }) => driver ?? []),
+  ];
   const { before, after } = minimal;
   const head = [
     `${signature} fails. Found by`,
@@ -127,6 +134,7 @@ export function minimalText(
     '',
     ...(minimal.context === '' ? [] : [...wrapped(minimal.context), '']),
     `digest ${minimal.digest} with foretell ${version}`,
+    ...[...new Set(programs)].map((path) => `${modelPath(path)}: ${models.get(path)!.program!.build}`),
   ];
   const name = `${signature} in ${scenario.name}`;
   const text = printScenario(
@@ -135,6 +143,7 @@ export function minimalText(
       name,
       question: `Does ${signature} hold?`,
       nodes,
+      clients,
       plugins: scenario.plugins.map(modelPath),
     },
     known,

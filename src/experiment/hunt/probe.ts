@@ -5,12 +5,14 @@
  * The hunt then skips faults that could have no effect, such as a partition between nodes that never communicate.
  */
 
+import { put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Context } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type Models, simulate } from '../simulate.js';
+import type { ProgramHooks } from '../../sim/world/program-hooks.js';
+import { type Models, type SimulateOptions, simulate } from '../simulate.js';
 import { groupsInSteps } from './called-groups.js';
 import { type SentKinds, sentKindsOf } from './probe-messages.js';
 
@@ -45,7 +47,7 @@ type AnyContext = Context<any>;
 
 export function probeResultsOf(variants: readonly Scenario[], models: Models): ProbeResults {
   const seen = new Map<string, Set<Act>>(variants[0]?.nodes.map(({ name }) => [name, new Set()]) ?? []);
-  const timers: Timers = new Map([...seen.keys()].map((name) => [name, new Map()]));
+  const timers = new Map([...seen.keys()].map((name) => [name, new Map<string, Duration>()]));
   const watched = new Map([...models].map(([name, model]) => [name, spiedOn(model, seen, timers)]));
   const sent = variants[0] && sentKindsOf(variants[0], models);
   let [busy, idle] = [0, 0];
@@ -53,7 +55,16 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
     // Steps make their calls without the context, so their callees are read from the scenario.
     for (const { name, params } of variant.nodes)
       for (const callee of Object.values(params).flatMap(groupsInSteps)) seen.get(name)?.add(`to ${callee}`);
-    busy += eventsPerNs(variant, watched);
+    let usage: ProgramHooks['usage'] | undefined;
+    busy += eventsPerNs(variant, watched, (world) => {
+      usage = world.programs?.usage;
+    });
+    for (const [name, used] of usage ?? []) {
+      const acts = seen.get(name) ?? put(seen, name, new Set());
+      if (used.readsWallClock) acts.add('wall clock');
+      for (const callee of used.sendsTo) acts.add(`to ${callee}`);
+      timers.set(name, new Map([...used.timers].map((length) => [String(length), length])));
+    }
     idle += eventsPerNs({ ...variant, clients: [], faults: [], expect: [] }, models);
   }
   return {
@@ -69,9 +80,12 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
   };
 }
 
-function eventsPerNs(scenario: Scenario, models: Models): number {
+function eventsPerNs(scenario: Scenario, models: Models, steer: SimulateOptions['steer'] = () => {}): number {
   const maxEvents = Math.min(scenario.maxEvents, EVENTS_MAX);
-  const { events, endedAt } = simulate({ ...scenario, maxEvents }, models, scenario).record;
+  const { events, endedAt } = simulate({ ...scenario, maxEvents }, models, {
+    seed: scenario.seed,
+    steer,
+  }).record;
   return events / Math.max(1, endedAt);
 }
 

@@ -7,9 +7,9 @@ import { flagsText, quoted } from '../../experiment/seeds.js';
 import type { SeedOptions } from '../../experiment/until-ci.js';
 import { rewritten } from '../../scenario/edit.js';
 import {
+  codeOf,
   ifMistake,
   type LoadedScenario,
-  type ModelFiles,
   type PackedFile,
   type ScenarioFile,
 } from '../../scenario/source.js';
@@ -53,7 +53,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
     ...(seed === undefined ? [] : [{ path: 'seed', value: seed, literal: true }]),
     ...(runs === undefined ? [] : [{ path: 'runs', value: String(runs) }]),
   ];
-  const code = codeOf(source.modelFiles(settings));
+  const code = codeOf(source.modelFiles(settings)).map(({ path }) => path);
   if (code.length > 0)
     throw new UsageError(
       `${source.file}: the browser page supports only built-in models, so it cannot load ${code.join(', ')}; use foretell run without --open`,
@@ -66,9 +66,6 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
     data: data.filter(([, text]) => text !== ''),
   });
 }
-
-const codeOf = ({ own, plugins }: ModelFiles): readonly string[] =>
-  [...own, ...plugins].map(({ path }) => path);
 
 /** Returns a report block that links to the interactive page or shows the command to create it. Empty for custom models. */
 export function wayToPage(

@@ -20,7 +20,7 @@ export interface LoadedModels {
   readonly problems: readonly string[];
 }
 
-export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedModels> {
+export async function loadModels({ own, plugins, programs }: ModelFiles): Promise<LoadedModels> {
   let { builtinFamilies: families } = await import('../../../models/index.js');
   const problems: string[] = [];
   for (const { path, url } of plugins) {
@@ -33,6 +33,11 @@ export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedMo
     const found = await importUserModule(url).then(modelIn, notLoaded);
     if (typeof found === 'string') problems.push(`${path}: ${found}`);
     else models.set(path, found);
+  }
+  for (const file of programs) {
+    const found = (await import('../programs/load.js')).loadProgram(file);
+    if (typeof found === 'string') problems.push(`${file.path}: ${found}`);
+    else models.set(file.path, found);
   }
   return { models, families, problems };
 }

@@ -57,7 +57,8 @@ export function openScenario(file: string, warn: (warning: Warning) => void = pr
     const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
     const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
-    return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), plugins };
+    const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
+    return { own: named('model'), plugins, programs: named('code|driver') };
   };
   const knownModels = (modelFiles: ModelFiles) => {
     const models = known.get(JSON.stringify(modelFiles));
@@ -101,6 +102,7 @@ export function openScenario(file: string, warn: (warning: Warning) => void = pr
         if (problems.length > 0) throw new UsageError(problems.join('\n'));
         for (const { path } of [...modelFiles.own, ...modelFiles.plugins])
           own.set(path, readFileSync(resolve(dirname(file), path), 'utf8'));
+        for (const { path } of modelFiles.programs) own.set(path, loaded.models.get(path)!.program!.build);
         known.set(key, loaded);
       }
       return parse(knownModels(modelFiles), modelFiles, settings);
@@ -136,9 +138,14 @@ function readData(absolute: string, decompressors: Decompressors | undefined): s
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
-/** Finds the paths of custom models, as in `model: ./mine.js`. Invalid paths are reported later by the parser. */
-const modelPaths = (text: string): readonly string[] =>
-  [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
+/**
+ * Finds the paths under some keys, as in `model: ./mine.js`. `keys` is a regular expression. Invalid paths are reported
+ * later by the parser.
+ */
+const pathsUnder = (keys: string, text: string): readonly string[] =>
+  [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}/[^\s"',}]+)`, 'g'))].map(
+    (match) => match[1]!,
+  );
 
 /** Finds the plugin files that a scenario lists. Throws {@link UsageError} if one of them does not exist. */
 function pluginsOf(file: string, text: string): readonly ModuleFile[] {

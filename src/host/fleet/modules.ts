@@ -19,27 +19,39 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { init, parse } from 'es-module-lexer';
 import type { ModelFiles } from '../../scenario/source.js';
 import { typeScriptNames } from '../files/typescript-hooks.js';
+import { BUNDLE_SUFFIX, bundleOf } from '../programs/bundle.js';
 
 export interface Modules {
   /** The user's models. `path` is the path as written in the scenario, and `file` is the module's key in `texts`. */
   readonly own: readonly { readonly path: string; readonly file: string }[];
   readonly plugins: readonly { readonly path: string; readonly file: string }[];
+  /** Programs are sent as bundles, so a worker needs none of their packages. */
+  readonly programs: readonly { readonly path: string; readonly file: string }[];
   /** The source of each file, by its path relative to the common parent folder, with `/` as the separator. */
   readonly texts: Readonly<Record<string, string>>;
 }
 
 /** Reads the modules and what they import, from the sender's disk. */
-export async function packModules({ own, plugins }: ModelFiles): Promise<Modules> {
+export async function packModules({ own, plugins, programs }: ModelFiles): Promise<Modules> {
   await init();
   const texts = new Map<string, string>();
   for (const { url } of [...own, ...plugins]) collect(fileURLToPath(url), texts);
   const root = commonFolder([...texts.keys()]);
   const keyOf = (file: string) => relative(root, file).split(sep).join('/');
+  const bundles = programs.map(({ path, url }, i) => ({
+    path,
+    file: `${i}${BUNDLE_SUFFIX}`,
+    text: JSON.stringify(bundleOf(url)),
+  }));
   const named = ({ path, url }: ModelFiles['own'][number]) => ({ path, file: keyOf(fileURLToPath(url)) });
   return {
     own: own.map(named),
     plugins: plugins.map(named),
-    texts: Object.fromEntries([...texts].map(([file, text]) => [keyOf(file), text])),
+    programs: bundles.map(({ path, file }) => ({ path, file })),
+    texts: Object.fromEntries([
+      ...[...texts].map(([file, text]) => [keyOf(file), text]),
+      ...bundles.map(({ file, text }) => [file, text]),
+    ]),
   };
 }
 
@@ -79,7 +91,7 @@ export function createModuleFolder(): string {
 }
 
 /** Writes the modules below `folder`, unless the same content is already there, and returns their locations. */
-export function unpackModules({ own, plugins, texts }: Modules, folder: string): ModelFiles {
+export function unpackModules({ own, plugins, programs, texts }: Modules, folder: string): ModelFiles {
   const hash = createHash('sha256').update(JSON.stringify(texts)).digest('hex');
   const place = join(folder, 'sent', hash);
   for (const [file, text] of existsSync(place) ? [] : Object.entries(texts)) {
@@ -91,7 +103,7 @@ export function unpackModules({ own, plugins, texts }: Modules, folder: string):
     path,
     url: pathToFileURL(inside(place, file)).href,
   });
-  return { own: own.map(placed), plugins: plugins.map(placed) };
+  return { own: own.map(placed), plugins: plugins.map(placed), programs: programs.map(placed) };
 }
 
 function inside(folder: string, file: string): string {

@@ -19,6 +19,7 @@ import type { Setting } from '../../scenario/settings.js';
 import type { Models, ModuleFile } from '../../scenario/source.js';
 import { familyIn, modelIn, notLoaded } from '../files/model-files.js';
 import { openScenario } from '../files/scenario-file.js';
+import { loadProgram } from '../programs/load.js';
 
 export interface LoadOptions {
   /** Values by path, as with `--set`: `{ 'nodes.db.count': 3, duration: '5s' }`. */
@@ -62,6 +63,9 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
       .own.flatMap(({ path: name, url }) =>
         Object.hasOwn(given, name) ? [] : [[name, requireModel(name, url)] as const],
       ),
+    ...source
+      .modelFiles(settings)
+      .programs.map((program) => [program.path, requireProgram(program)] as const),
     ...Object.entries(given),
   ]);
   const { scenario, hunting } = source.loadWith(models, settings, families);
@@ -98,6 +102,12 @@ function requireModel(name: string, url: string): AnyModel {
   throw new UsageError(
     `${name}: ${found}\nhint: import it in the test and pass it in: loadScenario(file, { models: { '${name}': … } })`,
   );
+}
+
+function requireProgram(file: ModuleFile): AnyModel {
+  const found = loadProgram(file);
+  if (typeof found !== 'string') return found;
+  throw new UsageError(`${file.path}: ${found}`);
 }
 
 function attempt<T>(run: () => T): T | string {

@@ -24,9 +24,9 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { scheduled } from '../../sim/workload/schedule.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import { usageByClients } from '../policy-usage.js';
-import type { Family, NodeGroup } from '../scenario.js';
+import type { NodeGroup } from '../scenario.js';
 import { checkPolicy, fieldsFor, MISPLACED, readCalls, reportUnused } from './calls.js';
-import { modelHint } from './model-hint.js';
+import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';
 import { readSchedule } from './schedule.js';
@@ -45,11 +45,6 @@ const TAKEN: readonly string[] = ['all'];
 
 type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
 type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
-
-interface KnownModels {
-  readonly models: ReadonlyMap<string, AnyModel>;
-  readonly families: readonly Family[];
-}
 
 /** Groups as in the file, before references to other groups are resolved. */
 export interface Sketch {
@@ -85,7 +80,7 @@ export function sketchGroups(
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
     const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset);
-    const model = readModel(context, section, path, known);
+    const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);
     addGroup(context, groups, entry, path, {
       kind: 'nodes',
@@ -106,6 +101,7 @@ export function sketchGroups(
       ...MISPLACED,
     });
     const { operations, transactions } = readWorkload(context, section, path, groups);
+    checkDriver(context, section, path, known);
     const names = operations?.map(({ f }) => f);
     addGroup(context, groups, entry, path, {
       kind: 'clients',
@@ -134,28 +130,6 @@ function namedOperations(section: NodeSection, model: AnyModel | undefined): rea
   const steps = params.entries.find(({ key }) => specs[key]?.kind === 'steps')?.value;
   const names = steps?.kind === 'map' ? steps.entries.map(({ key }) => key) : [OTHER];
   return names.includes(OTHER) ? undefined : names;
-}
-
-function readModel(
-  context: ScenarioContext,
-  section: NodeSection,
-  path: string,
-  { models, families }: KnownModels,
-): AnyModel | undefined {
-  const name = section.values.model;
-  const node = section.node('model');
-  if (name === undefined || node === undefined) return undefined;
-  const model = models.get(name);
-  if (model !== undefined) return model;
-  const isFile = name.startsWith('./') || name.startsWith('../');
-  context.report(node, join(path, 'model'), {
-    expected: isFile ? 'a file that exports a model' : `a model: ${oneOf(models.keys())}`,
-    received: quoted(name),
-    hint: isFile
-      ? 'the path is relative to the scenario file'
-      : modelHint(name, [...models.keys()], families),
-  });
-  return undefined;
 }
 
 function addGroup(
@@ -192,11 +166,12 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       entry.key,
       at,
     );
-    const caller = { name: entry.key, model: section.values.model ?? '', params };
+    const { code, model: name = code, count } = section.values;
+    const env = readEnv(context, section, path, sketch.groups);
+    const caller = { name: entry.key, model: name ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
     const { offset, drift } = clock.values;
     const { sync, onCrash } = disk.values;
-    const { model: name, count } = section.values;
     if (params === undefined || offset === undefined || drift === undefined) return [];
     if (sync === undefined || onCrash === undefined || name === undefined || count === undefined) return [];
     if (count > (model.countMax ?? Infinity)) {
@@ -207,7 +182,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       });
     }
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
-    return [{ name: entry.key, model: name, count, params, ...parts }];
+    return [{ name: entry.key, model: name, count, params, ...(env && { env }), ...parts }];
   });
   const requested = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
     operations.map(({ f }) => ({ group: section.values.target ?? '', f: sentAs(f, transactions) })),
@@ -298,7 +273,8 @@ function checkOperations(
 ): void {
   const known = target?.kind === 'nodes' ? target.operations : undefined;
   const section = node('operations') ?? node('target');
-  if (known === undefined || section === undefined || node('script') !== undefined) return;
+  if (known === undefined || section === undefined || (node('script') ?? node('driver')) !== undefined)
+    return;
   for (const { f } of operations) {
     if (known.includes(sentAs(f, transactions))) continue;
     const entry = section.kind === 'map' ? section.entries.find(({ key }) => key === f) : undefined;
@@ -367,6 +343,7 @@ function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
     ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
     ...(transactions && { transactions, restarts }),
+    ...(draft.driver !== undefined && { driver: draft.driver }),
     ...(draft.script && { script: draft.script }),
   };
 }

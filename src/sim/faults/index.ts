@@ -23,6 +23,7 @@ import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
 import { request } from './request.js';
+import { reset } from './reset.js';
 import { restart } from './restart.js';
 import type { Scope } from './shrink/selectors.js';
 import { slow } from './slow.js';
@@ -67,6 +68,7 @@ const BUILT_IN = [
   holdNext,
   dropNext,
   interrupt,
+  reset,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 

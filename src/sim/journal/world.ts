@@ -6,6 +6,7 @@
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { Logged } from '../programs/machine.js';
 import { NodeMeter } from '../world/meters.js';
 import type { Node } from '../world/node.js';
 import type { WorldOptions } from '../world/options.js';
@@ -21,6 +22,8 @@ export interface Journal {
   readonly to: Instant;
   /** Receives each step when it has ended. */
   add(step: Step, world: Pick<World, 'nodes' | 'giveUp'>): void;
+  /** Receives each line that a program logs, also outside the period. */
+  log(line: Logged, world: Pick<World, 'nodes' | 'giveUp'>): void;
 }
 
 export class JournalledWorld extends World {

@@ -12,6 +12,8 @@ export interface ClientGroup extends Policy {
   /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
   readonly count: number;
   readonly target: string;
+  /** The path of the program that performs the operations, if any. */
+  readonly driver?: string | undefined;
   readonly arrivals: Arrivals;
   /** Shares by operation name; their sum is 1. */
   readonly operations: readonly { readonly f: string; readonly weight: number }[];

@@ -19,6 +19,7 @@ import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
 import { type Node, ownSession, releaseHeld } from './node.js';
+import type { ProgramHooks } from './program-hooks.js';
 
 /** What calls need from the world. */
 type CallersPort = Pick<
@@ -40,6 +41,7 @@ const NOT_STATED: Partial<Policy> = {};
 
 export class Callers {
   readonly calls: Calls;
+  drivers: Pick<ProgramHooks, 'drives'> | undefined = undefined;
   /** Tokens received while a request was processed, kept until its response is sent. */
   private readonly seen = new Map<number, Tokens>();
   /** How to stop the work for a request that may be cancelled. */
@@ -50,7 +52,9 @@ export class Callers {
     this.calls = new Calls({
       kernel,
       kinds: world.kinds,
-      send: (from, to, message) => world.send(from, to, message),
+      send: (from, to, message) => {
+        if (this.drivers?.drives(from, to, message) !== true) world.send(from, to, message);
+      },
       run: (node, run) => world.callback(nodes[node]!, run),
       count(node, what) {
         const { counters } = nodes[node]!;
@@ -65,20 +69,24 @@ export class Callers {
     });
   }
 
-  /** Returns the node's state for calls to this callee, and creates it on the first call. */
-  edge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
-    if (node.lastEdge?.callee !== to) node.lastEdge = node.edges.get(to) ?? this.addEdge(node, to, given);
+  /**
+   * Returns the node's state for calls to this callee, and creates it on the first call. With `isPlain`, the policy in
+   * the scenario does not apply.
+   */
+  edge(node: Node, to: Callee, given: Partial<Policy> | undefined, isPlain = false): Edge {
+    if (node.lastEdge?.callee !== to)
+      node.lastEdge = node.edges.get(to) ?? this.addEdge(node, to, given, isPlain);
     return node.lastEdge;
   }
 
-  private addEdge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
+  private addEdge(node: Node, to: Callee, given: Partial<Policy> | undefined, isPlain: boolean): Edge {
     const { world } = this;
     const members = typeof to === 'number' ? [to] : to;
     const first = world.nodes[members[0]!];
     if (first === undefined)
       throw new Error(`${node.name} made a call to an empty or nonexistent set of nodes`);
     const { name: group, model, promotions } = first.group;
-    const stated = node.group.calls[group] ?? NOT_STATED;
+    const stated = (isPlain ? undefined : node.group.calls[group]) ?? NOT_STATED;
     const all = first.group.members;
     const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
     const isToPrimary = model?.primary === 'default' && isWholeGroup && given?.balance === undefined;

@@ -10,6 +10,7 @@ import type { Callers } from './callers.js';
 import type { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
 import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy } from './node.js';
+import type { ProgramHooks } from './program-hooks.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
 
@@ -31,6 +32,7 @@ interface LifecyclePort
   > {
   readonly callers: Callers;
   readonly connections: Connections | undefined;
+  readonly programs: ProgramHooks | undefined;
 }
 
 /** Starts or restarts a node. Its model creates the state from what is durable. */
@@ -66,6 +68,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number): number {
   node.processes = undefined;
   node.held = undefined;
   world.connections?.crashed(node);
+  world.programs?.crashed(node);
   world.callers.crash(node);
   world.stations.crash(node);
   world.meters.crash(node.id);

@@ -117,6 +117,8 @@ export class Network {
   sent = 0;
   /** Number of messages that have reached a node; the handler `deliver` counts them. */
   delivered = 0;
+  /** Is told about each lost message, in order to retransmit it. */
+  losses: { lost(to: NodeId, message: Message): void } | undefined = undefined;
   private duplicated = 0;
   private dropped = 0;
   private readonly senders = objectList<Sender | undefined>();
@@ -213,30 +215,32 @@ export class Network {
 
   /** Drops the messages that a rule holds. */
   discard(rule: Rule): void {
-    for (const { from, to, message } of rule.held.splice(0)) {
-      this.dropped++;
-      this.port.trace?.(from, to, message, undefined, 'loss');
-    }
+    for (const { from, to, message } of rule.held.splice(0)) this.lose(from, to, message, 'loss');
+  }
+
+  private lose(from: NodeId, to: NodeId, message: Message, fate: Fate): void {
+    this.dropped++;
+    this.port.trace?.(from, to, message, undefined, fate);
+    this.losses?.lost(to, message);
   }
 
   private block(rule: Rule, from: NodeId, to: NodeId, message: Message): void {
     rule.affected++;
-    const holds = rule.action !== 'drop';
-    if (holds) {
-      rule.held.push({ from, to, message });
-      if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
-    } else this.dropped++;
-    this.port.trace?.(from, to, message, undefined, holds ? 'held' : 'partition');
+    if (rule.action === 'drop') {
+      this.lose(from, to, message, 'partition');
+      return;
+    }
+    rule.held.push({ from, to, message });
+    if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
+    this.port.trace?.(from, to, message, undefined, 'held');
   }
 
   private forward(from: NodeId, to: NodeId, message: Message): void {
     const link = this.linkOf(from, to, message);
-    const { port } = this;
     const sender = this.senders[from] ?? this.addSender(from);
     const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
     if (link.loss > 0 && sender.loses(link.loss)) {
-      this.dropped++;
-      port.trace?.(from, to, message, undefined, 'loss');
+      this.lose(from, to, message, 'loss');
       return;
     }
     if (link.corrupt === 0 && link.duplicate === 0 && this.overrides.length === 0)
@@ -252,13 +256,11 @@ export class Network {
     message: Message,
     latency: Duration,
   ): void {
-    const { port } = this;
     const sender = this.senders[from]!;
     let carried = message;
     if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
       if (link.checksum) {
-        this.dropped++;
-        port.trace?.(from, to, message, undefined, 'corrupt');
+        this.lose(from, to, message, 'corrupt');
         return;
       }
       carried = corrupted(message, sender.corrupt);

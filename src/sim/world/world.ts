@@ -30,17 +30,18 @@ import { handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
 import { MeasureRegistry } from './measures.js';
-import { DISK, Meters } from './meters.js';
+import { Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node, type NodeProcesses } from './node.js';
 import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import { Processes } from './processes.js';
+import type { ProgramHooks } from './program-hooks.js';
 import type { Done } from './resource/job.js';
-import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
+import { type Sync, startSync } from './sync.js';
 import type { Tracer } from './trace.js';
 import { monitored } from './watched.js';
 
@@ -58,6 +59,7 @@ export class World implements WorldCore {
   readonly stations: Stations;
   readonly callers: Callers;
   connections: Connections | undefined = undefined;
+  programs: ProgramHooks | undefined = undefined;
   readonly freeze: boolean;
   operation: string | undefined = undefined;
   readonly byOperation: boolean;
@@ -160,7 +162,7 @@ export class World implements WorldCore {
     try {
       this.boot();
       if (this.stopped !== undefined) return false;
-      const ended = this.kernel.run(until, eventsMax - this.kernel.events);
+      const ended = (this.programs ?? this.kernel).run(until, eventsMax - this.kernel.events);
       if (ended === 'event limit') this.stopped = `reached its limit of ${eventsMax} events`;
       return ended === 'done';
     } catch (error) {
@@ -234,6 +236,7 @@ export class World implements WorldCore {
 
   /** Delivers a message to a node that is affected by a fault. */
   private intercept(node: Node, from: NodeId, message: Message): void {
+    if (this.programs?.receive(message) === true) return;
     this.spans?.requests.held(node, message);
     if (message.kind === HANDSHAKE) this.callers.receive(node, message);
     else if (node.mode === 'down') {
@@ -277,6 +280,7 @@ export class World implements WorldCore {
   /** Handles a reply to a call, or a message to a node that has no model. */
   private handleOther(node: Node, from: NodeId, message: Message): void {
     const { model } = node.group;
+    if (this.programs?.receive(message) === true) return;
     if (node.receive !== undefined) node.receive(from, message, node.id);
     else if (model === undefined) this.callers.receive(node, message);
     else {
@@ -302,7 +306,7 @@ export class World implements WorldCore {
     if (violation !== undefined) this.violate(node, violation.rule, violation.explanation);
   }
 
-  private violate(node: Node, rule: string, explanation: string): void {
+  violate(node: Node, rule: string, explanation: string): void {
     if (this.violations.length >= MAX_VIOLATIONS) return;
     this.violations.push({ group: node.group.name, rule, at: this.kernel.now, node: node.name, explanation });
   }
@@ -372,13 +376,7 @@ export class World implements WorldCore {
   // ---- disks
 
   sync(id: NodeId, done: Message, isGroupCommit: boolean): void {
-    const node = this.nodes[id]!;
-    if (this.freeze === true) deepFreeze(done);
-    const at = node.disk.startSync(this.kernel.now, node.slowness);
-    if (at === Infinity) return;
-    if (!isGroupCommit && node.disk.busyUntil > this.kernel.now) this.meters.of(node, DISK).scheduled(at);
-    if (node.slowness !== 1) noteSlowed(node);
-    this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
+    startSync(this, this.nodes[id]!, done, isGroupCommit, this.event.synced);
   }
 
   private synced(node: Node, incarnation: number, { upTo, done }: Sync): void {
@@ -386,9 +384,4 @@ export class World implements WorldCore {
     node.disk.completeSync(upTo);
     this.deliver(node, node.id, done);
   }
-}
-
-interface Sync {
-  readonly upTo: number;
-  readonly done: Message;
 }

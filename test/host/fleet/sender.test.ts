@@ -8,7 +8,11 @@ import type { Reply } from '../../../src/host/fleet/queue.js';
 import { createFleet } from '../../../src/host/fleet/sender.js';
 import { listOf, runnerOf } from '../../support/runner.js';
 
-const point = { name: 'x', scenario: {}, modelFiles: { own: [], plugins: [] } } as unknown as Point;
+const point = {
+  name: 'x',
+  scenario: {},
+  modelFiles: { own: [], plugins: [], programs: [] },
+} as unknown as Point;
 
 /** Builds the reply for a completed chunk in which each run took 10 ms. */
 function done(seeds: readonly string[], bytes = 0): Reply {

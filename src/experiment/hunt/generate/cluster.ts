@@ -65,6 +65,7 @@ export function clusterOf(
       {
         ...{ name, model, count, roles: Object.keys(selectors), admin, never, driftMax, goneMax, lingers },
         ...{
+          runsProgram: group.env !== undefined,
           readsWallClock,
           syncsDisk,
           works,
@@ -78,10 +79,16 @@ export function clusterOf(
       },
     ];
   });
-  const times = timesWithin(scenario, models);
-  const timers = (probeResults ?? [])
-    .flatMap((each) => each.timers)
-    .filter((length) => length <= duration * OUTLASTED);
+  const programs = [...nodes.filter(({ env }) => env), ...clients.filter(({ driver }) => driver)].map(
+    ({ name }) => name,
+  );
+  const timersOf = (ofPrograms: boolean) =>
+    (probeResults ?? [])
+      .flatMap(({ group, timers }) => (programs.includes(group) === ofPrograms ? timers : []))
+      .filter((length) => length <= duration * OUTLASTED);
+  // A program has no parameters, so its timers stand for its timeouts and leases.
+  const times = [...timesWithin(scenario, models), ...timersOf(true)].sort((a, b) => b - a);
+  const timers = timersOf(false);
   return {
     duration,
     times,

@@ -10,6 +10,7 @@ export interface Target {
   readonly name: string;
   readonly model: string;
   readonly count: number;
+  readonly runsProgram: boolean;
   /** Selectors that its model defines, such as `leader`. */
   readonly roles: readonly string[];
   readonly admin: readonly AdminRequest[];

@@ -1,0 +1,43 @@
+/** Bundles the runtime of programs (`runtime/`) and the npm packages that it uses into one script. */
+import { resolve } from 'node:path';
+import { build } from 'esbuild';
+
+/** Packages that would bring their own version of a global. They get that of the runtime. */
+const GLOBALS = {
+  process: 'globalThis.process',
+  'abort-controller': '{ AbortController, AbortSignal }',
+};
+
+const globals = {
+  name: 'globals',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^(process|abort-controller)\/?$/ }, ({ path }) => ({
+      path: path.replace('/', ''),
+      namespace: 'global',
+    }));
+    bundler.onLoad({ filter: /./, namespace: 'global' }, ({ path }) => ({
+      contents: `module.exports = ${GLOBALS[path]};`,
+    }));
+  },
+};
+
+/** Returns a script whose value is a function. The function takes the `Host`, and returns the `Guest`. */
+export async function bundleRuntime() {
+  const { outputFiles, metafile } = await build({
+    entryPoints: ['dist/src/host/programs/runtime/main.js'],
+    bundle: true,
+    format: 'iife',
+    globalName: 'runtime',
+    platform: 'browser',
+    target: 'es2022',
+    minifyWhitespace: true,
+    legalComments: 'none',
+    write: false,
+    metafile: true,
+    plugins: [globals],
+  });
+  return {
+    code: `(function (host) {"use strict";${outputFiles[0].text}return runtime.guest;})`,
+    modules: Object.keys(metafile.inputs).map((path) => resolve(path)),
+  };
+}

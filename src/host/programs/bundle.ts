@@ -1,0 +1,111 @@
+/** Bundles a program and its npm dependencies into one script, in which Node's modules are those of the runtime. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { builtinModules, createRequire } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { BuildFailure, BuildOptions } from 'esbuild';
+import { UsageError } from '../../kernel/thrown.js';
+
+/** Plain data. */
+export interface Bundle {
+  /** The body of an async function. It ends with a call of `__exports` with the exports of the program. */
+  readonly code: string;
+  /** The source map as JSON. Paths are relative to the folder of the program's package.json. */
+  readonly map: string;
+  /** The path of the entry point, relative to the same folder. */
+  readonly entry: string;
+  /** Optional packages that the code requires, and that are not installed. */
+  readonly missing: readonly string[];
+}
+
+/** A file with this suffix holds a {@link Bundle} as JSON. */
+export const BUNDLE_SUFFIX = '.foretell-bundle.json';
+
+const ONLY_WITH_PREFIX = ['node:sea', 'node:sqlite', 'node:test', 'node:test/reporters'];
+
+const OPTIONS: BuildOptions = {
+  bundle: true,
+  write: false,
+  metafile: true,
+  logLevel: 'silent',
+  platform: 'node',
+  format: 'esm',
+  // A fixed target gives the same code with every version of Node.
+  target: 'node20',
+  outfile: 'program.js',
+  sourcemap: 'external',
+  sourcesContent: false,
+  legalComments: 'none',
+  keepNames: true,
+  // `**` differs between versions of V8, and a script cannot call `import()`.
+  supported: { 'exponent-operator': false, 'dynamic-import': false, 'import-meta': true },
+  define: { 'import.meta': '__meta' },
+  external: ['*.node'],
+};
+
+const bundles = new Map<
+  string,
+  { readonly bundle: Bundle; readonly inputs: readonly string[]; readonly stamp: string }
+>();
+
+const stampOf = (files: readonly string[]): string =>
+  files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs).join();
+
+/** Returns the same bundle until one of its files changes. Throws {@link UsageError} if the code has errors. */
+export function bundleOf(url: string): Bundle {
+  const known = bundles.get(url);
+  if (known !== undefined && known.stamp === stampOf(known.inputs)) return known.bundle;
+  const file = fileURLToPath(url);
+  const { bundle, inputs } = file.endsWith(BUNDLE_SUFFIX)
+    ? { bundle: JSON.parse(readFileSync(file, 'utf8')) as Bundle, inputs: [file] }
+    : build(file);
+  bundles.set(url, { bundle, inputs, stamp: stampOf(inputs) });
+  return bundle;
+}
+
+function build(file: string): { readonly bundle: Bundle; readonly inputs: readonly string[] } {
+  const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+  const root = packageFolder(dirname(file)) ?? dirname(file);
+  const entry = relative(root, file).replaceAll('\\', '/');
+  const contents = `import * as program from ${JSON.stringify(`./${entry}`)}; __exports(program);`;
+  try {
+    const options = {
+      ...OPTIONS,
+      absWorkingDir: root,
+      alias: aliases(),
+      stdin: { contents, resolveDir: root },
+    };
+    const { outputFiles, metafile } = esbuild.buildSync(options);
+    const text = (suffix: string) => outputFiles!.find(({ path }) => path.endsWith(suffix))!.text;
+    const external = Object.values(metafile!.outputs).flatMap(({ imports }) => imports);
+    const imported = external.find(({ kind }) => kind === 'import-statement');
+    if (imported !== undefined) throw new UsageError(`imports ${imported.path}, which cannot be simulated`);
+    const missing = external.map(({ path }) => path).filter((path) => !path.endsWith('.node'));
+    const inputs = Object.keys(metafile!.inputs).filter((path) => !/^<|^data:|node_modules/.test(path));
+    return {
+      bundle: { code: text('.js'), map: text('.map'), entry, missing },
+      inputs: inputs.map((path) => resolve(root, path)),
+    };
+  } catch (error) {
+    const [first] = (error as Partial<BuildFailure>).errors ?? [];
+    if (first === undefined) throw error;
+    const { text, location: at } = first;
+    const hint = /^Could not resolve "[^.]/.test(text) ? '; install the package with npm install' : '';
+    throw new UsageError(`${text}${at ? ` (${at.file}:${at.line}:${at.column + 1})` : ''}${hint}`);
+  }
+}
+
+/** Replaces each of Node's modules by a call of the runtime. The synchronous API of esbuild has no plugins. */
+const aliases = (): Record<string, string> =>
+  Object.fromEntries(
+    [...builtinModules, ...ONLY_WITH_PREFIX].flatMap((name) => {
+      const bare = name.replace('node:', '');
+      const module = `data:text/javascript,module.exports=__builtin('${bare}')`;
+      return [...new Set([name, `node:${bare}`])].map((each) => [each, module]);
+    }),
+  );
+
+function packageFolder(folder: string): string | undefined {
+  if (existsSync(join(folder, 'package.json'))) return folder;
+  return dirname(folder) === folder ? undefined : packageFolder(dirname(folder));
+}

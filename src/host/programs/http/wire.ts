@@ -1,0 +1,129 @@
+/** HTTP/1.1 on the wire. Bytes are strings with one character per byte, and headers are lists of names and values. */
+import { STATUS_CODES } from 'node:http';
+import { HTTPParser, methods } from 'http-parser-js';
+
+/** Names in lower case, each followed by its value. */
+export type HeaderList = readonly string[];
+
+export interface Head {
+  readonly method: string;
+  /** The path with its query. */
+  readonly target: string;
+  readonly status: number;
+  readonly statusText: string;
+  readonly headers: HeaderList;
+}
+
+/** Receives the parts of a message. */
+export interface Receiver {
+  head(head: Head): void;
+  body(bytes: string): void;
+  complete(): void;
+}
+
+export interface Parser {
+  /** Returns false if the bytes are not valid HTTP. */
+  read(bytes: string): boolean;
+  /** The connection has ended. This completes a response that has no length. */
+  finish(): void;
+}
+
+// The default, `ascii`, would clear the highest bit of each byte in a header.
+(HTTPParser as { encoding: string }).encoding = 'latin1';
+
+export function parserOf(type: 'REQUEST' | 'RESPONSE', receiver: Receiver, hasNoBody = false): Parser {
+  const parser = new HTTPParser(type);
+  parser[HTTPParser.kOnHeadersComplete] = ({ method, url, statusCode, statusMessage, headers }) => {
+    for (let i = 0; i < headers.length; i += 2) headers[i] = headers[i]!.toLowerCase();
+    receiver.head({
+      method: methods[method]!,
+      target: url,
+      status: statusCode,
+      statusText: statusMessage,
+      headers,
+    });
+    return hasNoBody ? 1 : 0;
+  };
+  parser[HTTPParser.kOnBody] = (chunk) => receiver.body(chunk.toString('latin1'));
+  parser[HTTPParser.kOnMessageComplete] = () => receiver.complete();
+  return {
+    read: (bytes) => typeof parser.execute(Buffer.from(bytes, 'latin1')) === 'number',
+    finish: () => void parser.finish(),
+  };
+}
+
+/** A parser that passes on whole messages. */
+export function messageParser(
+  type: 'REQUEST' | 'RESPONSE',
+  receive: (head: Head, body: string) => void,
+  hasNoBody = false,
+): Parser {
+  let head: Head;
+  let body = '';
+  const receiver: Receiver = {
+    head(received) {
+      [head, body] = [received, ''];
+    },
+    body(bytes) {
+      body += bytes;
+    },
+    complete: () => receive(head, body),
+  };
+  return parserOf(type, receiver, hasNoBody);
+}
+
+export function headerOf(headers: HeaderList, name: string): string | undefined {
+  for (let i = 0; i < headers.length; i += 2) if (headers[i] === name) return headers[i + 1];
+  return undefined;
+}
+
+/** Headers that describe one connection or the framing of one message. The writers below set their own. */
+const FRAMING = ['connection', 'content-length', 'keep-alive', 'transfer-encoding'];
+
+function linesOf(headers: HeaderList): string {
+  let lines = '';
+  for (let i = 0; i < headers.length; i += 2)
+    if (!FRAMING.includes(headers[i]!)) lines += `${headers[i]}: ${headers[i + 1]}\r\n`;
+  return lines;
+}
+
+export function requestBytes(method: string, target: string, headers: HeaderList, body: string): string {
+  const length =
+    body !== '' || ['POST', 'PUT', 'PATCH'].includes(method) ? `content-length: ${body.length}\r\n` : '';
+  return `${method} ${target} HTTP/1.1\r\n${linesOf(headers)}connection: keep-alive\r\n${length}\r\n${body}`;
+}
+
+/** The head of a response. Without a `length`, the body must follow in chunks. */
+export function responseHead(status: number, headers: HeaderList, length: number | undefined): string {
+  const framing = length === undefined ? 'transfer-encoding: chunked\r\n' : `content-length: ${length}\r\n`;
+  const start = `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? 'unknown'}\r\n`;
+  const connection = 'connection: keep-alive\r\nkeep-alive: timeout=5\r\n';
+  return `${start}${linesOf(headers)}${connection}${status === 204 || status === 304 ? '' : framing}\r\n`;
+}
+
+/** An empty chunk ends the body. */
+export const chunkOf = (bytes: string): string => `${bytes.length.toString(16)}\r\n${bytes}\r\n`;
+
+const ASCII = /^[\0-\x7f]*$/;
+
+/** Encodes text as UTF-8, or takes the bytes of an array from any context. */
+export function bytesOf(data: string | Uint8Array | undefined): string {
+  if (data === undefined) return '';
+  if (typeof data !== 'string')
+    return Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('latin1');
+  return ASCII.test(data) ? data : Buffer.from(data).toString('latin1');
+}
+
+export const textOf = (bytes: string): string =>
+  ASCII.test(bytes) ? bytes : Buffer.from(bytes, 'latin1').toString();
+
+const SHOWN_MAX = 120;
+
+/** Shortens a text to one line for the log. */
+export function clipped(text: string): string {
+  const line = text.replace(/\s+/g, ' ').trim();
+  return line.length > SHOWN_MAX ? `${line.slice(0, SHOWN_MAX)}…` : line;
+}
+
+/** A body for the log, with a leading space unless it is empty. */
+export const shown = (bytes: string): string => (bytes === '' ? '' : ` ${clipped(textOf(bytes))}`);

@@ -1,0 +1,53 @@
+/** Loads a program or a driver, and presents it to the simulator as a model. */
+import { createHash } from 'node:crypto';
+import { Script } from 'node:vm';
+import { cached } from '../../kernel/cached.js';
+import { UsageError } from '../../kernel/thrown.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Program } from '../../model/program.js';
+import type { ModuleFile } from '../../scenario/source.js';
+import { type Bundle, bundleOf } from './bundle.js';
+import { Process } from './process.js';
+import { watch } from './realm.js';
+import { PROGRAM_FILE, Stacks } from './stacks.js';
+
+/** Returns the model, or an error message. */
+export function loadProgram({ path, url }: ModuleFile): AnyModel | string {
+  try {
+    return {
+      name: path,
+      about: 'A program.',
+      source: path,
+      leavesOut: 'the time that the code takes',
+      params: {},
+      program: programOf(bundleOf(url)),
+      // The world replaces these; see `Programs.hosting`.
+      init: () => undefined,
+      on: {},
+    };
+  } catch (error) {
+    if (error instanceof UsageError) return `cannot be loaded: ${error.message}`;
+    throw error;
+  }
+}
+
+/** Compiles the code once. All contexts share its bytecode. */
+const programOf = cached((bundle: Bundle): Program => {
+  const parameters = '__exports, __builtin, __meta, require, __filename, __dirname';
+  const source = `(async function (${parameters}) {"use strict";\n${bundle.code}\n})`;
+  const code = { bundle, script: compile(source), stacks: new Stacks(bundle) };
+  const hash = createHash('sha256').update(bundle.code).digest('hex').slice(0, 12);
+  return {
+    build: `bundle ${hash} on Node ${process.versions.node}`,
+    start: (machine) => new Process(machine, code),
+    watch,
+  };
+});
+
+function compile(source: string): Script {
+  try {
+    return new Script(source, { filename: PROGRAM_FILE, lineOffset: -1 });
+  } catch (error) {
+    throw new UsageError(`it is not valid as an ES module: ${(error as Error).message}`);
+  }
+}

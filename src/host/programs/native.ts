@@ -1,0 +1,39 @@
+/**
+ * The parts of Node that programs use as they are, because they are synchronous and depend only on their arguments.
+ * The runtime copies their results into its context.
+ */
+import assert from 'node:assert';
+import { createHash, createHmac } from 'node:crypto';
+import { createRequire } from 'node:module';
+import { posix } from 'node:path';
+import querystring from 'node:querystring';
+import url from 'node:url';
+import util from 'node:util';
+import { cached } from '../../kernel/cached.js';
+import { pow } from '../../kernel/math/pow.js';
+
+export const native = {
+  ...{ assert, path: posix, querystring, url, util, createHash, createHmac },
+  ...{ URL, URLSearchParams, TextDecoder, Buffer, atob, btoa, pow },
+  /** Describes the exports of one of Node's modules as JSON. A function is `null`. */
+  exportsOf: (name: string): string => describe(createRequire(import.meta.url)(`node:${name}`)),
+};
+
+const describe = cached((module: object): string => JSON.stringify(shapeOf(module, 0)));
+
+function shapeOf(value: unknown, depth: number): unknown {
+  if (depth > 0 && (typeof value === 'function' || depth > 2)) return null;
+  if (depth > 0 && (typeof value !== 'object' || value === null || Array.isArray(value)))
+    return typeof value === 'bigint' ? undefined : (value ?? undefined);
+  const properties = Object.entries(Object.getOwnPropertyDescriptors(value)).filter(
+    ([, each]) => each.enumerable,
+  );
+  // Most getters load another module or print a warning.
+  const read = (key: string, { get, value: own }: PropertyDescriptor) =>
+    get === undefined
+      ? shapeOf(own, depth + 1)
+      : key === 'promises'
+        ? shapeOf(get.call(value), depth + 1)
+        : null;
+  return Object.fromEntries(properties.map(([key, each]) => [key, read(key, each)]));
+}

@@ -1,0 +1,198 @@
+/** One life of a program. It connects the runtime in the program's context to the simulated machine. */
+import { format, inspect } from 'node:util';
+import type { Script } from 'node:vm';
+import type { Json } from '../../kernel/json.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Request } from '../../model/message.js';
+import type { Accept, Machine, Outcome, RunningProgram } from '../../model/program.js';
+import type { Bundle } from './bundle.js';
+import { HttpClient } from './http/client.js';
+import { askProgram } from './http/models.js';
+import { HttpServer } from './http/server.js';
+import { clipped } from './http/wire.js';
+import { native } from './native.js';
+import { Realm, storage } from './realm.js';
+import type { Guest, Host } from './runtime/host.js';
+import type { Stacks } from './stacks.js';
+import { Timers } from './timers.js';
+
+export interface Code {
+  readonly bundle: Bundle;
+  readonly script: Script;
+  readonly stacks: Stacks;
+}
+
+/** The wall-clock time at which every run begins. */
+const EPOCH_MS = Date.UTC(2025, 0, 1);
+/** The time that Node takes to start. Some libraries treat a `performance.now()` of 0 as missing. */
+const STARTUP_MS = 30;
+/** A single callback that calls the runtime this often is taken to be an endless loop. */
+const CALLS_MAX = 1_000_000;
+
+export class Process implements RunningProgram, Host {
+  readonly native = native;
+  readonly hostname: string;
+  readonly env: string;
+  readonly entry: string;
+  readonly missing: readonly string[];
+  readonly client: HttpClient;
+  readonly server: HttpServer;
+  private readonly timers: Timers;
+  private readonly operations = new Map<number, { readonly f: string; respond(outcome: Outcome): void }>();
+  private readonly realm: Realm;
+  private accept: Accept | undefined;
+  private calls = 0;
+  isAlive = true;
+
+  constructor(
+    readonly machine: Machine,
+    private readonly code: Code,
+  ) {
+    this.hostname = machine.host;
+    this.env = JSON.stringify({ HOSTNAME: machine.host, ...machine.env });
+    this.entry = code.bundle.entry;
+    this.missing = code.bundle.missing;
+    this.timers = new Timers(machine, (id) => this.turn((guest) => guest.fire(id)));
+    this.client = new HttpClient(this);
+    this.server = new HttpServer(this);
+    this.realm = new Realm(this);
+    const start = () => {
+      const main = this.realm.evaluate(code.script);
+      this.turn((guest) => guest.start(main, machine.isDriver));
+    };
+    // Nodes start before the first event, and only events are watched for endless loops.
+    if (machine.isDriver) start();
+    else machine.after(0, start);
+  }
+
+  turn(callback: (guest: Guest) => void): void {
+    this.calls = 0;
+    if (this.isAlive) this.realm.turn(callback);
+  }
+
+  request(request: Request, host: string, respond: (outcome: Outcome) => void): void {
+    if (!this.machine.isDriver) {
+      askProgram(this.machine, this.accept, request, respond);
+      return;
+    }
+    const { id, f, key = null, value = null, session, sequence } = request;
+    const call = JSON.stringify({
+      key,
+      value,
+      url: `http://${host}`,
+      id: `${session}-${sequence}`,
+      client: this.hostname,
+    });
+    this.operations.set(id, {
+      f: `${f}(key ${JSON.stringify(key)}${value === null ? '' : `, ${JSON.stringify(value)}`})`,
+      respond,
+    });
+    if (this.machine.isLogging)
+      this.machine.log({ text: `starts ${this.operations.get(id)!.f}`, level: 'normal' });
+    this.turn((guest) => guest.drive(id, f, call));
+  }
+
+  // ---- Host
+
+  performed(id: number, status: Outcome['status'], result: string): void {
+    const { f, respond } = this.operations.get(id)!;
+    this.operations.delete(id);
+    if (!this.isAlive) return;
+    if (this.machine.isLogging)
+      this.machine.log({ text: `ends ${f}: ${OUTCOMES[status]} ${clipped(result)}`, level: 'normal' });
+    respond(
+      status === 'ok'
+        ? { status, value: JSON.parse(result) as Json }
+        : { status, value: null, error: result },
+    );
+  }
+
+  listen(hasHandler: boolean): void {
+    this.accept = (socket) => {
+      if (!hasHandler) this.giveUp(`received a request, but ${this.entry} exports no fetch handler`);
+      return this.server.accept(socket);
+    };
+    if (this.isAlive) this.machine.listen(this.accept);
+  }
+
+  isLooping(): boolean {
+    return ++this.calls > CALLS_MAX;
+  }
+
+  now(): number {
+    return EPOCH_MS + Math.floor(this.machine.wallClock() / MILLISECOND);
+  }
+
+  uptime(): number {
+    return STARTUP_MS * MILLISECOND + this.machine.monotonicClock();
+  }
+
+  random(): number {
+    return this.machine.random();
+  }
+
+  setTimer(id: number, ms: number): void {
+    this.timers.set(id, ms);
+  }
+
+  clearTimer(id: number): void {
+    this.timers.clear(id);
+  }
+
+  setImmediate(id: number): void {
+    this.timers.setImmediate(id);
+  }
+
+  store(): unknown {
+    return this.realm.usesStorage ? storage.getStore() : undefined;
+  }
+
+  withStore<T>(store: unknown, run: (() => T) | undefined): T | undefined {
+    this.realm.usesStorage = true;
+    return run === undefined ? void storage.enterWith(store) : storage.run(store, run);
+  }
+
+  print(args: readonly unknown[]): void {
+    if (this.isAlive && this.machine.isLogging)
+      this.machine.log({ text: `prints: ${tidy(format(...args))}`, level: 'normal' });
+  }
+
+  frames(sites: readonly NodeJS.CallSite[]): string[] {
+    return this.code.stacks.frames(sites);
+  }
+
+  stop(what: string, sites: readonly NodeJS.CallSite[]): void {
+    const place = this.code.stacks.callSite(sites);
+    this.giveUp(place === undefined ? what : `${what} (at ${place})`);
+  }
+
+  private giveUp(what: string): void {
+    if (this.isAlive) this.machine.giveUp(what);
+    this.isAlive = false;
+  }
+
+  exit(code: number): void {
+    if (!this.isAlive) return;
+    this.isAlive = false;
+    this.machine.log({ text: `exits with code ${code}`, level: 'lifecycle' });
+    this.machine.exit();
+  }
+
+  die(error: unknown): void {
+    if (!this.isAlive) return;
+    const text = tidy(inspect(error, { breakLength: Infinity }));
+    this.isAlive = false;
+    this.machine.log({ text: `throws, and nothing catches it: ${text}`, level: 'exception' });
+    this.machine.exit(text.replaceAll('\n', ' '));
+  }
+}
+
+const OUTCOMES = { ok: 'returns', no: 'declined:', fail: 'failed:', unknown: 'outcome unknown:' };
+
+const LOG_MAX = 2000;
+
+const tidy = (text: string): string =>
+  text
+    .slice(0, LOG_MAX)
+    .trim()
+    .replace(/\s*\n\s*/g, '\n');

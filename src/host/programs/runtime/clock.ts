@@ -1,0 +1,120 @@
+/** Clocks, and a time zone and locale that do not depend on the machine: UTC and en-US. */
+import { countCall, define, defineLazy, system } from './border.js';
+
+const RealDate = Date;
+const { parse: realParse, UTC } = RealDate;
+
+function now(): number {
+  countCall();
+  return system.now();
+}
+
+const ISO_LOCAL = /^[+-]?\d{4,6}-\d\d-\d\dT[\d:.]+$/;
+const HAS_ZONE = /^[+-]?\d{4,6}(-\d\d){0,2}$|\dZ$|\b(UTC?|GMT|[ECMP][SD]T)\b|:\d\d(\.\d+)?\s*[+-]\d\d/i;
+
+/** A text without a zone is in local time, which is UTC here. */
+function parse(given: unknown): number {
+  const text = String(given).trim();
+  return realParse(HAS_ZONE.test(text) ? text : ISO_LOCAL.test(text) ? `${text}Z` : `${text} UTC`);
+}
+
+function SimulatedDate(...args: unknown[]): Date | string {
+  if (new.target === undefined) return new RealDate(now()).toString();
+  const [first] = args;
+  const time =
+    args.length === 0
+      ? now()
+      : args.length > 1
+        ? UTC(...(args as [number]))
+        : typeof first === 'string'
+          ? parse(first)
+          : first;
+  return Reflect.construct(RealDate, [time], new.target);
+}
+
+const FIELDS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
+const LOCALE = 'en-US';
+
+/** Returns the date and the time in the format of `Date.prototype.toString`. */
+function textsOf(date: Date): readonly string[] {
+  const [weekday = '', day, month, year, time] = date.toUTCString().split(' ');
+  if (time === undefined) return ['Invalid Date'];
+  return [`${weekday.slice(0, 3)} ${month} ${day} ${year}`, `${time} GMT+0000 (Coordinated Universal Time)`];
+}
+
+/** Supplies the default locale to a method whose argument at `index` is the locale. */
+function localise(prototype: object, name: string, index: number, defaults?: object): void {
+  const real = Reflect.get(prototype, name);
+  Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
+    args[index] ??= LOCALE;
+    if (defaults !== undefined) args[1] = { ...defaults, ...(args[1] as object) };
+    return Reflect.apply(real, this, args);
+  });
+}
+
+function localisedIntl(intl: typeof Intl): typeof Intl {
+  const { DateTimeFormat } = intl;
+  const { formatToParts } = DateTimeFormat.prototype;
+  const format = Object.getOwnPropertyDescriptor(DateTimeFormat.prototype, 'format')!.get!;
+  Object.defineProperty(DateTimeFormat.prototype, 'format', {
+    get() {
+      return (date: unknown = now()) => format.call(this)(date);
+    },
+  });
+  DateTimeFormat.prototype.formatToParts = function (date = now()) {
+    return formatToParts.call(this, date);
+  };
+  for (const name of Object.getOwnPropertyNames(intl)) {
+    const real = Reflect.get(intl, name);
+    if (real.supportedLocalesOf === undefined) continue;
+    const complete = ([locale = LOCALE, options]: unknown[]) => [
+      locale,
+      real === DateTimeFormat ? { timeZone: 'UTC', ...(options as object) } : options,
+    ];
+    const wrapped = new Proxy(real, {
+      apply: (target, self, args) => Reflect.apply(target, self, complete(args)),
+      construct: (target, args, subclass) => Reflect.construct(target, complete(args), subclass),
+    });
+    define(intl, { [name]: wrapped });
+  }
+  return intl;
+}
+
+export function installClock(): void {
+  const { prototype } = RealDate;
+  const methods = prototype as unknown as Record<string, unknown>;
+  for (const field of FIELDS) {
+    methods[`get${field}`] = methods[`getUTC${field}`];
+    methods[`set${field}`] = methods[`setUTC${field}`];
+  }
+  Object.assign(prototype, {
+    constructor: SimulatedDate,
+    getDay: prototype.getUTCDay,
+    getTimezoneOffset: () => 0,
+    toString(this: Date) {
+      return textsOf(this).join(' ');
+    },
+    toDateString(this: Date) {
+      return textsOf(this)[0];
+    },
+    toTimeString(this: Date) {
+      return textsOf(this).at(-1);
+    },
+  });
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+    localise(prototype, name, 0, { timeZone: 'UTC' });
+  localise(Number.prototype, 'toLocaleString', 0);
+  localise(BigInt.prototype, 'toLocaleString', 0);
+  localise(String.prototype, 'localeCompare', 1);
+  SimulatedDate.prototype = prototype;
+  define(SimulatedDate, { name: 'Date', now, parse, UTC });
+  define(globalThis, { Date: SimulatedDate });
+  const intl = Intl;
+  defineLazy(globalThis, 'Intl', () => localisedIntl(intl));
+}
+
+/** Nanoseconds since the process started. */
+export function uptime(): number {
+  countCall();
+  return system.uptime();
+}

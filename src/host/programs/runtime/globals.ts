@@ -1,0 +1,136 @@
+/** Installs Node's globals in the context, and replaces those parts of JavaScript that depend on the real world. */
+import { Blob, streams } from './body.js';
+import { atBorder, define, defineLazy, native, stub, system } from './border.js';
+import { installClock } from './clock.js';
+import { AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget } from './events.js';
+import { fetch } from './fetch.js';
+import { Headers } from './headers.js';
+import { queueMicrotask, timers } from './loop.js';
+import { Request, Response } from './messages.js';
+import { builtin } from './modules/index.js';
+import { createConsole, createPerformance, createProcess } from './modules/process.js';
+import { random, webCrypto } from './random.js';
+import { TextDecoder, TextEncoder, URL, URLSearchParams } from './url.js';
+
+const CLASSES = {
+  ...{ Request, Response, Headers, Blob, URL, URLSearchParams, TextEncoder, TextDecoder },
+  ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
+};
+
+const NOT_SIMULATED = [
+  ...['BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'File', 'FormData', 'MessageChannel'],
+  ...['PerformanceObserver', 'WebSocket'],
+];
+
+const STREAMS = [
+  'ReadableStream',
+  'WritableStream',
+  'TransformStream',
+  'ByteLengthQueuingStrategy',
+  'CountQueuingStrategy',
+];
+
+/** The stack of the simulator lies between the program's synchronous frames and its asynchronous frames. */
+const STACK_FRAMES = 64;
+
+/** The garbage collector is not deterministic, so a weak reference never lets go. */
+class StrongRef<T> {
+  readonly #target: T;
+
+  constructor(target: T) {
+    this.#target = target;
+  }
+
+  deref(): T {
+    return this.#target;
+  }
+}
+
+class IdleRegistry {
+  register(): void {}
+  unregister(): void {}
+}
+
+function structuredClone(value: unknown): unknown {
+  const { serialize, deserialize } = require('@ungap/structured-clone');
+  try {
+    return deserialize(serialize(value));
+  } catch (error) {
+    throw new DOMException((error as Error).message, 'DataCloneError');
+  }
+}
+
+/** A transform stream that converts each chunk, and adds what `convert` returns without a chunk at the end. */
+function converting<In>(create: (...args: never[]) => (chunk?: In) => { readonly length: number }) {
+  return class extends streams().TransformStream {
+    constructor(...args: never[]) {
+      const convert = create(...args);
+      const pass = (chunk: In | undefined, { enqueue }: { enqueue(out: unknown): void }, self: unknown) => {
+        const out = convert(chunk);
+        if (out.length > 0) enqueue.call(self, out);
+      };
+      super({ transform: (chunk, to) => pass(chunk, to, to), flush: (to) => pass(undefined, to, to) });
+    }
+  };
+}
+
+const LAZY: Readonly<Record<string, () => unknown>> = {
+  process: () => createProcess(builtin),
+  console: createConsole,
+  performance: createPerformance,
+  crypto: webCrypto,
+  Buffer: () => Reflect.get(builtin('buffer'), 'Buffer'),
+  navigator: () => ({ userAgent: 'Node.js/22', hardwareConcurrency: 1, language: 'en-US' }),
+  TextEncoderStream: () => converting<string>(() => (text) => new TextEncoder().encode(text)),
+  TextDecoderStream: () =>
+    converting<Uint8Array>((label) => {
+      const decoder = new TextDecoder(label);
+      return (bytes) => decoder.decode(bytes, { stream: bytes !== undefined });
+    }),
+};
+
+/** The asynchronous functions of WebAssembly finish in real time, so they are replaced by the synchronous ones. */
+function synchronousWasm(wasm: Record<'Module' | 'Instance', new (...args: unknown[]) => object>): object {
+  return Object.assign(wasm, {
+    compile: async (bytes: unknown) => new wasm.Module(bytes),
+    async instantiate(source: unknown, imports: unknown) {
+      if (source instanceof wasm.Module) return new wasm.Instance(source, imports);
+      const module = new wasm.Module(source);
+      return { module, instance: new wasm.Instance(module, imports) };
+    },
+  });
+}
+
+export function installGlobals(): void {
+  installClock();
+  Object.assign(globalThis, {
+    ...timers,
+    ...{
+      global: globalThis,
+      queueMicrotask,
+      structuredClone,
+      WeakRef: StrongRef,
+      FinalizationRegistry: IdleRegistry,
+    },
+    fetch,
+    atob: (text: string) => atBorder(() => native.atob(text)),
+    btoa: (text: string) => atBorder(() => native.btoa(text)),
+  });
+  // The bundler may have renamed a class.
+  for (const [name, value] of Object.entries(CLASSES)) {
+    if (value.name !== name) define(value, { name });
+    Reflect.set(globalThis, name, value);
+  }
+  for (const name in LAZY) defineLazy(globalThis, name, LAZY[name]!);
+  for (const name of STREAMS) defineLazy(globalThis, name, () => Reflect.get(streams(), name));
+  for (const name of NOT_SIMULATED) define(globalThis, { [name]: stub(name) });
+  const wasm = Reflect.get(globalThis, 'WebAssembly');
+  defineLazy(globalThis, 'WebAssembly', () => synchronousWasm(wasm));
+  Object.assign(Atomics, { wait: stub('Atomics.wait'), waitAsync: stub('Atomics.waitAsync') });
+  // The bundler replaces `**` by this function, also for big integers.
+  const pow = (x: number, y: number) => (typeof x === 'bigint' ? x ** y : native.pow(Number(x), Number(y)));
+  Object.assign(Math, { random, pow });
+  Error.stackTraceLimit = STACK_FRAMES;
+  Error.prepareStackTrace = (error, sites) =>
+    [Error.prototype.toString.call(error), ...system.frames(sites)].join('\n    ');
+}

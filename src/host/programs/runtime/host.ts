@@ -1,0 +1,98 @@
+/**
+ * The border between a program's context and the simulator.
+ *
+ * The files in this folder run inside the context. Objects of the host fail `instanceof` there, and its promises never
+ * settle during a run. The host therefore offers only synchronous functions, and the runtime never hands their objects
+ * to the program. Bytes are strings with one character per byte.
+ */
+import type { native } from '../native.js';
+
+type HeaderList = readonly string[];
+type Content = string | Uint8Array | undefined;
+
+export interface Host {
+  readonly native: typeof native;
+  readonly hostname: string;
+  /** The environment variables as JSON. */
+  readonly env: string;
+  /** The path of the program's entry point. */
+  readonly entry: string;
+  /** Optional packages that are not installed. */
+  readonly missing: readonly string[];
+  readonly client: HostClient;
+  readonly server: HostServer;
+  /** The wall clock in milliseconds since 1970. */
+  now(): number;
+  /** The monotonic clock in nanoseconds. */
+  uptime(): number;
+  random(): number;
+  /** Counts a call of the runtime. Returns true if the current event has made too many. */
+  isLooping(): boolean;
+  setTimer(id: number, ms: number): void;
+  clearTimer(id: number): void;
+  setImmediate(id: number): void;
+  /** The value that follows the asynchronous flow of control. */
+  store(): unknown;
+  /** Sets that value while `run` is running or, without `run`, for the rest of the current flow. */
+  withStore<T>(store: unknown, run: (() => T) | undefined): T | undefined;
+  /** Logs the arguments of a console method. */
+  print(args: readonly unknown[]): void;
+  frames(sites: readonly NodeJS.CallSite[]): readonly string[];
+  /** Ends the run as inconclusive. `what` continues a sentence about the node. */
+  stop(what: string, sites: readonly NodeJS.CallSite[]): void;
+  exit(code: number): void;
+  /** Crashes the node because of an uncaught exception. */
+  die(error: unknown): void;
+  /** The program has started, so the node accepts connections. */
+  listen(hasHandler: boolean): void;
+  /** A driver has finished an operation. `result` is its value as JSON, or else the error. */
+  performed(id: number, status: 'ok' | 'no' | 'fail' | 'unknown', result: string): void;
+}
+
+export interface HostClient {
+  /** Returns false if the host name is unknown. */
+  send(id: number, method: string, url: string, headers: HeaderList, body: Content): boolean;
+  abort(id: number): void;
+}
+
+export interface HostServer {
+  /** Returns whether the body of a streamed response is wanted. */
+  respond(id: number, status: number, headers: HeaderList, body: Content, isStreamed: boolean): boolean;
+  /** Sends a part of a streamed body. `undefined` ends the body. */
+  write(id: number, chunk: Content): void;
+  destroy(id: number): void;
+}
+
+/** The bundled program; see `bundle.ts`. */
+export type Main = (
+  exports: (program: Record<string, unknown>) => void,
+  builtin: (name: string) => unknown,
+  meta: object,
+  require: (name: string) => unknown,
+  filename: string,
+  dirname: string,
+) => Promise<void>;
+
+/** The events that the host delivers. None of them throws. */
+export interface Guest {
+  start(main: Main, isDriver: boolean): void;
+  runTicks(): void;
+  hasTicks(): boolean;
+  unhandled(reason: unknown, promise: unknown): void;
+  /** Runs a timer or an immediate. */
+  fire(id: number): void;
+  request(id: number, method: string, url: string, headers: HeaderList, body: string): void;
+  requestAborted(id: number): void;
+  fetchResponse(
+    id: number,
+    status: number,
+    text: string,
+    headers: HeaderList,
+    body: string,
+    isComplete: boolean,
+  ): void;
+  fetchData(id: number, bytes: string, isComplete: boolean): void;
+  fetchError(id: number, code: string): void;
+  /** Calls the driver's function `f`. `call` is its argument as JSON. */
+  drive(id: number, f: string, call: string): void;
+}

@@ -1,0 +1,153 @@
+/** `node:timers/promises`, `node:async_hooks` and `node:diagnostics_channel`. */
+import { stub, system, withCode } from '../border.js';
+import type { AbortSignal } from '../events.js';
+import { timers } from '../loop.js';
+
+interface Options {
+  readonly signal?: AbortSignal;
+}
+
+export const abortError = ({ reason }: AbortSignal): Error =>
+  withCode(
+    Object.assign(new Error('The operation was aborted', { cause: reason }), { name: 'AbortError' }),
+    'ABORT_ERR',
+  );
+
+function wait<T>(
+  start: (done: () => void) => { close(): unknown },
+  value: T,
+  { signal }: Options = {},
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted) throw abortError(signal);
+    const abort = () => {
+      timer.close();
+      reject(abortError(signal!));
+    };
+    const timer = start(() => {
+      signal?.removeEventListener('abort', abort);
+      resolve(value);
+    });
+    signal?.addEventListener('abort', abort);
+  });
+}
+
+const setTimeout = <T>(ms?: number, value?: T, options?: Options) =>
+  wait((done) => timers.setTimeout(done, ms), value, options);
+
+const setImmediate = <T>(value?: T, options?: Options) => wait(timers.setImmediate, value, options);
+
+/** Ticks that occur while the consumer is busy are delivered later, as in Node. */
+async function* setInterval<T>(ms?: number, value?: T, options?: Options) {
+  let due = 0;
+  let wake = () => {};
+  const interval = timers.setInterval(() => {
+    due++;
+    wake();
+  }, ms);
+  const start = (done: () => void) => {
+    wake = done;
+    return interval;
+  };
+  try {
+    for (; ; due--) {
+      if (due === 0 || options?.signal?.aborted) await wait(start, value, options);
+      yield value;
+    }
+  } finally {
+    interval.close();
+  }
+}
+
+export const timerPromises = {
+  ...{ setTimeout, setImmediate, setInterval },
+  scheduler: {
+    wait: (ms: number, options?: Options) => setTimeout(ms, undefined, options),
+    yield: () => setImmediate(),
+  },
+};
+
+type Callback = (...args: unknown[]) => unknown;
+
+/** The host keeps one value per flow of control. It is a map with the store of each `AsyncLocalStorage`. */
+function stores(): ReadonlyMap<object, unknown> {
+  const store = system.store();
+  return store instanceof Map ? store : new Map();
+}
+
+class AsyncResource {
+  readonly #stores = stores();
+
+  static bind(callback: Callback) {
+    return new AsyncResource().bind(callback);
+  }
+
+  runInAsyncScope(callback: Callback, self?: unknown, ...args: unknown[]): unknown {
+    const run = () => Reflect.apply(callback, self, args);
+    return this.#stores.size + stores().size === 0 ? run() : system.withStore(this.#stores, run);
+  }
+
+  bind(callback: Callback) {
+    const resource = this;
+    return function (this: unknown, ...args: unknown[]) {
+      return resource.runInAsyncScope(callback, this, ...args);
+    };
+  }
+
+  emitDestroy(): this {
+    return this;
+  }
+}
+
+class AsyncLocalStorage {
+  static bind = AsyncResource.bind;
+
+  static snapshot() {
+    return AsyncResource.bind((callback, ...args) => (callback as Callback)(...args));
+  }
+
+  getStore(): unknown {
+    return stores().get(this);
+  }
+
+  run(store: unknown, callback: Callback, ...args: unknown[]): unknown {
+    return system.withStore(new Map(stores()).set(this, store), () => callback(...args));
+  }
+
+  exit(callback: Callback, ...args: unknown[]): unknown {
+    return this.run(undefined, callback, ...args);
+  }
+
+  enterWith(store: unknown): void {
+    system.withStore(new Map(stores()).set(this, store), undefined);
+  }
+
+  disable(): void {
+    this.enterWith(undefined);
+  }
+}
+
+export const asyncHooks = { AsyncLocalStorage, AsyncResource };
+
+/** Libraries publish to channels for tools that observe them. No channel has a subscriber here. */
+export function diagnostics() {
+  const subscribe = stub('diagnostics_channel.subscribe');
+  const channel = (name: string) => ({
+    name,
+    hasSubscribers: false,
+    publish() {},
+    subscribe,
+    runStores: traced(1),
+  });
+  const traced =
+    (at: number) =>
+    (...args: unknown[]) =>
+      Reflect.apply(args[at] as Callback, args[2], args.slice(3));
+  const tracingChannel = (name: string) => ({
+    ...Object.fromEntries(
+      ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map((each) => [each, channel(name)]),
+    ),
+    ...{ hasSubscribers: false, subscribe, traceSync: traced(0), tracePromise: traced(0) },
+  });
+  return { channel, tracingChannel, hasSubscribers: () => false };
+}

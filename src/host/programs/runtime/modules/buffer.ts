@@ -1,0 +1,39 @@
+/** `node:buffer`: the npm package `buffer`, with the encoding `base64url`, which it lacks. */
+import { Blob } from '../body.js';
+import { define } from '../border.js';
+
+const isUrl = (encoding: unknown): boolean =>
+  typeof encoding === 'string' && encoding.toLowerCase() === 'base64url';
+
+export function bufferModule() {
+  const module: typeof import('node:buffer') = require('buffer/');
+  const { Buffer } = module;
+  // The package's decoder for base64 already accepts both alphabets. The first argument is data, not an encoding.
+  const accepting = (real: (...args: never[]) => unknown) =>
+    function (this: unknown, ...args: unknown[]) {
+      return Reflect.apply(
+        real,
+        this,
+        args.map((each, i) => (i > 0 && isUrl(each) ? 'base64' : each)),
+      );
+    };
+  const { isEncoding } = Buffer;
+  const { toString: format, write } = Buffer.prototype;
+  Object.assign(Buffer, {
+    from: accepting(Buffer.from),
+    byteLength: accepting(Buffer.byteLength),
+    isEncoding: (encoding: string) => isUrl(encoding) || isEncoding(encoding),
+  });
+  define(Buffer.prototype, {
+    write: accepting(write),
+    toString(this: Buffer, encoding?: BufferEncoding, start?: number, end?: number) {
+      if (!isUrl(encoding)) return format.call(this, encoding, start, end);
+      return format
+        .call(this, 'base64', start, end)
+        .replaceAll('+', '-')
+        .replaceAll('/', '_')
+        .replaceAll('=', '');
+    },
+  });
+  return { Buffer, kMaxLength: module.kMaxLength, Blob, atob, btoa };
+}

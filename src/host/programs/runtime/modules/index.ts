@@ -1,0 +1,139 @@
+/** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
+import type { EventEmitter } from 'node:events';
+import { streams } from '../body.js';
+import { borrowed, defineLazy, native, stub, system } from '../border.js';
+import { timers } from '../loop.js';
+import { nodeCrypto } from '../random.js';
+import { TextDecoder, TextEncoder, URL, URLSearchParams } from '../url.js';
+import { asyncHooks, diagnostics, timerPromises } from './async.js';
+import { bufferModule } from './buffer.js';
+import { FOLDER } from './process.js';
+
+const words = <Name extends string>(text: string) => text.split(' ') as Name[];
+
+const COMPARISONS =
+  'equal notEqual strictEqual notStrictEqual deepEqual notDeepEqual deepStrictEqual notDeepStrictEqual';
+
+function assertModule(real: typeof native.assert.strict | typeof native.assert) {
+  const { fail, ...checks } = borrowed(real, words(`${COMPARISONS} fail match doesNotMatch ifError`));
+  // Node's own `ok` would read the source file for its message.
+  const ok = (value: unknown, message: unknown = 'The expression evaluated to a falsy value') =>
+    void (value || fail!(message));
+  return Object.assign(ok, { ...checks, ok, fail });
+}
+
+function pathModule() {
+  const path = borrowed(
+    native.path,
+    words('basename dirname extname format isAbsolute join normalize parse'),
+  );
+  const resolve = (...parts: string[]) => native.path.resolve(FOLDER, ...parts);
+  const relative = (from: string, to: string) => native.path.relative(resolve(from), resolve(to));
+  const module = { ...path, resolve, relative };
+  return Object.assign(module, { posix: module });
+}
+
+function utilModule() {
+  const { promisify, callbackify, inherits, deprecate } = require('util/');
+  const own = borrowed(
+    native.util,
+    words('format formatWithOptions inspect isDeepStrictEqual stripVTControlCharacters'),
+  );
+  Object.assign(own.inspect!, { custom: Symbol.for('nodejs.util.inspect.custom') });
+  const custom = Symbol.for('nodejs.util.promisify.custom');
+  const known = new Map<unknown, unknown>([
+    [timers.setTimeout, timerPromises.setTimeout],
+    [timers.setImmediate, timerPromises.setImmediate],
+  ]);
+  return {
+    ...{ ...own, callbackify, inherits, deprecate, TextEncoder, TextDecoder, types: builtin('util/types') },
+    promisify: Object.assign((f: { [custom]?: unknown }) => f[custom] ?? known.get(f) ?? promisify(f), {
+      custom,
+    }),
+    debuglog: () => Object.assign(() => {}, { enabled: false }),
+  };
+}
+
+function eventsModule(): typeof EventEmitter {
+  const events = require('events/');
+  const { once } = events;
+  // The package ignores the option `signal`.
+  events.once = (emitter: unknown, name: string, options?: { signal?: unknown }) =>
+    options?.signal === undefined ? once(emitter, name) : stub('events.once with a signal')();
+  return Object.assign(events, { setMaxListeners() {} });
+}
+
+function streamModule() {
+  builtin('buffer');
+  return require('readable-stream');
+}
+
+const MODULES: Readonly<Record<string, () => object>> = {
+  assert: () => Object.assign(assertModule(native.assert), { strict: builtin('assert/strict') }),
+  'assert/strict': () => assertModule(native.assert.strict),
+  async_hooks: () => asyncHooks,
+  buffer: bufferModule,
+  console: () => globalThis.console,
+  crypto: nodeCrypto,
+  diagnostics_channel: diagnostics,
+  events: eventsModule,
+  os: () => ({
+    ...{
+      EOL: '\n',
+      hostname: () => system.hostname,
+      platform: () => 'linux',
+      type: () => 'Linux',
+      arch: () => 'x64',
+    },
+    availableParallelism: () => 1,
+  }),
+  path: pathModule,
+  'path/posix': pathModule,
+  perf_hooks: () => ({ performance: globalThis.performance }),
+  querystring: () => borrowed(native.querystring, words('decode encode escape parse stringify unescape')),
+  stream: streamModule,
+  'stream/promises': () => streamModule().promises,
+  'stream/web': () => ({ ...streams() }),
+  string_decoder: () => builtin('buffer') && require('string_decoder/'),
+  timers: () => ({ ...timers, promises: timerPromises }),
+  'timers/promises': () => timerPromises,
+  tty: () => ({ isatty: () => false }),
+  url: () => ({
+    ...borrowed(native.url, words('format parse resolve')),
+    ...{
+      URL,
+      URLSearchParams,
+      fileURLToPath: (url: unknown) => native.url.fileURLToPath(String(url), { windows: false }),
+    },
+    pathToFileURL: (path: string) => new URL(`file://${native.path.resolve(FOLDER, path)}`),
+  }),
+  util: utilModule,
+  'util/types': () => borrowed(native.util.types, Object.keys(native.util.types) as never[]),
+};
+
+const loaded = new Map<string, object>();
+
+export function builtin(name: string): object {
+  if (name === 'process') return globalThis.process;
+  const known = loaded.get(name);
+  if (known !== undefined) return known;
+  const module = MODULES[name]?.() ?? {};
+  loaded.set(name, module);
+  return completed(module, JSON.parse(native.exportsOf(name)), name);
+}
+
+/** Adds the missing exports. Constants get their values, and functions become stubs. */
+function completed(module: object, shape: Readonly<Record<string, unknown>>, path: string): object {
+  for (const key in shape) {
+    const value = shape[key];
+    const isObject = typeof value === 'object' && !Array.isArray(value);
+    const create = () =>
+      value === null
+        ? stub(`${path}.${key}`)
+        : isObject
+          ? completed({}, value as typeof shape, `${path}.${key}`)
+          : value;
+    if (!(key in module)) defineLazy(module, key, create, true);
+  }
+  return module;
+}

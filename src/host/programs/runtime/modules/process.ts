@@ -1,0 +1,83 @@
+/** `process`, `console` and `performance`. Their values are the same on every machine and with every version of Node. */
+import type { EventEmitter } from 'node:events';
+import { countCall, defineLazy, stub, system } from '../border.js';
+import { uptime } from '../clock.js';
+import { hooks, nextTick } from '../loop.js';
+
+const VERSION = '22.12.0';
+export const FOLDER = '/app';
+
+const STUBS = `abort binding chdir cpuUsage dlopen getActiveResourcesInfo kill loadEnvFile memoryUsage resourceUsage umask`;
+
+const nothing = () => {};
+
+function print(...args: unknown[]): void {
+  countCall();
+  system.print(args);
+}
+
+export const createConsole = () => ({
+  ...Object.fromEntries(
+    ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'group'].map((name) => [name, print]),
+  ),
+  ...Object.fromEntries(
+    ['groupEnd', 'time', 'timeEnd', 'timeLog', 'count', 'countReset'].map((name) => [name, nothing]),
+  ),
+  dir: (value: unknown) => print(value),
+  assert: (holds: unknown, ...args: unknown[]) => void (holds || print('Assertion failed', ...args)),
+  Console: stub('console.Console'),
+});
+
+export const createPerformance = () => ({
+  now: () => uptime() / 1e6,
+  get timeOrigin() {
+    return Math.round(system.now() - system.uptime() / 1e6);
+  },
+  ...Object.fromEntries(['mark', 'measure', 'getEntries'].map((name) => [name, stub(`performance.${name}`)])),
+});
+
+function hrtime([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonly number[] {
+  const time = uptime() - seconds * 1e9 - nanoseconds;
+  return [Math.floor(time / 1e9), time % 1e9];
+}
+
+export function createProcess(builtin: (name: string) => unknown): object {
+  const Emitter: typeof EventEmitter = require('events/');
+  const process = new Emitter();
+  hooks.emit = (name, ...args) => process.emit(name, ...args);
+  const output = (fd: number) => () =>
+    Object.assign(new Emitter(), {
+      fd,
+      write(text: unknown, ...more: unknown[]) {
+        print('%s', String(text));
+        const done = more.at(-1);
+        if (typeof done === 'function') nextTick(() => done());
+        return true;
+      },
+    });
+  defineLazy(process, 'stdout', output(1), true);
+  defineLazy(process, 'stderr', output(2), true);
+  return Object.assign(process, {
+    ...Object.fromEntries(STUBS.split(' ').map((name) => [name, stub(`process.${name}`)])),
+    ...{
+      env: JSON.parse(system.env),
+      argv: ['node', `${FOLDER}/${system.entry}`],
+      execArgv: [],
+      pid: 1,
+      ppid: 0,
+    },
+    ...{ platform: 'linux', arch: 'x64', title: 'node', release: { name: 'node' } },
+    ...{ version: `v${VERSION}`, versions: { node: VERSION }, [Symbol.toStringTag]: 'process' },
+    nextTick,
+    cwd: () => FOLDER,
+    uptime: () => uptime() / 1e9,
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(uptime()) }),
+    emitWarning: (warning: unknown) => print('Warning:', warning),
+    getBuiltinModule: (name: string) => builtin(name.replace('node:', '')),
+    exit(code = 0): never {
+      process.emit('exit', code);
+      system.exit(code);
+      throw new Error('the process has exited');
+    },
+  });
+}

@@ -1,0 +1,87 @@
+/** `crypto` and `node:crypto`. Random values come from the node's seeded stream, and hashes from the host. */
+import { atBorder, countCall, invalidArgument, native, stub, system, unsupported, viewOf } from './border.js';
+import { timers } from './loop.js';
+
+type Data = string | ArrayBufferView;
+
+export function random(): number {
+  countCall();
+  return system.random();
+}
+
+function getRandomValues<T extends ArrayBufferView>(target: T): T {
+  const bytes = viewOf(target);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = Math.floor(system.random() * 256);
+  return target;
+}
+
+const randomUUID = (): string =>
+  'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (kind) =>
+    Math.floor(kind === 'x' ? random() * 16 : 8 + random() * 4).toString(16),
+  );
+
+/** Node computes these results in another thread, so they arrive in a later round of the event loop. */
+const later = <T>(value: T): Promise<T> =>
+  new Promise((resolve) => timers.setImmediate(() => resolve(value)));
+
+const SUBTLE =
+  'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey';
+
+export const webCrypto = () => ({
+  getRandomValues,
+  randomUUID,
+  subtle: {
+    ...Object.fromEntries(SUBTLE.split(' ').map((name) => [name, stub(`crypto.subtle.${name}`)])),
+    async digest(algorithm: string | { readonly name: string }, data: ArrayBufferView) {
+      const name = (typeof algorithm === 'string' ? algorithm : algorithm.name).replace('-', '');
+      return later(
+        new Uint8Array(atBorder(() => native.createHash(name).update(viewOf(data)).digest())).buffer,
+      );
+    },
+  },
+});
+
+function hashOf(inner: { update(data: never, encoding?: never): unknown; digest(): Buffer }) {
+  return {
+    update(data: Data, encoding?: string) {
+      atBorder(() => inner.update(data as never, encoding as never));
+      return this;
+    },
+    digest(encoding?: BufferEncoding) {
+      const bytes = atBorder(() => inner.digest());
+      return encoding === undefined ? Buffer.from(bytes) : bytes.toString(encoding);
+    },
+    ...Object.fromEntries(['copy', 'end', 'on', 'pipe', 'write'].map((name) => [name, stub(`Hash.${name}`)])),
+  };
+}
+
+/** Returns the value, or passes it to the callback if there is one. */
+const deliver = <T>(value: T, callback: unknown): T | undefined =>
+  typeof callback === 'function' ? void timers.setImmediate(() => callback(null, value)) : value;
+
+export const nodeCrypto = () => ({
+  ...globalThis.crypto,
+  webcrypto: globalThis.crypto,
+  randomBytes: (size: number, callback?: unknown) => deliver(getRandomValues(Buffer.alloc(size)), callback),
+  randomFillSync(target: ArrayBufferView, offset = 0, size?: number) {
+    if (offset > 0 && !(target instanceof Uint8Array))
+      unsupported('randomFillSync with an offset in this array type');
+    getRandomValues(viewOf(target).subarray(offset, size === undefined ? undefined : offset + size));
+    return target;
+  },
+  randomInt(...args: unknown[]) {
+    const [min, max] = (typeof args[1] === 'number' ? args : [0, args[0]]) as [number, number];
+    if (!Number.isSafeInteger(max)) throw invalidArgument('max', 'a safe integer');
+    return deliver(min + Math.floor(random() * (max - min)), args.at(-1));
+  },
+  createHash: (name: string) => hashOf(atBorder(() => native.createHash(name))),
+  createHmac: (name: string, key: string) => hashOf(atBorder(() => native.createHmac(name, key))),
+  hash: (name: string, data: Data, encoding: BufferEncoding | 'buffer' = 'hex') =>
+    hashOf(atBorder(() => native.createHash(name)))
+      .update(data)
+      .digest(encoding === 'buffer' ? undefined : encoding),
+  timingSafeEqual(a: ArrayBufferView, b: ArrayBufferView) {
+    if (a.byteLength !== b.byteLength) throw new RangeError('Input buffers must have the same byte length');
+    return native.Buffer.compare(viewOf(a), viewOf(b)) === 0;
+  },
+});

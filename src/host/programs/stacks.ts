@@ -1,0 +1,44 @@
+/** Maps the stack traces of a program to its source files. Frames of the runtime and of the simulator are left out. */
+import { SourceMap, type SourceMapping } from 'node:module';
+import type { Bundle } from './bundle.js';
+
+/** The file name of every program's script. */
+export const PROGRAM_FILE = 'foretell:program';
+
+const FRAMES_MAX = 10;
+
+export class Stacks {
+  private map: SourceMap | undefined;
+
+  constructor(private readonly bundle: Bundle) {}
+
+  /** Returns frames such as `at async save (src/store.ts:12:3)`, the innermost first. */
+  frames(sites: readonly NodeJS.CallSite[]): string[] {
+    const frames: string[] = [];
+    for (const site of sites) {
+      const place = frames.length < FRAMES_MAX ? this.placeOf(site) : undefined;
+      if (place === undefined) continue;
+      const name = site.getFunctionName();
+      frames.push(`at ${site.isAsync() ? 'async ' : ''}${name ? `${name} (${place})` : place}`);
+    }
+    return frames;
+  }
+
+  /** Names the innermost place in the program. If that is in a package, the innermost place outside is added. */
+  callSite(sites: readonly NodeJS.CallSite[]): string | undefined {
+    const places = sites.flatMap((site) => this.placeOf(site) ?? []);
+    const own = places.find((place) => !place.includes('node_modules/'));
+    return own === undefined || own === places[0] ? places[0] : `${places[0]}, called from ${own}`;
+  }
+
+  private placeOf(site: NodeJS.CallSite): string | undefined {
+    if (site.getFileName() !== PROGRAM_FILE) return undefined;
+    this.map ??= new SourceMap(JSON.parse(this.bundle.map));
+    const [line, column] = [site.getLineNumber()! - 1, site.getColumnNumber()! - 1];
+    const entry: Partial<SourceMapping> = this.map.findEntry(line, column);
+    const { generatedLine, originalSource: source, originalLine = 0, originalColumn = 0 } = entry;
+    // The bundler's helpers, the entry point and the stand-ins for Node's modules have no source file.
+    if (generatedLine !== line || source === undefined || /^<|^data:/.test(source)) return undefined;
+    return `${source}:${originalLine + 1}:${originalColumn + 1}`;
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * The interface between the simulator and a program, which is real code that runs as a node or as a client's driver.
+ *
+ * A {@link Machine} offers what an operating system would: clocks, timers, host names and TCP connections.
+ * `sim/programs` implements it, and `host/programs` runs JavaScript on it.
+ */
+import type { Json } from '../kernel/json.js';
+import type { Duration, Instant } from '../kernel/time.js';
+import type { NodeId, Reply, Request, RequestSpec } from './message.js';
+
+export interface Program {
+  /** Names the bundled code and the version of Node, for the record of a failure. */
+  readonly build: string;
+  /** Starts the program on a node that has just started, or as the driver of a client. */
+  start(machine: Machine): RunningProgram;
+  /** Calls `work`, which runs a limited number of events. Returns `undefined` if it had to be aborted. */
+  watch<T>(work: () => T): T | undefined;
+}
+
+export interface RunningProgram {
+  /** Handles a request from a model. A driver performs the operation against the node with the name `host`. */
+  request(request: Request, host: string, respond: (outcome: Outcome) => void): void;
+}
+
+/** The outcome of a request. */
+export interface Outcome extends Pick<Reply, 'value' | 'error' | 'failure' | 'code'> {
+  readonly status: Exclude<Reply['status'], 'redirect'>;
+}
+
+/** The client operation that led to an event. It serves only to explain a run. */
+export interface Origin {
+  readonly session: number;
+  readonly key: Json;
+  /** When the operation reached the first program. */
+  readonly at: Instant;
+}
+
+/** What a host name stands for: a node that runs a program, or a modelled group or one of its nodes. */
+export type Address =
+  | { readonly kind: 'program'; readonly node: NodeId }
+  | {
+      readonly kind: 'model';
+      readonly nodes: readonly NodeId[];
+      /** The operations that the model lists. `undefined` for models that accept any, such as proxies. */
+      readonly operations: readonly string[] | undefined;
+    };
+
+/** The operating system of one node, from its start to its next crash. After the crash, its methods have no effect. */
+export interface Machine {
+  /** The node's host name, such as `web-2`. */
+  readonly host: string;
+  readonly env: Readonly<Record<string, string>>;
+  /** The origin of the current event. New timers, connections and calls inherit it. */
+  origin: Origin | undefined;
+  /** Whether the machine belongs to a client. */
+  readonly isDriver: boolean;
+  /** Whether {@link log} records anything. */
+  readonly isLogging: boolean;
+  wallClock(): Instant;
+  monotonicClock(): Duration;
+  random(): number;
+  /** Calls `run` after a delay on the node's clock. */
+  after(delay: Duration, run: () => void): void;
+  /** Tells hunts about the length of a timer, so that they can generate faults that outlast it. */
+  noteTimer(length: Duration): void;
+  /** The name of a group resolves to a random member if it runs a program. Returns `undefined` for an unknown name. */
+  resolve(host: string): Address | undefined;
+  /** Opens a connection. Data that is written before the handshake ends is sent afterwards. */
+  connect(node: NodeId, events: SocketEvents): Socket;
+  /** Accepts connections from now on. Before that, they are refused. */
+  listen(accept: Accept): void;
+  /** Opens a connection within the node, without the network. `accept` receives the other end. */
+  pipe(events: SocketEvents, accept: Accept): Socket;
+  /** Calls modelled nodes under the group's call policy. Proxies get no default timeout. */
+  call(
+    to: Address & { kind: 'model' },
+    request: RequestSpec,
+    done: (outcome: Outcome, from?: NodeId) => void,
+  ): void;
+  /** The failure that a `fail` fault imposes on a request that has just arrived on the socket, if any. */
+  imposedFailure(socket: Socket): Reply['failure'];
+  log(line: LogLine): void;
+  /** Crashes the node, which restarts a second later. An `exception` also fails the run. */
+  exit(exception?: string): void;
+  /** Ends the run as inconclusive. `what` continues a sentence that begins with the name of the group. */
+  giveUp(what: string): void;
+}
+
+export type Accept = (socket: Socket) => SocketEvents;
+
+/** One end of a TCP connection. Bytes are strings with one character per byte. */
+export interface Socket {
+  /** The node at the other end. */
+  readonly peer: NodeId;
+  write(bytes: string): void;
+  /** Sends the end of the stream after the data written so far, and stops receiving. */
+  close(): void;
+}
+
+export interface SocketEvents {
+  connected?(): void;
+  data(bytes: string): void;
+  /** The peer has closed the connection. */
+  end(): void;
+  error(code: 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT'): void;
+}
+
+/** A line in the log of a node. */
+export interface LogLine {
+  /** What the node does, without its name, as in `receives GET /items/3`. */
+  readonly text: string;
+  /** A `detail` is the first to be left out of a counterexample. An `exception` is one that nothing has caught. */
+  readonly level: 'detail' | 'normal' | 'lifecycle' | 'exception';
+  /** The node whose message caused this line. */
+  readonly from?: NodeId | undefined;
+}

@@ -1,0 +1,117 @@
+/** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
+import type { Node } from '../../language/document.js';
+import { entriesOf, join, quoted, received, type Section } from '../../language/section.js';
+import { oneOf } from '../../language/suggest.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Groups } from '../../sim/declared-groups.js';
+import type { AllFields, ScenarioContext } from '../fields.js';
+import type { Family, NodeGroup } from '../scenario.js';
+import { modelHint } from './model-hint.js';
+
+export interface KnownModels {
+  readonly models: ReadonlyMap<string, AnyModel>;
+  readonly families: readonly Family[];
+}
+
+type NodeSection = Section<AllFields['node']>;
+
+const isPath = (name: string): boolean => name.startsWith('./') || name.startsWith('../');
+
+/** Returns the model of a node group. A program has a model too. `at` is the offset of the group's name. */
+export function readModel(
+  context: ScenarioContext,
+  { values, node }: NodeSection,
+  path: string,
+  { models, families }: KnownModels,
+  at: number,
+): AnyModel | undefined {
+  const [named, code] = [node('model'), node('code')];
+  if (named !== undefined && code !== undefined) {
+    const hint = 'a group runs either a model or a program';
+    context.report(code, join(path, 'code'), { expected: 'either model or code', received: 'both', hint });
+    return undefined;
+  }
+  if (code !== undefined) return programAt(context, code, join(path, 'code'), models);
+  if (named === undefined) {
+    const expected = 'the name of a model, such as consensus/raft';
+    context.reportAt(at, join(path, 'model'), { expected, received: 'nothing', hint: undefined });
+  }
+  const name = values.model;
+  if (name === undefined || named === undefined) return undefined;
+  const model = models.get(name);
+  if (model !== undefined && model.program === undefined) return model;
+  const names = [...models].flatMap(([each, { program }]) => (program === undefined ? each : []));
+  context.report(named, join(path, 'model'), {
+    expected: isPath(name) ? 'a file that exports a model' : `a model: ${oneOf(names)}`,
+    received: quoted(name),
+    hint: isPath(name) ? 'the path is relative to the scenario file' : modelHint(name, names, families),
+  });
+  return undefined;
+}
+
+function programAt(context: ScenarioContext, node: Node, path: string, models: KnownModels['models']) {
+  if (node.kind !== 'scalar') return undefined;
+  const model = models.get(node.text);
+  if (model?.program !== undefined) return model;
+  context.report(node, path, {
+    expected: 'a TypeScript or JavaScript file',
+    received: received(node),
+    hint: isPath(node.text)
+      ? 'the path is relative to the scenario file; the browser page cannot run programs'
+      : `start the path with ./ or ../, as in ./${node.text}`,
+  });
+  return undefined;
+}
+
+/** Reads the environment of a program. Returns `undefined` for a group that runs a model. */
+export function readEnv(
+  context: ScenarioContext,
+  { node }: NodeSection,
+  path: string,
+  groups: Groups,
+): NodeGroup['env'] {
+  const [env, calls] = [node('env'), node('calls')];
+  if (node('code') === undefined) {
+    const hint = 'only a group with code has environment variables; a model has params';
+    if (env) context.report(env, join(path, 'env'), { expected: 'no env', received: 'env', hint });
+    return undefined;
+  }
+  for (const { key, keyOffset } of calls?.kind === 'map' ? calls.entries : [])
+    if (groups.get(key)?.model?.program !== undefined)
+      context.reportAt(keyOffset, join(join(path, 'calls'), key), {
+        expected: 'a group that runs a model',
+        received: quoted(key),
+        hint: 'requests between programs have only the timeouts and retries in their own code',
+      });
+  const entries = env === undefined ? [] : entriesOf(context, env, join(path, 'env'), 'variables by name');
+  return Object.fromEntries(
+    entries.flatMap(({ key, value }) => {
+      if (value.kind === 'scalar') return [[key, value.text]];
+      const problem = {
+        expected: 'text or a number',
+        received: received(value),
+        hint: 'put the value in quotes',
+      };
+      context.report(value, join(join(path, 'env'), key), problem);
+      return [];
+    }),
+  );
+}
+
+export function checkDriver(
+  context: ScenarioContext,
+  { node }: Section<AllFields['client']>,
+  path: string,
+  { models }: KnownModels,
+): void {
+  const driver = node('driver');
+  if (driver === undefined) return;
+  programAt(context, driver, join(path, 'driver'), models);
+  const hint = 'a script sends its statements directly to a model';
+  if (node('script') !== undefined)
+    context.report(driver, join(path, 'driver'), {
+      expected: 'either driver or script',
+      received: 'both',
+      hint,
+    });
+}

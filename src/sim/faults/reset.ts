@@ -1,0 +1,68 @@
+/** Connection resets: the TCP connections of programs break while data is being sent. */
+import { drawFrom, mix } from '../../kernel/hash.js';
+import { byDefault, field } from '../../language/field.js';
+import { notation } from '../../language/quantity-format.js';
+import type { NodeId } from '../../model/message.js';
+import { generateShare } from './generate/links.js';
+import { generateTargets } from './generate/nodes.js';
+import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
+
+export interface Reset extends OnNodes {
+  readonly kind: 'reset';
+  /** Share of the writes, 0..1. */
+  readonly share: number;
+}
+
+export const reset = hitsNodes<Reset>({
+  name: 'reset',
+  about:
+    'Connections of programs are reset. A request or a response is lost, and both ends get the error `ECONNRESET`.',
+  example: 'reset: web, share: 10%',
+  hits: 'Nodes that run a program. The fault applies to their incoming and outgoing connections, including those to modelled stores.',
+  fields: () => ({
+    share: byDefault(
+      field({
+        is: 'ratio',
+        positive: true,
+        about: 'Share of the requests and responses that break their connection.',
+      }),
+      '100%',
+    ),
+  }),
+  read: ({ share }, nodes) =>
+    share === undefined ? undefined : { kind: 'reset', nodes, share: share as number },
+  print: ({ share }) => ({ share: share === 1 ? undefined : notation('ratio', share) }),
+  canHit: (node) => node.group.model?.program !== undefined,
+  hit(world, nodes, { share }) {
+    const { resets, resetSeed } = world.programs!;
+    const hit = new Set(ids(nodes));
+    let affected = 0;
+    // The choice depends only on the time and the nodes. Shrinking can then narrow the fault and keep its effect.
+    const breaks = (from: NodeId, to: NodeId) => {
+      const link = mix(resetSeed, from * 0x10000 + to);
+      const isBroken = (hit.has(from) || hit.has(to)) && drawFrom(link, world.kernel.now | 0) < share;
+      if (isBroken) affected++;
+      return isBroken;
+    };
+    resets.push(breaks);
+    return {
+      nodes: ids(nodes),
+      unit: 'connections reset',
+      affected: () => affected,
+      end: () => {
+        resets.splice(resets.indexOf(breaks), 1);
+      },
+    };
+  },
+  weight: 3,
+  canDraw: (_, { runsProgram }) => runsProgram,
+  draw: (choose, _, group, moment) => ({
+    kind: 'reset',
+    nodes: generateTargets(choose, group, moment, 0.5),
+    share: generateShare(choose, 0.05, 0.5),
+  }),
+  *shrink(action) {
+    if (action.share < 1) yield { ...action, share: 1 };
+  },
+  complexity: ({ share }) => (share === 1 ? 5 : 10),
+});

@@ -1,0 +1,173 @@
+/** The operating system of a node that runs a program. A restart creates a new one. */
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import type { Failure, NodeId, RequestSpec } from '../../model/message.js';
+import type {
+  Accept,
+  Address,
+  LogLine,
+  Machine,
+  Origin,
+  Outcome,
+  Socket,
+  SocketEvents,
+} from '../../model/program.js';
+import { fails } from '../world/lifecycle.js';
+import { type Node, ownSession } from '../world/node.js';
+import type { Usage } from '../world/program-hooks.js';
+import type { World } from '../world/world.js';
+import type { End, Owner, Sockets } from './sockets.js';
+
+/** A line of a node's log, with its place in the run. */
+export interface Logged extends LogLine {
+  readonly node: NodeId;
+  readonly at: Instant;
+  readonly origin: Origin | undefined;
+}
+
+/** The parts of a run that all machines share. */
+export interface Platform {
+  readonly world: World;
+  readonly sockets: Sockets;
+  readonly log: ((line: Logged) => void) | undefined;
+  /** The machine that ran last. */
+  active: NodeMachine | undefined;
+  /** Returns the nodes that a host name stands for. */
+  lookUp(host: string): readonly NodeId[] | undefined;
+  exited(node: Node): void;
+}
+
+export const hostName = ({ name }: Node): string => name.replace('/', '-').toLowerCase();
+
+const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
+const TIMERS_MAX = 16;
+/** Calls through a proxy end when the program's own HTTP client gives up. */
+const VIA_PROXY = { timeout: 300 * SECOND };
+
+export class NodeMachine implements Machine, Owner {
+  readonly host: string;
+  readonly isDriver: boolean;
+  readonly isLogging: boolean;
+  readonly open = new Set<End>();
+  origin: Origin | undefined;
+  accept: Accept | undefined;
+  isAlive = true;
+  /** Sessions without a call in progress. A session is not reused after an unknown outcome. */
+  private readonly sessions: { readonly session: number; sequence: number }[] = [];
+
+  constructor(
+    private readonly platform: Platform,
+    readonly node: Node,
+    readonly env: Machine['env'],
+    private readonly usage: Usage,
+  ) {
+    this.host = hostName(node);
+    this.isDriver = node.group.model === undefined;
+    this.isLogging = platform.log !== undefined;
+  }
+
+  wallClock(): Instant {
+    this.usage.readsWallClock = true;
+    return this.node.ctx.wallClock();
+  }
+
+  monotonicClock(): Duration {
+    return this.node.ctx.monotonicClock();
+  }
+
+  random(): number {
+    return this.node.ctx.random();
+  }
+
+  after(delay: Duration, run: () => void): void {
+    this.platform.world.later(this.node, delay, this.enter.bind(this, this.origin, run));
+  }
+
+  noteTimer(length: Duration): void {
+    if (this.usage.timers.size < TIMERS_MAX) this.usage.timers.add(length);
+  }
+
+  run(origin: Origin | undefined, event: () => void): void {
+    if (this.isAlive) this.platform.world.callback(this.node, this.enter.bind(this, origin, event));
+  }
+
+  enter(origin: Origin | undefined, event: () => void): void {
+    if (!this.isAlive) return;
+    this.origin = origin;
+    this.platform.active = this;
+    event();
+  }
+
+  resolve(host: string): Address | undefined {
+    const { world } = this.platform;
+    const nodes = LOCAL.includes(host) ? [this.node.id] : this.platform.lookUp(host);
+    if (nodes === undefined) return undefined;
+    const { name, model } = world.nodes[nodes[0]!]!.group;
+    this.usage.sendsTo.add(name);
+    if (model !== undefined && model.program === undefined)
+      return { kind: 'model', nodes, operations: model.operations && Object.keys(model.operations) };
+    const draw = nodes.length === 1 ? 0 : world.stream(`resolver/${this.node.name}`)();
+    return { kind: 'program', node: nodes[Math.floor(draw * nodes.length)]! };
+  }
+
+  connect(node: NodeId, events: SocketEvents): Socket {
+    return this.platform.sockets.connect(this, this.node.id, node, this.origin, events);
+  }
+
+  listen(accept: Accept): void {
+    this.accept = accept;
+  }
+
+  pipe(events: SocketEvents, accept: Accept): Socket {
+    return this.platform.sockets.pipe(this, this.node.id, this.origin, events, accept);
+  }
+
+  call(
+    to: Address & { kind: 'model' },
+    request: RequestSpec,
+    done: (outcome: Outcome, from?: NodeId) => void,
+  ): void {
+    const { node, origin } = this;
+    const { callers } = this.platform.world;
+    const policy = to.operations === undefined ? VIA_PROXY : undefined;
+    // The policy of a client applies to whole operations, and not again to the calls of its driver.
+    const edge = callers.edge(node, to.nodes, policy, this.isDriver);
+    const own = this.sessions.pop() ?? { session: ownSession(node.id, node.taken.sessions++), sequence: 0 };
+    own.sequence++;
+    const identity = { ...own, operationSeed: Math.abs(own.session) + own.sequence };
+    callers.call(edge, { to: to.nodes, request, policy }, identity, undefined, (response) => {
+      if (response.status !== 'unknown') this.sessions.push(own);
+      this.enter(origin, () => done(response, response.from));
+    });
+  }
+
+  imposedFailure({ peer }: Socket): Failure | undefined {
+    // The world has already applied the fault to a request from a model, which arrives through a pipe.
+    return peer === this.node.id ? undefined : fails(this.node)?.failure;
+  }
+
+  log(line: LogLine): void {
+    const { log, world } = this.platform;
+    log?.({ ...line, node: this.node.id, at: world.kernel.now, origin: this.origin });
+  }
+
+  exit(exception?: string): void {
+    if (!this.isAlive) return;
+    const { node, platform } = this;
+    if (exception !== undefined)
+      platform.world.violate(node, 'no-exception', `${node.name} threw ${exception}`);
+    this.shutDown();
+    platform.exited(node);
+  }
+
+  giveUp(what: string): void {
+    if (this.isAlive) this.platform.world.giveUp(`${this.node.group.name} ${what}`);
+    this.isAlive = false;
+  }
+
+  /** Closes all connections, as the operating system does when a process dies. */
+  shutDown(): void {
+    this.isAlive = false;
+    this.accept = undefined;
+    for (const end of this.open) end.close();
+  }
+}

@@ -1,0 +1,183 @@
+/**
+ * Runs the programs of a world: nodes with `code`, and clients with a `driver`.
+ *
+ * A driver takes the place of the network for its client. The call engine chooses the node, and applies timeouts and
+ * retries as usual. The driver then performs each attempt with its own requests.
+ */
+import { put } from '../../kernel/collect.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Machine, Program, RunningProgram } from '../../model/program.js';
+import { CANCEL } from '../calls/request.js';
+import { exitIn } from '../world/exit.js';
+import type { Node } from '../world/node.js';
+import type { ProgramHooks, Usage } from '../world/program-hooks.js';
+import type { World } from '../world/world.js';
+import { hostName, type Logged, NodeMachine, type Platform } from './machine.js';
+import { Sockets } from './sockets.js';
+
+/** A program with the environment variables of its group. */
+export interface Deployment {
+  readonly program: Program;
+  readonly env: Machine['env'];
+}
+
+/** The time after which a supervisor restarts a program that has exited. */
+const RESTART_DELAY = SECOND;
+/** The number of events that must finish within the time limit of `Program.watch`. */
+const EVENTS_PER_WATCH = 2000;
+
+interface Started {
+  readonly machine: NodeMachine;
+  readonly running: RunningProgram;
+}
+
+export class Programs implements ProgramHooks, Platform {
+  readonly sockets: Sockets;
+  readonly usage = new Map<string, Usage>();
+  active: NodeMachine | undefined;
+  isHung = false;
+  private seed: number | undefined;
+  private readonly started = new Map<NodeId, Started>();
+  private readonly hosts = new Map<string, readonly NodeId[]>();
+  private readonly exit: ReturnType<typeof exitIn>;
+
+  /** @param deployments the programs by the name of their node or client group */
+  constructor(
+    readonly world: World,
+    private readonly deployments: ReadonlyMap<string, Deployment>,
+    readonly log: ((line: Logged) => void) | undefined,
+  ) {
+    this.sockets = new Sockets(world, (node) => this.started.get(node)?.machine);
+    this.exit = exitIn(world);
+    world.programs = world.network.losses = world.callers.drivers = this;
+  }
+
+  get resetSeed(): number {
+    this.seed ??= Math.floor(this.world.stream('resets')() * 0x7fffffff);
+    return this.seed;
+  }
+
+  get resets(): Sockets['resets'] {
+    return this.sockets.resets;
+  }
+
+  /** Completes the model of a program with the handlers that run it in this world. */
+  hosting(model: AnyModel): AnyModel {
+    if (model.program === undefined) return model;
+    const { nodes, callers } = this.world;
+    const request = (_: unknown, received: Request, { self }: { readonly self: NodeId }) => {
+      const node = nodes[self]!;
+      this.perform(this.started.get(self)!, received, node, (outcome) =>
+        callers.respond(
+          node,
+          received,
+          outcome.status,
+          outcome.value,
+          outcome.error,
+          undefined,
+          undefined,
+          outcome,
+        ),
+      );
+    };
+    return { ...model, init: (_, { self }) => void this.start(nodes[self]!), on: { request } };
+  }
+
+  private start(node: Node): Started {
+    const { name } = node.group;
+    const { program, env } = this.deployments.get(name)!;
+    const usage =
+      this.usage.get(name) ??
+      put(this.usage, name, { readsWallClock: false, timers: new Set(), sendsTo: new Set() });
+    const machine = new NodeMachine(this, node, env, usage);
+    if (node.incarnation > 0) machine.log({ text: 'restarts', level: 'lifecycle' });
+    return put(this.started, node.id, { machine, running: program.start(machine) });
+  }
+
+  private perform(
+    started: Started,
+    request: Request,
+    at: Node,
+    respond: Parameters<RunningProgram['request']>[2],
+  ) {
+    const origin = { session: request.session, key: request.key ?? null, at: this.world.kernel.now };
+    started.machine.enter(origin, () => started.running.request(request, hostName(at), respond));
+  }
+
+  drives(from: NodeId, to: NodeId, message: Message): boolean {
+    const { nodes, callers } = this.world;
+    const node = nodes[from]!;
+    if (node.group.model !== undefined || !this.deployments.has(node.group.name)) return false;
+    if (message.kind === CANCEL) return true;
+    const { id } = message as Request;
+    // The driver's own calls to models have other edges, and use the network.
+    if (callers.calls.attemptOf(from, id)?.operation.edge.callee !== nodes[to]!.group.members) return false;
+    // The call engine is in the middle of sending, so the driver runs in an event of its own.
+    this.world.later(node, 0, () =>
+      this.perform(this.started.get(from) ?? this.start(node), message as Request, nodes[to]!, (outcome) => {
+        const reply: Reply = { kind: 'reply', id, ...outcome };
+        this.world.later(node, 0, () => callers.calls.reply(from, { ...reply, from: to } as Reply));
+      }),
+    );
+    return true;
+  }
+
+  lookUp(host: string): readonly NodeId[] | undefined {
+    if (this.hosts.size === 0)
+      for (const node of this.world.nodes) {
+        const { name, members, model } = node.group;
+        if (model === undefined) continue;
+        // The list is a copy, so that calls to it do not share the state of a client's own calls.
+        if (node.id === members[0]) this.hosts.set(name.toLowerCase(), [...members]);
+        if (!this.hosts.has(hostName(node))) this.hosts.set(hostName(node), [node.id]);
+      }
+    return this.hosts.get(host);
+  }
+
+  exited(node: Node): void {
+    if (node.group.model === undefined) this.started.delete(node.id);
+    else this.exit(node.id, RESTART_DELAY);
+  }
+
+  crashed({ id }: Node): void {
+    const machine = this.started.get(id)?.machine;
+    if (machine === undefined) return;
+    if (machine.isAlive) machine.origin = undefined;
+    machine.log({ text: 'crashes', level: 'lifecycle' });
+    machine.shutDown();
+    this.started.delete(id);
+  }
+
+  receive(message: Message): boolean {
+    return this.sockets.receive(message);
+  }
+
+  lost(to: NodeId, message: Message): void {
+    this.sockets.lost(to, message);
+  }
+
+  run(until: Instant, eventsMax: number): ReturnType<ProgramHooks['run']> {
+    const { kernel } = this.world;
+    const { program } = this.deployments.values().next().value!;
+    const last = kernel.events + eventsMax;
+    for (;;) {
+      const ended = program.watch(() => kernel.run(until, Math.min(EVENTS_PER_WATCH, last - kernel.events)));
+      if (ended === undefined) return this.hung();
+      if (ended !== 'event limit' || kernel.events >= last) return ended;
+    }
+  }
+
+  private hung(): 'stopped' {
+    const { world, active } = this;
+    const key =
+      active?.origin === undefined ? '' : ` for an operation on key ${JSON.stringify(active.origin.key)}`;
+    this.isHung = true;
+    world.stations.markInconsistent();
+    world.giveUp(
+      `${active?.node.group.name} is in an endless loop${key}: its code did not return, and was aborted`,
+    );
+    return 'stopped';
+  }
+}

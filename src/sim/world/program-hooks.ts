@@ -1,0 +1,32 @@
+/** What the world needs from `sim/programs`. Only a scenario with programs has an implementation. */
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Message, NodeId } from '../../model/message.js';
+import type { Node } from './node.js';
+
+/** What the nodes of a group did. Hunts use it to choose faults. */
+export interface Usage {
+  readsWallClock: boolean;
+  readonly timers: Set<Duration>;
+  readonly sendsTo: Set<string>;
+}
+
+export interface ProgramHooks {
+  /** Runs the kernel, and aborts it if a program does not return. */
+  run(until: Instant, eventsMax: number): ReturnType<Kernel['run']>;
+  /** Handles a message if it belongs to a TCP connection. This also happens while the receiver is paused or down. */
+  receive(message: Message): boolean;
+  /** The network has lost a message. */
+  lost(to: NodeId, message: Message): void;
+  /** Passes a message of the call engine to the sender's driver. Returns false if it must go over the network. */
+  drives(from: NodeId, to: NodeId, message: Message): boolean;
+  crashed(node: Node): void;
+  /** Whether the run was aborted because a program did not return. */
+  readonly isHung: boolean;
+  /** What the programs of each group have done so far. */
+  readonly usage: ReadonlyMap<string, Usage>;
+  /** The active `reset` faults. Each returns whether it breaks the connection on which data is being sent. */
+  readonly resets: ((from: NodeId, to: NodeId) => boolean)[];
+  /** A random integer that all `reset` faults of the run share. */
+  readonly resetSeed: number;
+}
