@@ -58,10 +58,13 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
   };
 }
 
-const totalText = (result: HuntResult): string =>
-  result.verdict === 'pass'
-    ? `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}.`
-    : `${capital(totalsText(result))}.`;
+function totalText(result: HuntResult): string {
+  if (result.verdict === 'pass')
+    return `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}.`;
+  const [first] = result.inconclusive;
+  const isAll = first !== undefined && result.inconclusive.length === result.seeds.done;
+  return isAll ? `No run could be checked: ${stopped(first.why)}` : `${capital(totalsText(result))}.`;
+}
 
 function failureText(first: FailureGroup, { failures, seeds }: HuntResult): string {
   const more = failures.length - 1;

@@ -25,8 +25,11 @@ export interface RunRecord extends Observed {
   readonly endedAt: Instant;
   /** The reason why the run was stopped early, or `undefined` if it ran to the end. */
   readonly stopped: string | undefined;
-  /** Set if the run was stopped because a program did not return. Finding that out takes seconds of real time. */
-  readonly isHung?: true;
+  /**
+   * Set if a program stopped the run, which then supports no verdict. The program has either used something that is not
+   * simulated, or has not returned. Detecting the latter takes seconds of real time.
+   */
+  readonly aborted?: 'unsimulated' | 'hung';
   /** The history of each client group. Groups that record no history have an empty list of operations. */
   readonly clients: readonly ClientRecord[];
   /** Metrics of the groups without a history. */

@@ -109,18 +109,26 @@ export function createAggregate(
   const result = (): Result => {
     invariant(runs.length > 0, 'a result has at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
+    const isAborted = runs.some(({ aborted }) => aborted !== undefined);
     const pooled = scenario.expect.map((expectation, i) => {
-      return behindBacklog(
-        expectation,
-        poolExpectation(expectation, evaluationsOf(i), all),
-        steadiness.steadiness,
-        scenario,
-      );
+      const own = poolExpectation(expectation, evaluationsOf(i), all);
+      // The metrics of an aborted run are incomplete, but a violation in another run still counts.
+      if (isAborted && (isMetric(withoutWindow(expectation)) || own.result.verdict !== 'fail'))
+        return {
+          result: { ...own.result, verdict: 'inconclusive', observed: 'not checked' } as const,
+          reason: undefined,
+        };
+      return behindBacklog(expectation, own, steadiness.steadiness, scenario);
     });
-    const { verdict, reasons } = outcomeOf(scenario, pooled, runs, lost, [
-      ...backlogReasons(steadiness.steadiness, scenario),
-      ...neverSucceeded(scenario, pooled, merged),
-    ]);
+    const { verdict, reasons } = outcomeOf(
+      scenario,
+      pooled,
+      runs,
+      lost,
+      isAborted
+        ? []
+        : [...backlogReasons(steadiness.steadiness, scenario), ...neverSucceeded(scenario, pooled, merged)],
+    );
     const rows = rowsOf(estimate(statistics, runs, all), runs);
     const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
       const perRun = runs.map(({ evaluations }) => evaluations[i]!);
@@ -212,7 +220,7 @@ export function createAggregate(
         evaluations,
         informational,
       };
-      runs.push({ ...facts, statistics: own, counts, endedAt: run.endedAt });
+      runs.push({ ...facts, aborted: run.aborted, statistics: own, counts, endedAt: run.endedAt });
     },
     throughput: () => throughputOverTime(scenario, merged),
     datasets: (wanted) =>

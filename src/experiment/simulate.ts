@@ -164,7 +164,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       events: kernel.events,
       endedAt: kernel.now,
       stopped: world.stopped,
-      ...(world.programs?.isHung && { isHung: true }),
+      ...(world.programs?.aborted && { aborted: world.programs.aborted }),
       clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
       unrecorded: live.clients,
       faults: faults.records(kernel.now),

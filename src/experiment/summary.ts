@@ -30,6 +30,7 @@ export interface RunSummary
     | 'measures'
     | 'violations'
     | 'prepared'
+    | 'aborted'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -67,6 +68,7 @@ export function summarise(
   }
   return {
     ...facts,
+    ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
     metrics,
     outages,

@@ -7,7 +7,7 @@
 
 import { formatInstant } from '../../analysis/format.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
-import { type FaultRecord, isIdle, type ViolationRecord } from '../../analysis/run-record.js';
+import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -25,6 +25,7 @@ export interface Reason {
 export interface RunFacts {
   readonly seed: string;
   readonly stopped: string | undefined;
+  readonly aborted?: RunRecord['aborted'];
   readonly faults: readonly FaultRecord[];
   readonly violations: readonly ViolationRecord[];
 }
@@ -48,12 +49,19 @@ export function outcomeOf(
   const reasons = [
     // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
+    ...causes(
+      'a run could not be finished',
+      runs.filter(({ aborted }) => aborted !== undefined),
+    ),
     ...pooled.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,
-    ...idleFaults(runs),
+    ...idleFaults(runs.filter(({ aborted }) => aborted === undefined)),
     ...coldStart(warmUpBy),
-    ...causes('stopped before the end', runs),
+    ...causes(
+      'stopped before the end',
+      runs.filter(({ aborted }) => aborted === undefined),
+    ),
     ...causes(
       'lost',
       lost.map(({ seed, why }) => ({ seed, stopped: why })),

@@ -115,7 +115,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
     failures: distinct(failures),
     expectations,
     unknown,
-    ...(record.isHung && { isHung: true }),
+    ...(record.aborted === 'hung' && { isHung: true }),
     conditions,
     faults: mapped(faults, ({ kind, affected }, i) => ({
       kind,

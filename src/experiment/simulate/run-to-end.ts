@@ -5,7 +5,7 @@
 
 import type { StationRecorders } from '../../analysis/metrics/station/recorder.js';
 import type { ContentsRecord } from '../../analysis/run-record.js';
-import { END_OF_TIME, type Instant } from '../../kernel/time.js';
+import { END_OF_TIME, type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Clients } from '../../sim/workload/clients.js';
 import { createCheckpoints } from '../../sim/world/contents.js';
@@ -22,6 +22,8 @@ const CHECKPOINTS_MIN = 10;
 /** With a clock listener, a run advances in this many steps. It reports after a step if enough events have passed. */
 const LISTENED_STEPS = 2000;
 const EVENTS_PER_REPORT = 10_000;
+/** With programs, each step starts a thread that watches for endless loops. */
+const STEP_WITH_PROGRAMS = 10 * SECOND;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
@@ -90,7 +92,8 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
   let arrived = false;
   let over = false;
   const listener = clockListener();
-  const step = listener === undefined ? Infinity : Math.ceil(duration / LISTENED_STEPS);
+  const stepMin = world.programs === undefined ? 0 : STEP_WITH_PROGRAMS;
+  const step = listener === undefined ? Infinity : Math.max(stepMin, Math.ceil(duration / LISTENED_STEPS));
   let nextReport = EVENTS_PER_REPORT;
   return {
     runTo(until) {

@@ -43,6 +43,10 @@ const OPTIONS: BuildOptions = {
   external: ['*.node'],
 };
 
+/** `keepNames` also names each arrow function whenever it is created, which would take 5 % of a run. */
+const RENAMING = 'var __name = (target, value) => ';
+const RENAMING_CLASSES = `${RENAMING}!target.prototype || target.name === value ? target : `;
+
 const bundles = new Map<
   string,
   { readonly bundle: Bundle; readonly inputs: readonly string[]; readonly stamp: string }
@@ -83,7 +87,7 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const missing = external.map(({ path }) => path).filter((path) => !path.endsWith('.node'));
     const inputs = Object.keys(metafile!.inputs).filter((path) => !/^<|^data:|node_modules/.test(path));
     return {
-      bundle: { code: text('.js'), map: text('.map'), entry, missing },
+      bundle: { code: text('.js').replace(RENAMING, RENAMING_CLASSES), map: text('.map'), entry, missing },
       inputs: inputs.map((path) => resolve(root, path)),
     };
   } catch (error) {

@@ -8,7 +8,7 @@ import type { Program } from '../../model/program.js';
 import type { ModuleFile } from '../../scenario/source.js';
 import { type Bundle, bundleOf } from './bundle.js';
 import { Process } from './process.js';
-import { watch } from './realm.js';
+import { createWatch } from './realm.js';
 import { PROGRAM_FILE, Stacks } from './stacks.js';
 
 /** Returns the model, or an error message. */
@@ -40,7 +40,7 @@ const programOf = cached((bundle: Bundle): Program => {
   return {
     build: `bundle ${hash} on Node ${process.versions.node}`,
     start: (machine) => new Process(machine, code),
-    watch,
+    watch: createWatch(),
   };
 });
 

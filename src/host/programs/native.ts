@@ -10,9 +10,20 @@ import querystring from 'node:querystring';
 import url from 'node:url';
 import util from 'node:util';
 import { cached } from '../../kernel/cached.js';
+import { put } from '../../kernel/collect.js';
 import { pow } from '../../kernel/math/pow.js';
 
+const URLS_MAX = 10_000;
+const urls = new Map<string, Readonly<URL>>();
+
+/** Parses a URL, and remembers the result. Programs request the same URLs in every run. */
+export function parsedUrl(text: string): Readonly<URL> {
+  if (urls.size === URLS_MAX) urls.clear();
+  return urls.get(text) ?? put(urls, text, new URL(text));
+}
+
 export const native = {
+  parsedUrl,
   ...{ assert, path: posix, querystring, url, util, createHash, createHmac },
   ...{ URL, URLSearchParams, TextDecoder, Buffer, atob, btoa, pow },
   /** Describes the exports of one of Node's modules as JSON. A function is `null`. */

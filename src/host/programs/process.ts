@@ -38,7 +38,10 @@ export class Process implements RunningProgram, Host {
   readonly client: HttpClient;
   readonly server: HttpServer;
   private readonly timers: Timers;
-  private readonly operations = new Map<number, { readonly f: string; respond(outcome: Outcome): void }>();
+  private readonly operations = new Map<
+    number,
+    { readonly request: Request; respond(outcome: Outcome): void }
+  >();
   private readonly realm: Realm;
   private accept: Accept | undefined;
   private calls = 0;
@@ -76,30 +79,23 @@ export class Process implements RunningProgram, Host {
       return;
     }
     const { id, f, key = null, value = null, session, sequence } = request;
-    const call = JSON.stringify({
-      key,
-      value,
-      url: `http://${host}`,
-      id: `${session}-${sequence}`,
-      client: this.hostname,
-    });
-    this.operations.set(id, {
-      f: `${f}(key ${JSON.stringify(key)}${value === null ? '' : `, ${JSON.stringify(value)}`})`,
-      respond,
-    });
-    if (this.machine.isLogging)
-      this.machine.log({ text: `starts ${this.operations.get(id)!.f}`, level: 'normal' });
+    const call = JSON.stringify([key, value, `http://${host}`, `${session}-${sequence}`]);
+    this.operations.set(id, { request, respond });
+    if (this.machine.isLogging) this.machine.log({ text: `starts ${callText(request)}`, level: 'normal' });
     this.turn((guest) => guest.drive(id, f, call));
   }
 
   // ---- Host
 
   performed(id: number, status: Outcome['status'], result: string): void {
-    const { f, respond } = this.operations.get(id)!;
+    const { request, respond } = this.operations.get(id)!;
     this.operations.delete(id);
     if (!this.isAlive) return;
     if (this.machine.isLogging)
-      this.machine.log({ text: `ends ${f}: ${OUTCOMES[status]} ${clipped(result)}`, level: 'normal' });
+      this.machine.log({
+        text: `ends ${callText(request)}: ${OUTCOMES[status]} ${clipped(result)}`,
+        level: 'normal',
+      });
     respond(
       status === 'ok'
         ? { status, value: JSON.parse(result) as Json }
@@ -188,6 +184,9 @@ export class Process implements RunningProgram, Host {
 }
 
 const OUTCOMES = { ok: 'returns', no: 'declined:', fail: 'failed:', unknown: 'outcome unknown:' };
+
+const callText = ({ f, key = null, value = null }: Request): string =>
+  `${f}(key ${JSON.stringify(key)}${value === null ? '' : `, ${JSON.stringify(value)}`})`;
 
 const LOG_MAX = 2000;
 

@@ -7,6 +7,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
 import vm from 'node:vm';
+import type { Program } from '../../model/program.js';
 import { inPackage } from '../files/version.js';
 import type { Guest, Host } from './runtime/host.js';
 
@@ -88,23 +89,30 @@ function unhandledRejections(): readonly Rejection[] {
   return rejections;
 }
 
-/** The real time that a few thousand events may take. They normally take less than a hundredth of it. */
-const TIME_LIMIT_MS = 10_000;
+/** The real time that a few hundred events may take. They normally take a thousandth of it. */
+const TIME_LIMIT_MS = { usual: 10_000, afterAbort: 1000 };
 
 const WORK = new vm.Script('work()');
 let watching: vm.Context | undefined;
 
-/** Calls `work`, and aborts it after the time limit. Each call starts a thread, so it is too slow for single events. */
-export function watch<T>(work: () => T): T | undefined {
-  watching ??= vm.createContext();
-  watching.work = work;
-  try {
-    return WORK.runInContext(watching, { ...QUIET, timeout: TIME_LIMIT_MS });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    if (process.emit === intercept) process.emit = emit;
-    return undefined;
-  } finally {
-    watching.work = undefined;
-  }
+/**
+ * Returns a function that calls `work`, and aborts it after the time limit. Each call starts a thread, so it is too slow
+ * for single events. A program that has been aborted once gets less time, because a command may run it several times.
+ */
+export function createWatch(): Program['watch'] {
+  let timeout = TIME_LIMIT_MS.usual;
+  return (work) => {
+    watching ??= vm.createContext();
+    watching.work = work;
+    try {
+      return WORK.runInContext(watching, { ...QUIET, timeout });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+      if (process.emit === intercept) process.emit = emit;
+      timeout = TIME_LIMIT_MS.afterAbort;
+      return undefined;
+    } finally {
+      watching.work = undefined;
+    }
+  };
 }

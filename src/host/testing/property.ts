@@ -127,10 +127,13 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   const unknown: CaseOutcome[] = [];
   let found: { failure: Failure; drawn: Shrunk['drawn'] } | undefined;
   let isSame = (_: Scenario) => true;
+  /** Set after an endless loop. Each further case would take seconds. */
+  let isHung = false;
   let tried = 0;
   let operations = 0;
 
   const evaluateFirst = (drawn: Case): void => {
+    if (isHung) return;
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     operations += outcome.operations;
@@ -141,6 +144,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       throw new Error(failure.signature);
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
+    isHung = outcome.isHung === true;
     // Until every expectation has checked at least one operation, rerun the case to find out which ones have.
     if (untested.size === 0) return;
     const run = runScenario(drawn);

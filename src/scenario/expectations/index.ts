@@ -1,6 +1,6 @@
 /** Parses, resolves and evaluates expectations, which are the conditions that a run must satisfy. */
 
-import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
@@ -167,6 +167,8 @@ function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'
 
 /** Evaluates one expectation in one run. */
 export function evaluate(expectation: Expectation, evidence: Evidence): Evaluation {
+  const { aborted, stopped } = evidence.record;
+  if (aborted !== undefined) return evaluation('inconclusive', 'not checked', 0, { reason: stopped });
   if (expectation.kind === 'bound') return evaluateBound(expectation, evidence.metrics);
   if (expectation.kind === 'measured')
     return evaluateMeasured(expectation, metricsIn(expectation, evidence.record.measures));

@@ -28,7 +28,10 @@ export interface Evidence {
     readonly clients: readonly ClientGroup[];
   } & HistoryEvidence['scenario'] &
     RecoveryEvidence['scenario'];
-  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults'> &
+  readonly record: Pick<
+    RunRecord,
+    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults'
+  > &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
     ConvergenceEvidence['record'] &

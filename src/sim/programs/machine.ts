@@ -13,7 +13,7 @@ import type {
 } from '../../model/program.js';
 import { fails } from '../world/lifecycle.js';
 import { type Node, ownSession } from '../world/node.js';
-import type { Usage } from '../world/program-hooks.js';
+import type { ProgramHooks, Usage } from '../world/program-hooks.js';
 import type { World } from '../world/world.js';
 import type { End, Owner, Sockets } from './sockets.js';
 
@@ -31,6 +31,7 @@ export interface Platform {
   readonly log: ((line: Logged) => void) | undefined;
   /** The machine that ran last. */
   active: NodeMachine | undefined;
+  aborted: ProgramHooks['aborted'];
   /** Returns the nodes that a host name stands for. */
   lookUp(host: string): readonly NodeId[] | undefined;
   exited(node: Node): void;
@@ -160,8 +161,10 @@ export class NodeMachine implements Machine, Owner {
   }
 
   giveUp(what: string): void {
-    if (this.isAlive) this.platform.world.giveUp(`${this.node.group.name} ${what}`);
+    if (!this.isAlive) return;
     this.isAlive = false;
+    this.platform.aborted = 'unsimulated';
+    this.platform.world.giveUp(`${this.node.group.name} ${what}`);
   }
 
   /** Closes all connections, as the operating system does when a process dies. */

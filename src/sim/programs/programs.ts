@@ -26,7 +26,7 @@ export interface Deployment {
 /** The time after which a supervisor restarts a program that has exited. */
 const RESTART_DELAY = SECOND;
 /** The number of events that must finish within the time limit of `Program.watch`. */
-const EVENTS_PER_WATCH = 2000;
+const EVENTS_PER_WATCH = 500;
 
 interface Started {
   readonly machine: NodeMachine;
@@ -37,7 +37,7 @@ export class Programs implements ProgramHooks, Platform {
   readonly sockets: Sockets;
   readonly usage = new Map<string, Usage>();
   active: NodeMachine | undefined;
-  isHung = false;
+  aborted: ProgramHooks['aborted'];
   private seed: number | undefined;
   private readonly started = new Map<NodeId, Started>();
   private readonly hosts = new Map<string, readonly NodeId[]>();
@@ -173,11 +173,9 @@ export class Programs implements ProgramHooks, Platform {
     const { world, active } = this;
     const key =
       active?.origin === undefined ? '' : ` for an operation on key ${JSON.stringify(active.origin.key)}`;
-    this.isHung = true;
+    this.aborted = 'hung';
     world.stations.markInconsistent();
-    world.giveUp(
-      `${active?.node.group.name} is in an endless loop${key}: its code did not return, and was aborted`,
-    );
+    world.giveUp(`${active?.node.group.name} is in an endless loop${key}, or computes for seconds`);
     return 'stopped';
   }
 }

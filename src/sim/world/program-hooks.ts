@@ -1,4 +1,5 @@
 /** What the world needs from `sim/programs`. Only a scenario with programs has an implementation. */
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
@@ -21,8 +22,7 @@ export interface ProgramHooks {
   /** Passes a message of the call engine to the sender's driver. Returns false if it must go over the network. */
   drives(from: NodeId, to: NodeId, message: Message): boolean;
   crashed(node: Node): void;
-  /** Whether the run was aborted because a program did not return. */
-  readonly isHung: boolean;
+  readonly aborted: RunRecord['aborted'];
   /** What the programs of each group have done so far. */
   readonly usage: ReadonlyMap<string, Usage>;
   /** The active `reset` faults. Each returns whether it breaks the connection on which data is being sent. */

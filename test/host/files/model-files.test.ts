@@ -13,7 +13,7 @@ async function problemWith(name: string, text: string): Promise<readonly string[
   const path = join(folder, name);
   writeFileSync(path, text);
   const own = [{ path: `./${name}`, url: pathToFileURL(path).href }];
-  return (await loadModels({ own, plugins: [] })).problems;
+  return (await loadModels({ own, plugins: [], programs: [] })).problems;
 }
 
 const MODEL = `export const own = { name: 'own', params: {}, init: () => ({}), on: {} };\n`;

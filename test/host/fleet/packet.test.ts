@@ -13,7 +13,7 @@ import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const options: RunOptions = { queue: 'fast', shuffleTies: false };
 const scenario = scenarioOf('queueing/hockey-stick.yaml', { duration: '10s', warmUp: '1s' });
-const modules = { own: [], plugins: [], texts: {} };
+const modules = { own: [], plugins: [], programs: [], texts: {} };
 
 test('outcomes survive serialisation, including Maps, typed arrays and infinities', () => {
   const outcomes = ['1', '2'].map((seed) => runJob({ scenario, models }, seed, options));
@@ -52,11 +52,16 @@ test('modules outside of their folder are refused', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-modules-'));
   const path = join(folder, 'a.js');
   writeFileSync(path, 'export const a = 1;');
-  const packed = await packModules({ own: [{ path: './a.js', url: pathToFileURL(path).href }], plugins: [] });
+  const packed = await packModules({
+    own: [{ path: './a.js', url: pathToFileURL(path).href }],
+    plugins: [],
+    programs: [],
+  });
   rmSync(folder, { recursive: true });
   expect(packed).toEqual({
     own: [{ path: './a.js', file: 'a.js' }],
     plugins: [],
+    programs: [],
     texts: { 'a.js': 'export const a = 1;' },
   });
   const there = createModuleFolder();

@@ -27,7 +27,8 @@ const two = node('db', 2);
 
 const RESPOND = { kind: 'respond', nodes: one, status: 503, headers: [], close: false, service: undefined };
 
-const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'> | 'respond', FaultAction>> = {
+/** `reset` hits only programs, so it is tested with them. */
+const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own' | 'reset'> | 'respond', FaultAction>> = {
   partition: { kind: 'partition', shape: { kind: 'isolate', of: one } },
   hold: { kind: 'hold', shape: { kind: 'isolate', of: one } },
   'hold-next': { kind: 'hold-next', nodes: one },

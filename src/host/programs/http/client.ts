@@ -2,6 +2,7 @@
 import { SECOND } from '../../../kernel/time.js';
 import type { NodeId } from '../../../model/message.js';
 import type { Socket, SocketEvents } from '../../../model/program.js';
+import { parsedUrl } from '../native.js';
 import type { HostClient } from '../runtime/host.js';
 import { serveModel } from './models.js';
 import type { ProcessPort } from './port.js';
@@ -42,7 +43,7 @@ export class HttpClient implements HostClient {
     content: string | Uint8Array | undefined,
   ): boolean {
     const { machine, isAlive } = this.process;
-    const url = new URL(href);
+    const url = parsedUrl(href);
     const address = machine.resolve(url.hostname);
     if (address === undefined || !isAlive) return address !== undefined;
     const headers = ['host', url.host];

@@ -1,5 +1,5 @@
 /**
- * The HTTP interface between programs and models, in both directions. `docs/reference/programs.md` specifies it.
+ * The HTTP interface between programs and models, in both directions. `docs/how-to/run-real-code.md` specifies it.
  *
  * `GET /KEY` is the operation `read`, `PUT /KEY` is `write`, and `POST /KEY?op=NAME` is any other. A proxy between two
  * programs carries the whole HTTP request in `meta`, and the whole response as its value.

@@ -19,6 +19,14 @@ interface Pending {
   readonly head: Head;
 }
 
+let lastDate = { second: NaN, text: '' };
+
+function dateOf(ms: number): string {
+  const second = Math.floor(ms / 1000);
+  if (second !== lastDate.second) lastDate = { second, text: new Date(ms).toUTCString() };
+  return lastDate.text;
+}
+
 export class HttpServer implements HostServer {
   private readonly pending = new Map<number, Pending>();
   private next = 0;
@@ -73,9 +81,7 @@ export class HttpServer implements HostServer {
     const { socket, head } = pending;
     const body = bytesOf(content);
     const hasBody = head.method !== 'HEAD' && status !== 204 && status !== 304;
-    const headers = headerOf(given, 'date')
-      ? given
-      : [...given, 'date', new Date(process.now()).toUTCString()];
+    const headers = headerOf(given, 'date') ? given : [...given, 'date', dateOf(process.now())];
     if (process.machine.isLogging)
       process.machine.log({
         text: `responds ${status}${shown(body)} to ${head.method} ${head.target}`,

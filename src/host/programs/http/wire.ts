@@ -31,30 +31,64 @@ export interface Parser {
 // The default, `ascii`, would clear the highest bit of each byte in a header.
 (HTTPParser as { encoding: string }).encoding = 'latin1';
 
-export function parserOf(type: 'REQUEST' | 'RESPONSE', receiver: Receiver, hasNoBody = false): Parser {
+type Kind = 'REQUEST' | 'RESPONSE';
+
+const HEADS_MAX = 10_000;
+/** The heads of whole messages that have been parsed. Most messages repeat one, and a look-up is much faster. */
+const heads = new Map<string, { readonly head: Head; readonly length: number }>();
+
+export function parserOf(type: Kind, receiver: Receiver, hasNoBody = false): Parser {
+  let parser: InstanceType<typeof HTTPParser> | undefined;
+  let head: Head | undefined;
+  return {
+    read(bytes) {
+      const isFirst = parser === undefined && !hasNoBody;
+      const text = isFirst ? bytes.slice(0, bytes.indexOf('\r\n\r\n') + 4) : '';
+      const known = isFirst ? heads.get(text) : undefined;
+      if (known?.length === bytes.length) {
+        receiver.head(known.head);
+        receiver.body(bytes.slice(text.length));
+        receiver.complete();
+        return true;
+      }
+      parser ??= httpParser(type, receiver, hasNoBody, (parsed) => {
+        head = parsed;
+      });
+      if (typeof parser.execute(Buffer.from(bytes, 'latin1')) !== 'number') return false;
+      const length =
+        head && (headerOf(head.headers, 'content-length') ?? (head.method === 'GET' ? 0 : undefined));
+      if (heads.size === HEADS_MAX) heads.clear();
+      if (isFirst && length !== undefined)
+        heads.set(text, { head: head!, length: text.length + Number(length) });
+      return true;
+    },
+    finish: () => void parser?.finish(),
+  };
+}
+
+function httpParser(type: Kind, receiver: Receiver, hasNoBody: boolean, onHead: (head: Head) => void) {
   const parser = new HTTPParser(type);
   parser[HTTPParser.kOnHeadersComplete] = ({ method, url, statusCode, statusMessage, headers }) => {
     for (let i = 0; i < headers.length; i += 2) headers[i] = headers[i]!.toLowerCase();
-    receiver.head({
+    const head = {
       method: methods[method]!,
       target: url,
       status: statusCode,
       statusText: statusMessage,
       headers,
-    });
+    };
+    onHead(head);
+    receiver.head(head);
     return hasNoBody ? 1 : 0;
   };
   parser[HTTPParser.kOnBody] = (chunk) => receiver.body(chunk.toString('latin1'));
   parser[HTTPParser.kOnMessageComplete] = () => receiver.complete();
-  return {
-    read: (bytes) => typeof parser.execute(Buffer.from(bytes, 'latin1')) === 'number',
-    finish: () => void parser.finish(),
-  };
+  return parser;
 }
 
 /** A parser that passes on whole messages. */
 export function messageParser(
-  type: 'REQUEST' | 'RESPONSE',
+  type: Kind,
   receive: (head: Head, body: string) => void,
   hasNoBody = false,
 ): Parser {

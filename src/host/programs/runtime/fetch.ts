@@ -41,7 +41,7 @@ const failed = (cause: unknown): TypeError => new TypeError('fetch failed', { ca
 
 export async function fetch(input: unknown, init?: RequestInit): Promise<Response> {
   countCall();
-  if (init && 'dispatcher' in init && init.dispatcher) unsupported('the option dispatcher of fetch');
+  if (init?.dispatcher) unsupported('the option dispatcher of fetch');
   const request = new Request(input, init);
   const { method, url, headers, redirect } = request;
   const source = take(request);
@@ -114,7 +114,13 @@ export function fetchResponse(
 ): void {
   const exchange = isComplete ? forget(id)! : exchanges.get(id)!;
   const { method, url, signal, redirected } = exchange.outgoing;
-  const response = incomingResponse({ status, statusText, headers, url: url.split('#')[0]!, redirected });
+  const response = incomingResponse({
+    status,
+    statusText,
+    headers,
+    url: url.includes('#') ? url.split('#')[0]! : url,
+    redirected,
+  });
   const hasBody = method !== 'HEAD' && !WITHOUT_BODY.includes(status);
   fill(response, !hasBody ? null : isComplete ? received(bytes) : streamFor(id, exchange), signal);
   if (!isComplete) fetchData(id, bytes, false);

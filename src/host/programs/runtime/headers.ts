@@ -2,6 +2,7 @@
 
 export type HeadersInit = Headers | Iterable<readonly string[]> | Readonly<Record<string, string>>;
 
+const NONE: readonly string[] = [];
 const TOKEN = /^[!#$%&'*+\-.^`|~\w]+$/;
 const INVALID_VALUE = /[\0\r\n\u0100-\uffff]/;
 
@@ -24,14 +25,15 @@ export let listOf: (headers: Headers) => readonly string[];
 export let headersFrom: (list: readonly string[], isImmutable: boolean) => Headers;
 
 export class Headers {
-  #list: string[] = [];
+  /** It may be shared with other objects and with the host, so a change replaces it. */
+  #list = NONE;
   #isImmutable = false;
 
   static {
     listOf = (headers) => headers.#list;
     headersFrom = (list, isImmutable) => {
       const headers = new Headers();
-      headers.#list = [...list];
+      headers.#list = list;
       headers.#isImmutable = isImmutable;
       return headers;
     };
@@ -41,7 +43,7 @@ export class Headers {
     if (init === undefined) return;
     if (typeof init !== 'object' || init === null)
       throw new TypeError('Headers constructor: invalid argument.');
-    if (init instanceof Headers) this.#list = [...init.#list];
+    if (init instanceof Headers) this.#list = init.#list;
     else
       for (const pair of Symbol.iterator in init ? init : Object.entries(init)) {
         if (pair.length !== 2)
@@ -57,24 +59,26 @@ export class Headers {
     return values;
   }
 
-  #writable(): string[] {
+  #replace(list: readonly string[]): void {
     if (this.#isImmutable) throw new TypeError('immutable');
-    return this.#list;
+    this.#list = list;
+  }
+
+  #without(name: string): readonly string[] {
+    return this.#list.filter((_, i, list) => list[i - (i % 2)] !== name);
   }
 
   append(name: string, value: string): void {
-    this.#writable().push(nameOf(name, 'append'), checkedValue(value, 'append'));
+    this.#replace(this.#list.concat(nameOf(name, 'append'), checkedValue(value, 'append')));
   }
 
-  set(name: string, value: string): void {
-    const entry = [nameOf(name, 'set'), checkedValue(value, 'set')];
-    this.delete(name);
-    this.#list.push(...entry);
+  set(given: string, value: string): void {
+    const name = nameOf(given, 'set');
+    this.#replace(this.#without(name).concat(name, checkedValue(value, 'set')));
   }
 
-  delete(given: string): void {
-    const [list, name] = [this.#writable(), nameOf(given, 'delete')];
-    for (let i = list.length - 2; i >= 0; i -= 2) if (list[i] === name) list.splice(i, 2);
+  delete(name: string): void {
+    this.#replace(this.#without(nameOf(name, 'delete')));
   }
 
   get(given: string): string | null {

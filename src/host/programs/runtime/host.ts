@@ -93,6 +93,6 @@ export interface Guest {
   ): void;
   fetchData(id: number, bytes: string, isComplete: boolean): void;
   fetchError(id: number, code: string): void;
-  /** Calls the driver's function `f`. `call` is its argument as JSON. */
+  /** Calls the driver's function `f`. `call` is a JSON list of the key, the value, the URL and the operation's id. */
   drive(id: number, f: string, call: string): void;
 }

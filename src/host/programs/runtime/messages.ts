@@ -1,8 +1,8 @@
 /** `Request` and `Response`, after the Fetch Standard. */
 import { Body, copy, fill, isStream, type Source, sourceOf, take } from './body.js';
+import { atBorder, native } from './border.js';
 import { AbortController, AbortSignal } from './events.js';
 import { Headers, type HeadersInit, headersFrom, listOf } from './headers.js';
-import { URL } from './url.js';
 
 export interface RequestInit {
   readonly method?: string;
@@ -11,6 +11,7 @@ export interface RequestInit {
   readonly signal?: AbortSignal | null | undefined;
   readonly redirect?: string;
   readonly duplex?: string;
+  readonly dispatcher?: unknown;
 }
 
 const METHODS = ['DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT'];
@@ -58,8 +59,7 @@ export class Request extends Body {
     const init = given ?? {};
     const from = input instanceof Request ? input : undefined;
     this.#url = from === undefined ? absolute(String(input)) : from.#url;
-    const method = String(init.method ?? from?.method ?? 'GET');
-    this.#method = METHODS.includes(method.toUpperCase()) ? method.toUpperCase() : method;
+    this.#method = init.method === undefined ? (from?.method ?? 'GET') : normalised(String(init.method));
     this.#headers = new Headers(init.headers ?? from?.headers);
     this.#redirect = init.redirect ?? from?.redirect ?? 'follow';
     this.#signal = init.signal === undefined ? from && signalOf(from) : (init.signal ?? undefined);
@@ -115,10 +115,13 @@ export class Request extends Body {
   }
 }
 
+const normalised = (method: string): string =>
+  METHODS.includes(method.toUpperCase()) ? method.toUpperCase() : method;
+
 function absolute(text: string): string {
-  let url: URL;
+  let url: ReturnType<typeof native.parsedUrl>;
   try {
-    url = new URL(text);
+    url = atBorder(() => native.parsedUrl(text));
   } catch (cause) {
     throw new TypeError(`Failed to parse URL from ${text}`, { cause });
   }

@@ -105,7 +105,8 @@ export async function drive(driver: Exports, id: number, f: string, call: string
     const perform = driver[f] ?? (driver.default as Exports | undefined)?.[f];
     if (typeof perform !== 'function')
       return stop(`has the operation ${f}, but ${system.entry} exports no such function`);
-    const result = await perform({ ...JSON.parse(call), fail, no });
+    const [key, value, url, operation] = JSON.parse(call);
+    const result = await perform({ key, value, url, id: operation, client: system.hostname, fail, no });
     system.performed(
       id,
       'ok',
