@@ -10,6 +10,7 @@ import { messaging } from './messaging/family.js';
 import { partitioning } from './partitioning/family.js';
 import { queueing } from './queueing/family.js';
 import { replication } from './replication/family.js';
+import { scaling } from './scaling/family.js';
 import { services } from './services/family.js';
 import { traffic } from './traffic/family.js';
 import { transactions } from './transactions/family.js';
@@ -22,6 +23,7 @@ export const builtinFamilies: readonly Family[] = [
   partitioning,
   services,
   traffic,
+  scaling,
   caching,
   databases,
   transactions,

@@ -1,5 +1,5 @@
 /** A service that runs the scenario's steps for each operation. The steps are implemented in `src/sim/steps`. */
-import { choice, defineModel } from '../../src/model/index.js';
+import { choice, defineModel, scalable } from '../../src/model/index.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 
 export const service = defineModel({
@@ -21,6 +21,7 @@ export const service = defineModel({
   },
   kind: ({ kind }) => kind,
   callees: ['named'],
+  traits: [scalable(true)],
   checkParams: checkService,
   resources: serviceResources,
   init: () => null,

@@ -54,10 +54,35 @@ export interface RunRecord extends Observed {
   readonly meters: readonly ResourceMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */
   readonly audits: readonly StationAudit[];
+  /** The groups that change size, if there are any. */
+  readonly deployments?: readonly DeploymentRecord[];
   /** The time slices of the bounds that apply to every window, by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** What the families' preparations report about the initial state of each node group. */
   readonly prepared?: ReadonlyMap<string, unknown>;
+}
+
+/** Numbers of instances in a group. `up` includes unready and terminating ones, and `billed` also those that are starting. */
+export interface Sizes {
+  readonly desired: number;
+  readonly ready: number;
+  readonly up: number;
+  readonly billed: number;
+}
+
+/** The size of a group over time. */
+export interface DeploymentRecord {
+  readonly group: string;
+  /** The time integrals in instances × ns, after the warm-up and for each time window. */
+  readonly measured: Sizes;
+  readonly windows: readonly Sizes[];
+  /** The initial desired size, and its first changes. */
+  readonly changes: readonly { readonly at: Instant; readonly desired: number }[];
+  /** The largest number of billed instances, and the mean number that were up, after the warm-up. */
+  readonly peak: number;
+  readonly meanUp: number;
+  /** The number of instances that were created during the run. */
+  readonly created: number;
 }
 
 export interface ClientRecord {

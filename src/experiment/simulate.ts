@@ -13,23 +13,17 @@ import {
   type StationMetrics,
   stationKey,
 } from '../analysis/metrics/station.js';
-import { windowStep } from '../analysis/metrics/windows.js';
 import type { RunRecord, ViolationRecord } from '../analysis/run-record.js';
 import { cached } from '../kernel/cached.js';
-import { greatest, groupedBy, mapped, numbersFrom } from '../kernel/collect.js';
-import { invariant } from '../kernel/invariant.js';
-import { createFastQueue } from '../kernel/queue/fast.js';
-import { createReferenceQueue } from '../kernel/queue/reference.js';
-import type { EventQueue } from '../kernel/queue.js';
+import { greatest, groupedBy, mapped } from '../kernel/collect.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { EventWatch } from '../kernel/watched.js';
 import type { NodeId } from '../model/message.js';
-import { conditionsOf } from '../model/model.js';
-import type { ParamSpec } from '../model/params.js';
-import type { NodeGroup, Preparation, Scenario } from '../scenario/scenario.js';
+import type { Preparation, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
+import { Control } from '../sim/deployments/control-plane.js';
 import { type FaultPlan, scheduleFaults } from '../sim/faults/schedule.js';
-import { type Journal, JournalledWorld } from '../sim/journal/world.js';
+import type { Journal } from '../sim/journal/world.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { addClients } from '../sim/workload/clients.js';
 import { PrefixRecorder } from '../sim/workload/prefix-recorder.js';
@@ -37,22 +31,20 @@ import { createRecorder, StreamingRecorder, type Watch } from '../sim/workload/r
 import { ScriptedClients } from '../sim/workload/script.js';
 import { keyspacesOf } from '../sim/workload/transactions.js';
 import { FamilyObservers, type Wanted } from '../sim/world/family-observers.js';
-import { compileLink } from '../sim/world/network.js';
 import type { Observer } from '../sim/world/observer.js';
-import type { WorldOptions, WorldView } from '../sim/world/options.js';
+import type { WorldView } from '../sim/world/options.js';
 import type { WatchFor } from '../sim/world/resource/watch.js';
 import { createTrace, type Trace } from '../sim/world/trace.js';
-import { World } from '../sim/world/world.js';
+import type { World } from '../sim/world/world.js';
 import type { Nodes } from './chain/node-names.js';
 import { seedAt } from './seeds.js';
+import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
 import { countersOf, rulesOf } from './simulate/counts.js';
-import { linkRules } from './simulate/link-rules.js';
-import { type Needs, needsHistory, needsOf } from './simulate/needs.js';
+import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { needsHistory, needsOf } from './simulate/needs.js';
 import { recordOrders } from './simulate/orders.js';
-import { compileParams } from './simulate/params.js';
 import { preparationOf } from './simulate/preparation.js';
-import { programsOf } from './simulate/programs.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
@@ -114,6 +106,9 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const needs = needsOf(scenario);
   const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
   const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
+  const control = new Control(world);
+  world.control = control;
+  control.deploy(deployedIn(scenario, models));
   sliced?.measures(world.measures);
   const positions = { next: 0 };
   let sessions = 0;
@@ -155,7 +150,10 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   awaitResponses(scenario, { driver, clients, stations });
   const contents = driver.finish();
   for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
-  const metrics = stations.metrics();
+  const deployments = control.records();
+  const metrics = withBusiest(stations.metrics(), audits).map((each) =>
+    withChangingSize(each, audits, deployments),
+  );
   const histories = mapped(clients, (group) => group.record());
   return {
     record: {
@@ -177,9 +175,10 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       orders: [...world.orders.values()],
       contents,
       observed: world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED,
-      stations: metrics.length === 0 ? [] : withMoments(withBusiest(metrics, audits), scenario, models),
+      stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
       meters: world.meters.results(),
       audits,
+      ...(deployments.length > 0 && { deployments }),
       ...(preparation && { prepared: preparation.facts }),
       ...(sliced && { slices: sliced.finish(histories, faults.records(kernel.now), kernel.now) }),
     },
@@ -311,69 +310,4 @@ function watchedClients(live: Watch, name: string, watcher: Watcher | undefined,
     other: (operation, now) => live.other(operation, now),
     flush: () => live.flush(),
   };
-}
-
-function buildWorld(
-  scenario: Scenario,
-  models: Models,
-  options: SimulateOptions,
-  observers: {
-    readonly trace: Trace | undefined;
-    readonly watch: WatchFor;
-    readonly needs: Needs;
-    readonly preparation: Preparation | undefined;
-  },
-): World {
-  const { trace, watch, needs, preparation } = observers;
-  const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
-  const settings: WorldOptions = {
-    seed: options.seed,
-    onEvent: options.onEvent,
-    spans: options.spans,
-    queue,
-    operations: scenario.operations,
-    link: compileLink(scenario.network),
-    linkRules: linkRules(scenario, () => world),
-    freeze: options.freeze ?? false,
-    shuffleTies: options.shuffleTies ?? false,
-    trace,
-    watch,
-    byOperation: needs.byOperation,
-  };
-  const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
-  const { duration, warmUp } = scenario;
-  world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
-  world.meters.timing = world.measures.timing;
-  const programs = programsOf(world, scenario, models, options.journal);
-  const numbers = numberNodes(scenario.nodes);
-  for (const group of scenario.nodes) {
-    const model = models.get(group.model);
-    invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
-    world.addGroup({
-      name: group.name,
-      count: group.count,
-      model: programs?.hosting(model) ?? model,
-      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
-      conditions: conditionsOf(model, group.params, group.count),
-      prepared:
-        preparation &&
-        ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
-      bounded: needs.measures.get(group.name) ?? [],
-      calls: group.calls,
-      clock: group.clock,
-      disk: group.disk,
-    });
-  }
-  return world;
-}
-
-/** Numbers of the nodes in each group, in the order of the groups. */
-function numberNodes(groups: readonly NodeGroup[]): ReadonlyMap<string, readonly NodeId[]> {
-  const numbers = new Map<string, readonly NodeId[]>();
-  let next = 0;
-  for (const { name, count } of groups) {
-    numbers.set(name, numbersFrom(next, count));
-    next += count;
-  }
-  return numbers;
 }

@@ -48,7 +48,11 @@ export function theoryOf(stated: Scenario, models: Models, quantiles: readonly n
   const scenario = withConstantRates(stated);
   const { faults, network } = scenario;
   const perfect =
-    faults.length === 0 && network.loss === 0 && network.duplicate === 0 && network.links.length === 0;
+    faults.length === 0 &&
+    !scenario.nodes.some(({ lifecycle }) => lifecycle) &&
+    network.loss === 0 &&
+    network.duplicate === 0 &&
+    network.links.length === 0;
   if (!perfect) return { ...NO_THEORY, loads: statedQueues(stationsOf(scenario, models), undefined) };
   const queues = ofQueues(scenario, models, quantiles);
   const predicted = new Map(

@@ -7,6 +7,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { ControlPlane } from './control-plane.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 import type {
@@ -35,6 +36,7 @@ import type { OperationKinds } from './operations.js';
 import type { Caller, Draw, DrawByOperation, ParamSpec, ParamsSpec, Route } from './params.js';
 import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
+import type { StructuredSpec } from './structured.js';
 
 /**
  * A node's disk, which stores named values and named append-only logs. The node can read a write immediately, but the
@@ -197,6 +199,9 @@ export interface Context<T extends ModelTypes> {
   /** This node's meter for a resource that the model implements itself. It is created at the first call with that name. */
   meter(spec: MeterSpec): Meter;
 
+  /** Observes and resizes groups. Get it again in each handler, and do not keep it in the state. */
+  controlPlane(): ControlPlane;
+
   /** The node's wall clock, which may have an offset, drift and jump. */
   wallClock(): Instant;
   /** The node's monotonic clock, which may drift but never jumps. It starts from 0 after each restart. */
@@ -291,9 +296,11 @@ export type ParamsIn<T extends ModelTypes> = IfAny<T, Unknown, ParamsOf<T['param
  */
 export type ParamValue<S extends ParamSpec> = S extends { kind: 'choice'; options: readonly (infer O)[] }
   ? O
-  : S extends { kind: infer K extends keyof ValueOfKind }
-    ? ValueOfKind[K]
-    : number;
+  : S extends StructuredSpec<infer Value>
+    ? Value | undefined
+    : S extends { kind: infer K extends keyof ValueOfKind }
+      ? ValueOfKind[K]
+      : number;
 
 interface ValueOfKind {
   readonly delay: Draw;

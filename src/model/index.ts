@@ -15,6 +15,15 @@ export { powerOfChoices } from './balancing/random.js';
 export { NO_SERVER, Ranking } from './balancing/ranking.js';
 export { roundRobin, smoothWeighted } from './balancing/round-robin.js';
 export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
+export type {
+  ControlPlane,
+  Deployment,
+  EndpointsChanged,
+  Instance,
+  InstanceChanged,
+  ResourceUsage,
+} from './control-plane.js';
+export { hostsNodes, resizes, scalable } from './control-plane.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   defineChannel,
@@ -96,6 +105,7 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process, Wait } from './process.js';
+export { type Given, type ScopeGroup, structured } from './structured.js';
 export type { Access, Buffered, Condition, MicroOp, ScanPurpose } from './transaction.js';
 export {
   completed,

@@ -248,6 +248,13 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly callees?: readonly ('named' | 'peers')[];
   /** The metrics that `ctx.measure` or the monitor records. Tables show them in this order. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
+  /** Values that `ControlPlane.gauge` reads from a node's state, such as the age of the oldest message in ns. */
+  readonly gauges?: Readonly<
+    Record<
+      string,
+      { readonly kind: 'duration' | 'count'; read(state: T['state'], ctx: Context<T>): number | undefined }
+    >
+  >;
   /** Resources of each node, by name. */
   readonly resources?: (params: ParamsOf<P>) => Readonly<Record<ResourcesOf<T>, Resource>>;
   /**

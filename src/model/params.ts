@@ -8,6 +8,7 @@ import type { Duration } from '../kernel/time.js';
 import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
+import type { StructuredSpec } from './structured.js';
 
 /**
  * The definition of one parameter. The field `none` is set by {@link orNone}, and is the value that turns the feature
@@ -60,7 +61,8 @@ type KindSpec =
       readonly read: (given: unknown) => readonly string[] | ListProblem;
       readonly doc: string;
     }
-  | { readonly kind: 'steps'; readonly default: string; readonly doc: string };
+  | { readonly kind: 'steps'; readonly default: string; readonly doc: string }
+  | StructuredSpec;
 
 type CountDefault = number | 'unlimited' | 'none';
 

@@ -8,21 +8,20 @@ import * as z from 'zod';
 import { OBJECT_NAMES } from '../analysis/history/object-names.js';
 import { ARRIVALS, parseArrivals } from '../language/arrivals/index.js';
 import { distribution } from '../language/distributions/field.js';
-import { byDefault, field, list } from '../language/field.js';
+import { byDefault, field } from '../language/field.js';
 import { KEY_CHOICES, parseKeys } from '../language/keys/index.js';
 import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../language/links/link.js';
 import type { Outside } from '../language/outside.js';
 import type { ParseContext } from '../language/section.js';
 import { selector } from '../language/selectors/field.js';
 import { MOST_NODES } from '../language/selectors/selector.js';
-import { oneOf } from '../language/suggest.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
-import { faultsWith } from '../sim/faults/index.js';
+import { lifecycleFields } from '../sim/deployments/lifecycle.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
-import { parseFaultCount } from './expression/fault-count.js';
 import { parseWarmUp } from './expression/warm-up.js';
+import { huntFields } from './hunt-fields.js';
 
 const MANY = Number.MAX_SAFE_INTEGER;
 
@@ -119,11 +118,18 @@ const nodeFields = {
   }).optional(),
   env: z.unknown().optional(),
   count: byDefault(
-    field({ is: 'count', min: 1, max: MOST_NODES, about: 'The number of nodes in the group.' }),
+    field({
+      is: 'count',
+      min: 0,
+      max: MOST_NODES,
+      about:
+        'The number of nodes in the group. For a group that changes size, it is the initial number, and may be 0.',
+    }),
     1,
   ),
   params: z.unknown().optional(),
   calls: z.unknown().optional(),
+  lifecycle: z.unknown().optional(),
   clock: z.unknown().optional(),
   disk: z.unknown().optional(),
 };
@@ -286,63 +292,13 @@ export const weightField = field({
   about: 'The share of this operation. All shares must add up to 100%.',
 });
 
-/** Faults that hunts generate only if the file lists them. */
-const namedOnly = ({ fault }: Outside['keywords']): readonly string[] =>
-  faultsWith(fault).flatMap(({ name, isDrawnByDefault }) => (isDrawnByDefault === false ? name : []));
-
-const huntFields = ({ keywords }: Outside) => ({
-  faults: field({
-    is: parseFaultCount,
-    expected: 'a number of faults such as 3, or a range such as 0..4',
-    examples: ['0..4', '2'],
-    about:
-      'The number of random faults for each seed, in addition to the faults in the file. The default is 0..12.',
-  }).optional(),
-  kinds: list(
-    field({
-      is: 'name',
-      options: faultsWith(keywords.fault).map(({ name }) => name),
-      about: 'A kind of fault.',
-    }),
-    `The kinds of fault to generate. By default, a hunt generates any kind other than ${oneOf(namedOnly(keywords))}.`,
-  ),
-  targets: list(
-    field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),
-    'The node groups that generated faults may affect. The default is all node groups.',
-  ),
-  network: field({
-    is: 'name',
-    options: ['vary', 'as-is'],
-    about: 'Whether the properties of the network are randomised for each seed.',
-  }).optional(),
-  workload: field({
-    is: 'name',
-    options: ['vary', 'as-is'],
-    about: 'Whether clients and operations are randomised for each seed.',
-  }).optional(),
-  vary: z.unknown().optional(),
-  progress: field({
-    is: 'duration',
-    positive: true,
-    about:
-      'The longest allowed time without a successful operation. Setting it enables a liveness check: the hunt injects faults, then heals a majority of the nodes, and enforces the limit from then on.',
-  }).optional(),
-  sometimes: list(
-    field({
-      is: 'text',
-      expected: 'a condition in quotes, such as "db: a leader is elected during partition"',
-      about: 'A condition.',
-    }),
-    'Conditions that at least one seed must reach. Write each as "GROUP: CONDITION", where the group’s model declares the condition. Append "during KIND" to require that a fault of that kind is active.',
-  ),
-});
-
 const callFields = policyFields(POLICY_DEFAULTS);
 
 /** All fields. They are created for each scenario, because some fields read the scenario's data files. */
 export const allFields = (outside: Outside) => ({
   top: topFields,
   node: nodeFields,
+  lifecycle: lifecycleFields(outside),
   clock: clockFields(outside),
   disk: diskFields(outside),
   call: callFields,

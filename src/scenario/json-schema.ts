@@ -313,6 +313,10 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
       propertyNames: { pattern: GROUP_NAME },
       additionalProperties: { $ref: '#/$defs/policy' },
     },
+    lifecycle: {
+      ...section(fields.lifecycle),
+      description: 'How nodes start and stop in a group that changes size.',
+    },
     clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
     disk: {
       ...section(fields.disk),

@@ -1,7 +1,9 @@
 /** A node group of a scenario, with its parameters, call policies, clock and disk. */
 
+import type { Json } from '../kernel/json.js';
 import type { Distribution } from '../language/distributions/index.js';
 import type { Policy } from '../model/policy.js';
+import type { Lifecycle } from '../sim/deployments/lifecycle.js';
 import type { OperationSteps } from '../sim/steps/index.js';
 
 export interface NodeGroup {
@@ -15,6 +17,8 @@ export interface NodeGroup {
   readonly params: Readonly<Record<string, ParamSetting>>;
   /** The call policy for each called group. These settings override the model's defaults. */
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
+  /** Only a group that changes size has this field. `count` is then its initial size. */
+  readonly lifecycle?: Lifecycle;
   readonly clock: Clock;
   readonly disk: Disk;
 }
@@ -55,5 +59,7 @@ export type ParamSetting =
   | { readonly steps: readonly OperationSteps[] }
   | { readonly list: readonly string[] }
   | { readonly counts: readonly number[] }
+  /** A structured parameter as the file has it, as the model has read it, and the groups that it refers to. */
+  | { readonly written: Json | undefined; readonly value: unknown; readonly groups: readonly string[] }
   /** A list of durations in ns, in ascending order. */
   | { readonly durations: readonly number[] };

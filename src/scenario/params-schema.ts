@@ -68,6 +68,8 @@ function paramSchema(spec: ParamSpec): Schema {
         description: spec.doc,
         anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
       };
+    case 'structured':
+      return { description: spec.doc };
     case 'counts': {
       const one = countSchema(0, COUNT_MAX);
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };

@@ -19,6 +19,7 @@ import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS, defaultsFor } from '../sim/calls/defaults.js';
 import { type Usage, unusedIn } from '../sim/calls/no-effect.js';
 import { printPolicy } from '../sim/calls/policy.js';
+import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import type { Fault } from '../sim/faults/index.js';
 import { printAction } from '../sim/faults/index.js';
@@ -32,6 +33,7 @@ import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
 import { usedOperations } from './read/unsent.js';
+import { slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 import { withoutDefaultStart } from './time-of-day.js';
 
@@ -43,7 +45,9 @@ type Fields = Readonly<Record<string, Tree>>;
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
   const { duration, network } = scenario;
-  const countOf = (name: string) => scenario.nodes.find((group) => group.name === name)?.count;
+  const slots = slotsOf(scenario.nodes, ({ model }) => models.get(model));
+  const countOf = (name: string) =>
+    slots.get(name) ?? scenario.nodes.find((group) => group.name === name)?.count;
   // Shrinking may have removed the only use of a declared operation, and the parser rejects unused declarations.
   const used = usedOperations(scenario, models);
   const declared = Object.entries(scenario.operations).filter(([f]) => used?.has(f) ?? true);
@@ -165,6 +169,11 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
           ]),
       ),
     ),
+    // Shrinking may have removed the model that resized the group.
+    lifecycle:
+      group.lifecycle && countOf(group.name) !== group.count
+        ? unlessEmpty(printLifecycle(group.lifecycle))
+        : undefined,
     clock: unlessEmpty({
       offset: unless(printDistribution(group.clock.offset), '0s'),
       drift: unless(printDistribution(group.clock.drift, 'ratio'), '0'),
@@ -214,6 +223,7 @@ function paramSection(setting: Extract<ParamSetting, object>): Tree {
       ? undefined
       : setting.durations.map((each) => notation('duration', each));
   if ('list' in setting) return unlessEmpty(setting.list);
+  if ('written' in setting) return setting.written;
   if ('counts' in setting) return unlessEmpty(setting.counts);
   if ('steps' in setting) {
     const [first, ...more] = setting.steps;

@@ -12,8 +12,12 @@ import type { AnyModel } from '../model/model.js';
 export interface Group {
   readonly name: string;
   readonly kind: 'nodes' | 'clients';
+  /** For a group that changes size, the largest number that one of its nodes can have. */
   readonly count: number | undefined;
+  readonly changesSize?: true;
   readonly model: AnyModel | undefined;
+  /** Returns the names of a node group's resources, or `undefined` if its parameters have errors. */
+  readonly resources?: () => readonly string[] | undefined;
   /** The operations that a client group sends, or that a node group accepts if the file lists them. */
   readonly operations: readonly string[] | undefined;
   /** For clients: the same operations as checkers see them, with `read` or `write` in place of declared names. */

@@ -45,9 +45,11 @@ export interface StationMetrics {
   readonly group: string;
   readonly resource: string;
   /** Number of servers of all nodes together in one run; may be `Infinity`. */
-  readonly servers: number;
+  servers: number;
   /** The number of nodes in the group. Each node has its own queue, and these metrics are totals over all nodes. */
-  readonly nodes: number;
+  nodes: number;
+  /** Set if the group changes size. `servers` and `nodes` are then means over the measured time. */
+  changesSize?: true;
   readonly moments: Moments;
   /** Whether a job holds this resource while it uses the other resources of its node, if the model says so. */
   readonly isHeld: boolean | undefined;
@@ -88,6 +90,8 @@ export interface StationMetrics {
  * The metrics of one time window. A job's waiting and response times belong to the window in which the job arrived.
  */
 export interface StationWindow extends Areas {
+  /** The time integral of the number of servers, in a group that changes size. */
+  capacity?: number;
   customers: number;
   /** `delayed` counts served jobs that had to wait. `dropped` counts jobs that were rejected or left without service. */
   delayed: number;
@@ -132,7 +136,7 @@ const CHANCE = 6;
  * the difference is small or may be chance. If some nodes receive no jobs at all, a small difference counts too.
  */
 export function imbalanceOf({ busiestBusy, busiestNodes, areas, nodes, ...counts }: StationMetrics): number {
-  if (areas.busy === 0) return 1;
+  if (areas.busy === 0 || counts.changesSize) return 1;
   const factor = (busiestBusy * nodes) / areas.busy;
   const runs = sumOf([...busiestNodes.values()], (count) => count);
   const byChance = 1 + CHANCE / Math.sqrt(counts.arrivals / (runs * nodes));
@@ -200,6 +204,12 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     target.group === source.group && target.resource === source.resource,
     'only metrics of the same resource are merged',
   );
+  if (source.changesSize && source.time > 0) {
+    const share = source.time / (target.time + source.time);
+    if (source.servers < Infinity) target.servers += share * (source.servers - target.servers);
+    target.nodes += share * (source.nodes - target.nodes);
+    target.changesSize = true;
+  }
   for (const name of SUMS) target[name] += source[name];
   addCounts(target.dropped, source.dropped);
   addCounts(target.busiestNodes, source.busiestNodes);
@@ -213,6 +223,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
   source.windows.forEach((from, i) => {
     const to = windowAt(target, i);
     addAreas(to, from);
+    if (from.capacity !== undefined) to.capacity = (to.capacity ?? 0) + from.capacity;
     to.customers += from.customers;
     to.delayed += from.delayed;
     to.dropped += from.dropped;

@@ -138,13 +138,14 @@ function stationsOverTime({ stations, step, duration, runs }: Metrics): Charts['
   const all = [...stations.values()];
   return all.flatMap((station) => {
     const { windows, servers } = station;
-    return windows.map(({ waiting, busy, present }, i) => {
+    return windows.map(({ waiting, busy, present, capacity }, i) => {
       const time = (Math.min((i + 1) * step, duration) - i * step) * runs;
       return {
         station: nameOfStation(station, all),
         time_s: (i * step) / NS_PER_S,
         busy: busy / time,
-        utilisation: servers === Infinity ? null : busy / time / servers,
+        utilisation:
+          servers === Infinity ? null : capacity === undefined ? busy / time / servers : busy / capacity || 0,
         waiting: waiting / time,
         inSystem: present / time,
       };

@@ -84,7 +84,7 @@ function ofStation(
     case 'mean':
       return over((window) => ({ total: window[`${station.statistic}Sum`], weight: window.customers }));
     case 'utilisation':
-      return over(({ busy }) => ({ total: busy, weight: metrics.step * servers }));
+      return over(({ busy, capacity }) => ({ total: busy, weight: capacity ?? metrics.step * servers }));
     case 'queue':
       return over(({ waiting }) => ({ total: waiting, weight: metrics.step }));
     case 'in system':

@@ -23,8 +23,10 @@ export function peakRows(scenario: Scenario, { stations, runs, ...windowed }: Me
     const { windows, areas, time } = station;
     const servers = station.servers / imbalanceOf(station);
     if (servers === Infinity) return [];
-    const busiest = wholeWindows(windowed, windows).reduce((most, { busy }) => Math.max(most, busy), 0);
-    const value = busiest / (windowed.step * runs * servers);
+    const value = wholeWindows(windowed, windows).reduce(
+      (most, { busy, capacity = windowed.step * runs * servers }) => Math.max(most, busy / capacity || 0),
+      0,
+    );
     if (value <= PEAK_FACTOR_MIN * (areas.busy / (time * servers))) return [];
     const name = { metric: AT_PEAK, of: nameOfStation(station, all), operation: 'all' };
     return [{ ...name, value: Math.min(1, value), unit: 'ratio', ciLow: null, ciHigh: null, runs }];

@@ -15,6 +15,7 @@ export const groupsCalledBy = ({ params, calls }: NodeGroup): readonly string[] 
 export function groupsNamed(setting: ParamSetting): readonly string[] {
   if (typeof setting !== 'object') return [];
   if ('nodes' in setting) return setting.nodes;
+  if ('written' in setting) return setting.groups;
   if ('routes' in setting) return setting.routes.map(({ group }) => group);
   return groupsInSteps(setting);
 }

@@ -62,6 +62,7 @@ function sharedValue(
   if ('durations' in setting) return setting.durations;
   if ('list' in setting) return setting.list;
   if ('counts' in setting) return setting.counts;
+  if ('written' in setting) return setting.value;
   invariant(kind === 'names' && 'names' in setting, 'the setting has the kind that the parameter declares');
   return setting.names;
 }

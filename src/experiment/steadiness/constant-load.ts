@@ -24,6 +24,9 @@ export function changeOf(scenario: Scenario): Change | undefined {
   const changes = [
     ...faults.map((fault): Change => ({ why: 'faults are scheduled', last: lastOfFault(fault, duration) })),
     ...clients.flatMap((group) => changesOfClients(group, scenario)),
+    ...scenario.nodes.flatMap(({ name, lifecycle }) =>
+      lifecycle ? { why: `the size of ${name} changes`, last: 0 } : [],
+    ),
   ];
   if (changes.length === 0) return undefined;
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };

@@ -26,6 +26,7 @@ import type { AllFields, ScenarioContext } from '../fields.js';
 import { usageByClients } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
 import { checkPolicy, fieldsFor, MISPLACED, readCalls, reportUnused } from './calls.js';
+import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';
@@ -118,6 +119,7 @@ export function sketchGroups(
     });
     return { entry, section, path, operations, transactions };
   });
+  completeGroups(context, sketchedNodes, groups);
   return { groups, kinds, nodes: sketchedNodes, clients: sketchedClients };
 }
 
@@ -168,6 +170,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     );
     const { code, model: name = code, count } = section.values;
     const env = readEnv(context, section, path, sketch.groups);
+    const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
     const caller = { name: entry.key, model: name ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
     const { offset, drift } = clock.values;
@@ -181,7 +184,12 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
         hint: 'split the nodes into several groups',
       });
     }
-    const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
+    const parts = {
+      calls,
+      ...(lifecycle && { lifecycle }),
+      clock: { offset, drift },
+      disk: { sync, onCrash },
+    };
     return [{ name: entry.key, model: name, count, params, ...(env && { env }), ...parts }];
   });
   const requested = sketch.clients.flatMap(({ section, operations = [], transactions }) =>

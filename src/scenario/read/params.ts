@@ -32,12 +32,14 @@ import {
   type ParamSpec,
   type ParamsSpec,
 } from '../../model/params.js';
+import type { StructuredSpec } from '../../model/structured.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
 import type { ScenarioContext } from '../fields.js';
 import type { ParamSetting } from '../scenario.js';
 import { isCauseVaried, reportNoEffect } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
+import { NO_STRUCTURE, readStructured } from './params/structured.js';
 
 type Setting =
   | { readonly ok: true; readonly value: ParamSetting }
@@ -45,7 +47,7 @@ type Setting =
 
 type Settings = Readonly<Record<string, ParamSetting>>;
 
-type ValueSpec = Exclude<ParamSpec, SectionSpec>;
+type ValueSpec = Exclude<ParamSpec, SectionSpec | StructuredSpec>;
 
 /**
  * Reads `params`, or returns `undefined` after an error. `own` is the group's name, and `at` is its position in the
@@ -79,7 +81,13 @@ export function readParams(
     const setting =
       stated === undefined
         ? defaultOf(param, context, groups, defaults?.[name])
-        : readParam(context, param, stated, join(path, name), groups);
+        : param.kind === 'structured'
+          ? readStructured(param, stated, join(path, name), {
+              context,
+              groups,
+              param: (key) => given.get(key)?.value,
+            })
+          : readParam(context, param, stated, join(path, name), groups);
     invariant(setting !== undefined || stated !== undefined, `the default of ${model.name} ${name} is valid`);
     if (setting === undefined) isValid = false;
     else settings[name] = setting;
@@ -120,9 +128,9 @@ const withVersion = (word: string, options: readonly string[]): string =>
   options.find((option) => option.split('@')[0] === word) ?? word;
 
 /** Returns the names of a node's resources. Bounds and theoretical predictions use the first one by default. */
-export const resourcesOf = (model: AnyModel, settings: Settings): readonly string[] =>
+export const resourcesOf = (model: AnyModel, settings: Settings, withUnmeasured = false): readonly string[] =>
   Object.entries(model.resources?.(visible(settings)) ?? {}).flatMap(([name, { hasMetrics = true }]) =>
-    hasMetrics ? [name] : [],
+    hasMetrics || withUnmeasured ? [name] : [],
   );
 
 /** The default value of every parameter. */
@@ -158,6 +166,7 @@ function defaultOf(
   groups: Groups,
   instead?: unknown,
 ): ParamSetting | undefined {
+  if (spec.kind === 'structured') return NO_STRUCTURE;
   if (isSection(spec)) return defaultSection(spec, outside);
   const setting = settingOf(spec, instead ?? spec.default, outside, groups);
   return setting.ok ? setting.value : undefined;
@@ -166,7 +175,7 @@ function defaultOf(
 /** Reads one parameter; `undefined` after an error, which is reported. */
 function readParam(
   context: ParseContext,
-  spec: ParamSpec,
+  spec: Exclude<ParamSpec, StructuredSpec>,
   node: Node,
   path: string,
   groups: Groups,
@@ -283,7 +292,8 @@ function reportProblems(
   }
 }
 
-function visible(settings: Settings): Readonly<Record<string, unknown>> {
+/** The parameters as a model sees them before a run. */
+export function visible(settings: Settings): Readonly<Record<string, unknown>> {
   const medianOf = (distribution: Distribution): Draw => {
     const median = quantile(distribution)(0.5);
     return Object.assign(() => median, { isZero: isZero(distribution) });
@@ -306,6 +316,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     if ('durations' in setting) return setting.durations;
     if ('list' in setting) return setting.list;
     if ('counts' in setting) return setting.counts;
+    if ('written' in setting) return setting.value;
     if ('steps' in setting) return { operations: setting.steps.map(({ operation }) => operation) };
     return 'names' in setting ? setting.names : setting.nodes.map((name) => groups.indexOf(name));
   };

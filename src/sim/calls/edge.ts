@@ -19,6 +19,7 @@ import type { Pauses } from './backoff.js';
 import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
+import { changing, refusing } from './changing.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
@@ -59,14 +60,15 @@ export class Edge {
   readonly clock: Clock;
   readonly callee: Callee;
   readonly group: string;
-  readonly members: readonly NodeId[];
-  readonly balancer: Balancer;
+  /** The nodes that the caller knows. They change if the callee's group changes size. */
+  members: readonly NodeId[];
+  balancer: Balancer;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
   readonly pace: Pace | Throttle | undefined;
   /** Whether attempts must pass the checks in `gates.ts` before they start. */
-  readonly hasGates: boolean;
+  hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   /** False after the caller has crashed. */
   alive = true;
@@ -74,6 +76,8 @@ export class Edge {
   traced: unknown = undefined;
   private stream: Stream | undefined = undefined;
   private readonly base: Policy;
+  /** The policy from which the shared state was configured. */
+  private readonly shared: Policy;
   private given: Partial<Policy> | undefined;
   private merged: Policy;
   /** The last argument and result of {@link stepOf}. */
@@ -112,7 +116,18 @@ export class Edge {
     this.hedge = createHedge(policy.hedge);
     this.pool = createPool(policy.limit, balancing.uniform, port);
     this.merged = policy;
+    this.shared = policy;
     this.given = given;
+  }
+
+  /** Replaces the members. If there are none, calls are refused at once. */
+  setMembers(members: readonly NodeId[]): void {
+    const { port, shared, balancer } = this;
+    const balancing = { ...port, members, uniform: () => this.uniform() };
+    const create = () => withHealth(createBalancer(shared.balance as never, balancing), shared, balancing);
+    this.members = members.length === 0 ? port.members.slice(0, 1) : members;
+    this.balancer = changing(balancer, members.length === 0 ? refusing(this.members[0]!) : create(), members);
+    this.hasGates ||= members.length === 0;
   }
 
   /** Returns a uniform random number in [0, 1). */

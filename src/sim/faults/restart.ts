@@ -12,7 +12,7 @@ export const restart = hitsNodes<Restart>({
   about: 'Nodes that are down start again.',
   example: 'restart: db',
   hits: 'Nodes that start again.',
-  canHit: (node) => node.mode === 'down' && hasModel(node),
+  canHit: (node) => node.mode === 'down' && node.exists && hasModel(node),
   hit(world, nodes) {
     for (const node of nodes) start(world, node);
     return { nodes: ids(nodes), unit: 'nodes restarted', affected: () => nodes.length, end: () => {} };

@@ -23,7 +23,7 @@ import type { Edge, Operation } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { compileDraw } from '../world/draw.js';
-import { nodeName } from '../world/node.js';
+import { type Group, nodeName } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
 import { Mix } from './mix.js';
@@ -43,6 +43,7 @@ interface PendingOperation extends OutgoingRequest {
   readonly recorded: number;
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
+  readonly intendedAt: Instant;
 }
 
 export interface Clients {
@@ -88,6 +89,7 @@ class Driver {
     ClientGroup,
     'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'
   >;
+  private readonly nodes: Group;
   private readonly isClosed: boolean;
   private readonly edges: readonly Edge[];
   private readonly mix: Mix;
@@ -121,7 +123,8 @@ class Driver {
     const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
     this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
     this.isClosed = arrivals.kind === 'closed';
-    const { members } = world.addGroup({ name, count, calls: callsOf(group) });
+    this.nodes = world.addGroup({ name, count, calls: callsOf(group) });
+    const { members } = this.nodes;
     const targets = world.groups.get(target)!.members;
     this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
     this.schedule = group.schedule;
@@ -225,6 +228,7 @@ class Driver {
       recorded,
       ordinal,
       transaction,
+      intendedAt,
     };
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => edge.members[number - 1]!);
@@ -234,8 +238,16 @@ class Driver {
 
   private readonly responseHandler = this.onResponse.bind(this);
 
-  private onResponse(response: Response, { outgoing, unknownOutcome }: Operation): void {
-    const { request, of: session, client, recorded, ordinal, transaction } = outgoing as PendingOperation;
+  private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
+    const {
+      request,
+      of: session,
+      client,
+      recorded,
+      ordinal,
+      transaction,
+      intendedAt,
+    } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
@@ -246,6 +258,7 @@ class Driver {
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
+    this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);
     if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);

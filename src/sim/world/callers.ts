@@ -4,9 +4,19 @@
  * Connects the call engine to the models, so that models need not handle sessions, tokens or deadlines.
  */
 
+import { put } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
-import type { Failure, Message, Ping, Received, Reply, Request, RequestSpec } from '../../model/message.js';
+import type {
+  Failure,
+  Message,
+  NodeId,
+  Ping,
+  Received,
+  Reply,
+  Request,
+  RequestSpec,
+} from '../../model/message.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call } from '../../model/process.js';
 import { Calls } from '../calls/calls.js';
@@ -18,7 +28,7 @@ import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
-import { type Node, ownSession, releaseHeld } from './node.js';
+import { type Group, type Node, ownSession, releaseHeld } from './node.js';
 import type { ProgramHooks } from './program-hooks.js';
 
 /** What calls need from the world. */
@@ -46,6 +56,8 @@ export class Callers {
   private readonly seen = new Map<number, Tokens>();
   /** How to stop the work for a request that may be cancelled. */
   private readonly undo = new Map<number, { readonly node: Node; readonly stop: () => void }[]>();
+
+  private readonly following = new Map<Group, Set<Edge>>();
 
   constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
@@ -116,7 +128,30 @@ export class Callers {
       given,
     );
     node.edges.set(to, edge);
+    if (typeof to !== 'number') this.follow(edge, to);
     return edge;
+  }
+
+  /** Keeps the members of an edge up to date if some of them belong to a group that changes size. */
+  private follow(edge: Edge, callee: readonly NodeId[]): void {
+    const { nodes } = this.world;
+    const groups = new Set(callee.flatMap((id) => (nodes[id]?.group.changes ? nodes[id].group : [])));
+    for (const group of groups)
+      (this.following.get(group) ?? put(this.following, group, new Set<Edge>())).add(edge);
+    if (groups.size > 0) this.relist(edge);
+  }
+
+  /** Callers have learned that nodes of the group have come or gone. */
+  listingChanged(group: Group): void {
+    const edges = this.following.get(group);
+    for (const edge of edges ?? [])
+      if (edge.alive) this.relist(edge);
+      else edges!.delete(edge);
+  }
+
+  private relist(edge: Edge): void {
+    const listed = (edge.callee as readonly NodeId[]).filter((id) => this.world.nodes[id]!.isListed);
+    edge.setMembers(listed);
   }
 
   /** Starts a call, optionally on behalf of an incoming request. */
@@ -211,7 +246,8 @@ export class Callers {
       tokens = tokens === undefined ? { [name]: token } : { ...tokens, [name]: token };
     }
     if (request.revocable !== undefined) this.undo.delete(id);
-    const { onRead } = node.group;
+    const { onRead, responses } = node.group;
+    if (responses !== undefined && request.kind === 'request') responses.responded(node.id, request, status);
     if (onRead !== undefined && status === 'ok' && request.f === 'read')
       onRead(node.name, request.key ?? null, value);
     if (node.held !== undefined) releaseHeld(node, id, 'finished');
@@ -240,6 +276,8 @@ export class Callers {
   received(node: Node, request: Request): Request {
     this.world.spans?.requests.received(node, request);
     this.world.observers?.received(node, request);
+    node.requests++;
+    node.group.responses?.received(node.id, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -252,7 +290,8 @@ export class Callers {
         this.calls.reply(node.id, message as Reply);
         return true;
       case HANDSHAKE:
-        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
+        if (node.mode === 'down' || node.failing.some(({ failure }) => failure.kind === 'refused'))
+          this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
         else this.respond(node, message as Request, 'ok', null);
         return true;
       case 'ping':
@@ -270,7 +309,10 @@ export class Callers {
   }
 
   /** Rejects a request without running a handler, because the node is down or a fault makes it fail. */
-  refuse(node: Node, { id, from, duplicated }: Request, error: string, failure: Failure): void {
+  refuse(node: Node, request: Request, error: string, failure: Failure): void {
+    const { id, from, duplicated } = request;
+    if (failure.kind !== 'refused' && failure.kind !== 'reset')
+      node.group.responses?.responded(node.id, request, 'fail');
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
     const refusal = {

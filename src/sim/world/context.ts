@@ -10,6 +10,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Disk, MeasureOptions } from '../../model/context.js';
+import type { ControlPlane } from '../../model/control-plane.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from '../../model/job.js';
 import type {
@@ -42,6 +43,7 @@ export interface ContextPort extends WorldCore {
   readonly callers: Callers;
   /** Created by the first `ctx.connect`. */
   connections: Connections | undefined;
+  readonly control: ControlPlane | undefined;
 }
 
 export class NodeContext implements ContextWithTimers {
@@ -133,16 +135,8 @@ export class NodeContext implements ContextWithTimers {
 
   unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void {
     const details = failure && { failure };
-    this.world.callers.respond(
-      this.node,
-      request,
-      'unknown',
-      null,
-      String(error),
-      undefined,
-      undefined,
-      details,
-    );
+    const { callers } = this.world;
+    callers.respond(this.node, request, 'unknown', null, String(error), undefined, undefined, details);
   }
 
   respond(request: Request, result: Relayed): void {
@@ -292,6 +286,10 @@ export class NodeContext implements ContextWithTimers {
 
   meter(spec: MeterSpec): Meter {
     return this.world.meters.of(this.node, spec);
+  }
+
+  controlPlane(): ControlPlane {
+    return this.world.control!;
   }
 
   wallClock(): Instant {

@@ -61,6 +61,8 @@ export function createGroup(
     onRead: undefined,
     peerMessages: 0,
     promotions: [],
+    changes: undefined,
+    responses: undefined,
   };
 }
 
@@ -78,6 +80,9 @@ export function addNodes(world: ContextPort, group: Group, options: GroupOptions
       group,
       receive: options.receive,
       mode: hasModel ? 'down' : 'up',
+      exists: true,
+      isListed: true,
+      requests: 0,
       plain: !hasModel,
       incarnation: 0,
       state: undefined,

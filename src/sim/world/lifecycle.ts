@@ -50,13 +50,14 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
     if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
     node.state = model.init(deepCopy(node.persisted), node.ctx, prepared);
   });
+  node.group.changes?.started(node);
 }
 
 /**
  * Crashes a node, which drops all state that is not durable. `keep` is the fraction of unsynced disk writes that
- * survive. Returns the number of lost writes.
+ * survive. Returns the number of lost writes. The end of an instance has the same effect, but another `mark` in traces.
  */
-export function crash(world: LifecyclePort, node: Node, keep: number): number {
+export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'crash'): number {
   const { now } = world.kernel;
   invariant(
     node.mode !== 'down' && node.group.model !== undefined,
@@ -82,7 +83,9 @@ export function crash(world: LifecyclePort, node: Node, keep: number): number {
   node.state = undefined;
   world.asNode(node, () => node.group.monitor?.crashed?.(node.id, now));
   for (const series of node.tracked.keys()) track(world, node.id, series, 'down');
-  world.trace?.mark(node.id, now, 'crash');
+  world.trace?.mark(node.id, now, mark);
+  node.group.responses?.crashed(node.id);
+  node.group.changes?.crashed(node);
   return lost;
 }
 

@@ -20,6 +20,8 @@ interface Measure extends MeasureRecord {
 export class MeasureRegistry {
   /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
+  /** Listeners for every value, also during the warm-up, by `group.key`. */
+  taps: Map<string, ((value: number) => void)[]> | undefined = undefined;
   /** The measures, keyed by group and then by name. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
@@ -56,6 +58,7 @@ export class MeasureRegistry {
     if (declared === undefined)
       throw new Error(`"${key}" is not among the measures of the model of ${group}`);
     const metric = value === true ? 1 : value === false ? 0 : value;
+    if (this.taps !== undefined) for (const tap of this.taps.get(`${group}.${key}`) ?? []) tap(metric);
     if (declared.windows !== undefined) {
       const { clock, step, warmUp, duration } = this.timing!;
       // An elapsed time that ends after the run still counts, although it belongs to no time window.

@@ -14,7 +14,11 @@ export interface Timing extends Windowed {
 
 interface MeteredNode {
   readonly id: NodeId;
-  readonly group: { readonly name: string; readonly members: readonly NodeId[] };
+  readonly group: {
+    readonly name: string;
+    readonly members: readonly NodeId[];
+    readonly changes?: { meanSize(): number } | undefined;
+  };
 }
 
 /** Maximum number of keys per resource. Beyond it, the less busy half of the keys is discarded. */
@@ -43,6 +47,12 @@ export class Meters {
     const meter = new NodeMeter(total);
     total.nodes.push(meter);
     return put(own, name, meter);
+  }
+
+  /** The present queue length of a node's meter, by default of its first. */
+  queueLength(node: NodeId, name?: string): number {
+    const own = this.byNode.get(node);
+    return (name === undefined ? own?.values().next().value : own?.get(name))?.length ?? 0;
   }
 
   crash(node: NodeId): void {
@@ -126,9 +136,12 @@ class Total {
   result(): ResourceMetrics {
     const { metrics, nodes, busiestKey } = this;
     const { clock, warmUp, duration } = this.timing;
-    const areas = nodes.map((node) => node.busyArea());
+    const all = nodes.map((node) => node.busyArea());
+    const size = this.group.changes?.meanSize();
     const mean =
-      areas.reduce((sum, each) => sum + each, 0) / Math.max(this.group.members.length, nodes.length);
+      all.reduce((sum, each) => sum + each, 0) / (size || Math.max(this.group.members.length, nodes.length));
+    // In a group that changes size, the node with the largest total is merely the one that has existed longest.
+    const areas = size === undefined ? all : [mean];
     return {
       ...metrics,
       time: Math.max(0, Math.min(clock.now, duration) - warmUp),
@@ -139,7 +152,7 @@ class Total {
 }
 
 export class NodeMeter implements Meter {
-  private length = 0;
+  length = 0;
   private units = 0;
   /** The integral of the units in use over the measured time, up to `since`. */
   private area = 0;

@@ -12,7 +12,7 @@ import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Context } from '../../model/context.js';
 import type { Ticket } from '../../model/job.js';
-import type { Failure, Message, NodeId, Request } from '../../model/message.js';
+import type { Failure, Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Monitor } from '../../model/monitor.js';
 import type { Draw } from '../../model/params.js';
@@ -51,6 +51,26 @@ export interface Group {
   peerMessages: number;
   /** The announcements of primaries, oldest first. */
   readonly promotions: Promotion[];
+  /** Set if the group changes size. */
+  changes: GroupChanges | undefined;
+  /** Set if a model observes the group's responses. */
+  responses: Responses | undefined;
+}
+
+/** What the world tells a group that changes size. Implemented in `sim/deployments`. */
+export interface GroupChanges {
+  started(node: Node): void;
+  crashed(node: Node): void;
+  /** The mean number of nodes that have existed since the warm-up. */
+  meanSize(): number;
+}
+
+export interface Responses {
+  received(node: NodeId, request: Request): void;
+  responded(node: NodeId, request: Request, status: Reply['status']): void;
+  /** An operation of a client has ended. */
+  ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void;
+  crashed(node: NodeId): void;
 }
 
 /** A model's message handler. Its `id` is hashed into the run's digest whenever it runs. */
@@ -71,6 +91,12 @@ export interface Node {
   readonly group: Group;
   readonly receive: Receiver | undefined;
   mode: Mode;
+  /** False while no instance runs on the node, in a group that changes size. */
+  exists: boolean;
+  /** Whether callers send requests to the node. It follows the node's readiness after a delay. */
+  isListed: boolean;
+  /** The number of requests that it has received. */
+  requests: number;
   /** Whether messages can be handled directly: the node is up, not delayed, and fails no requests. */
   plain: boolean;
   /** Number of crashes, to ignore events of earlier incarnations. */
@@ -199,5 +225,7 @@ export function deepCopy<T>(value: T): T {
 
 /** The processes of one node; see `processes.ts`. */
 export interface NodeProcesses {
+  /** The number of running processes that handle a request. */
+  readonly requests: number;
   start(process: Process, request: Request | undefined, operation: string | undefined): void;
 }

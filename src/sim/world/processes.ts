@@ -66,6 +66,7 @@ interface Session {
 }
 
 export class Processes implements NodeProcesses {
+  requests = 0;
   private running = 0;
   private readonly freeSessions: Session[] = [];
   /** Processes that wait for the result of shared work, by key. */
@@ -95,6 +96,7 @@ export class Processes implements NodeProcesses {
     readonly canStop: boolean;
   }): Running {
     this.running++;
+    if (request !== undefined) this.requests++;
     invariant(this.running <= MAX_PROCESSES, 'more than a million processes on one node');
     // List the fields instead of using an object spread, for speed: this code may run for every call.
     return {
@@ -128,6 +130,7 @@ export class Processes implements NodeProcesses {
   private end(running: Running): void {
     running.over = true;
     this.running--;
+    if (running.request !== undefined) this.requests--;
   }
 
   /** Stops a process whose request was cancelled, and releases everything that the process holds. */

@@ -6,7 +6,10 @@ import type { Selector } from '../../language/selectors/selector.js';
 import type { NodeId } from '../../model/message.js';
 import type { World } from './world.js';
 
-/** Matching nodes in the order of their numbers, without duplicates. */
+/**
+ * Matching nodes in the order of their numbers, without duplicates. The name of a group that changes size also matches
+ * the nodes that do not exist yet, so that a lasting fault applies to later instances.
+ */
 export function resolve(world: World, selector: Selector, draw: Stream): readonly NodeId[] {
   switch (selector.kind) {
     case 'all':
@@ -19,10 +22,10 @@ export function resolve(world: World, selector: Selector, draw: Stream): readonl
       return [id];
     }
     case 'random':
-      return sample(upFirst(world, resolve(world, selector.of, draw)), selector.count, draw);
+      return sample(upFirst(world, existing(world, resolve(world, selector.of, draw))), selector.count, draw);
     case 'majority':
     case 'minority': {
-      const of = resolve(world, selector.of, draw);
+      const of = existing(world, resolve(world, selector.of, draw));
       const majority = Math.floor(of.length / 2) + 1;
       return sample(of, selector.kind === 'majority' ? majority : of.length - majority, draw);
     }
@@ -77,6 +80,8 @@ function role(world: World, name: string, groupName: string): readonly NodeId[] 
   const views = mapped(members, (id) => ({ id, state: world.nodes[id]!.state }));
   return unique(world.asNode(world.nodes[members[0]!]!, () => select(views)));
 }
+
+const existing = (world: World, nodes: readonly NodeId[]) => nodes.filter((id) => world.nodes[id]!.exists);
 
 /** The nodes that are up, or all if none is: random selectors prefer nodes that are up. */
 function upFirst(world: World, nodes: readonly NodeId[]): readonly NodeId[] {

@@ -14,6 +14,7 @@ import { createStreams, type Stream, type Streams } from '../../kernel/random.js
 import { describeThrown } from '../../kernel/thrown.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { createWatchedKernel } from '../../kernel/watched.js';
+import type { ControlPlane } from '../../model/control-plane.js';
 import type { Message, NodeId, Request } from '../../model/message.js';
 import { OperationKinds } from '../../model/operations.js';
 import type { Process } from '../../model/process.js';
@@ -60,6 +61,7 @@ export class World implements WorldCore {
   readonly callers: Callers;
   connections: Connections | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
+  control: ControlPlane | undefined = undefined;
   readonly freeze: boolean;
   operation: string | undefined = undefined;
   readonly byOperation: boolean;
@@ -176,7 +178,7 @@ export class World implements WorldCore {
   private boot(): void {
     while (this.booted < this.nodes.length) {
       const node = this.nodes[this.booted++]!;
-      if (node.group.model !== undefined) start(this, node, node.group.prepared?.(node.id));
+      if (node.group.model !== undefined && node.exists) start(this, node, node.group.prepared?.(node.id));
     }
   }
 

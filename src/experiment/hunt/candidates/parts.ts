@@ -12,6 +12,7 @@ import { resourcesOf, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
+import { slotsIn } from '../../simulate/deployments.js';
 import { isNamed, rerouted } from './refer.js';
 
 type Models = ReadonlyMap<string, AnyModel>;
@@ -33,8 +34,9 @@ export const isAboutLoad = ({ expect }: Scenario): boolean => expect.some(({ kin
 /** Whether the parameters of all models are valid, after callees or nodes were removed. */
 export const isSound = ({ nodes }: Scenario, models: Models): boolean =>
   nodes.every(
-    ({ name, model, params }) =>
-      !models.has(model) || settingProblems(models.get(model)!, params, name, nodes).length === 0,
+    ({ name, model, params, count }) =>
+      (count > 0 || slotsIn(nodes, models).has(name)) &&
+      (!models.has(model) || settingProblems(models.get(model)!, params, name, nodes).length === 0),
   );
 
 /** Replaces the client group of the same name. */

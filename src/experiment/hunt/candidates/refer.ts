@@ -14,10 +14,17 @@ export function numbersNamed({ faults, network }: Scenario, group: string): read
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** Whether a fault, a link or a client names this group. */
+/** Whether a fault, a link, a client, a lifecycle or a structured parameter names this group. */
 export const isNamed = (scenario: Scenario, group: string): boolean =>
   selectorsOf(scenario).some((selector) => groupsOf(selector).has(group)) ||
-  scenario.clients.some(({ target }) => target === group);
+  scenario.clients.some(({ target }) => target === group) ||
+  scenario.nodes.some(
+    ({ lifecycle, params }) =>
+      lifecycle?.machines === group ||
+      Object.values(params).some(
+        (each) => typeof each === 'object' && 'written' in each && each.groups.includes(group),
+      ),
+  );
 
 /** Replaces each group that `group` calls by the result of `other`. A result of `undefined` removes the callee. */
 export function rerouted(group: NodeGroup, other: (name: string) => string | undefined): NodeGroup {

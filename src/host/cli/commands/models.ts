@@ -141,6 +141,8 @@ function kindOf(spec: ParamSpec): string {
       return 'a delay, or a mapping from operations to delays, where the key other is the default';
     case 'routes':
       return 'a mapping from node groups to shares';
+    case 'structured':
+      return 'see the description';
     case 'counts':
       return 'a list of whole numbers';
     case 'durations':

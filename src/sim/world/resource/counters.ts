@@ -43,10 +43,23 @@ export class Counters {
    */
   private readonly early = new Float64Array(SUM_CELLS);
 
+  private before = { busy: 0, present: 0 };
+
   constructor(private readonly clock: Now) {}
+
+  /** The time integrals of the numbers of busy servers and of jobs, including the warm-up. */
+  totals(): { busy: number; present: number } {
+    const time = this.clock.now - this.at;
+    const large = difference(this.sums, AREA, new Float64Array(SUM_CELLS), 0);
+    return {
+      busy: this.before.busy + this.busyArea + this.busy * time,
+      present: this.before.present + large + this.area + this.present * time,
+    };
+  }
 
   begin(): void {
     invariant(!this.measuring, 'the warm-up ends once');
+    this.before = this.totals();
     this.at = this.clock.now;
     this.area = 0;
     this.busyArea = 0;

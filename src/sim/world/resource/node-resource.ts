@@ -1,5 +1,6 @@
 /** A resource as its node sees it. Implemented in `station.ts`. */
 import type { Duration } from '../../../kernel/time.js';
+import type { ResourceUsage } from '../../../model/control-plane.js';
 import type { Occupancy, ServeOptions, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Done } from './job.js';
@@ -21,6 +22,9 @@ export interface NodeResource {
   release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   recordRejection(why: string): void;
   occupancy(): Occupancy;
+  usage(): ResourceUsage;
+  /** The number of waiting jobs. In a queue that a model manages itself, all jobs wait. */
+  queueLength(): number;
   /** Whether a new job would begin its service immediately. */
   hasFreeServer(): boolean;
 

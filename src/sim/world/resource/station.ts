@@ -50,7 +50,7 @@ export class Station implements NodeResource, JobOwner {
     private readonly node: Node,
     readonly name: string,
     index: number,
-    spec: Resource,
+    private readonly spec: Resource,
     private readonly watch: StationWatch,
   ) {
     invariant(spec.servers >= 1 && spec.queueLimit >= 0, 'a resource has servers and a queue limit');
@@ -190,6 +190,14 @@ export class Station implements NodeResource, JobOwner {
 
   endMeasuring(): void {
     this.counters.end();
+  }
+
+  usage() {
+    return { servers: this.count, ...this.counters.totals() };
+  }
+
+  queueLength(): number {
+    return this.spec.isQueue === true ? this.present : this.present - this.inService;
   }
 
   audit(): StationAudit {

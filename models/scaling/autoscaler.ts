@@ -1,0 +1,98 @@
+/** An autoscaler. It samples metrics over a window, sees them late, and sets the size of one group. See docs/how-to/autoscaling.md. */
+import { type Context, MILLISECOND, type Model, type Process, type Request, resizes } from '../../src/model/index.js';
+import { checkParams, type Params, params, planOf } from './autoscaler/params.js';
+import { beginWindow, endWindow, listen, type Window } from './autoscaler/sample.js';
+import { type Deciding, nextSize } from './autoscaler/size.js';
+import { emptyMemory } from './autoscaler/stabilise.js';
+
+interface State extends Deciding {
+  /** The windows that are open, with one for each metric. */
+  readonly open: Set<readonly Window[]>;
+}
+
+interface Autoscaler {
+  params: typeof params;
+  state: State;
+  messages: Request | { readonly kind: 'measure'; readonly until: number };
+}
+
+type Ctx = Context<Autoscaler>;
+
+export const autoscaler: Model<Autoscaler> = {
+  name: 'scaling/autoscaler',
+  about:
+    'Changes the size of a group by target tracking, by steps or on a schedule. It can behave like the Kubernetes autoscaler.',
+  source:
+    'measurements of the HorizontalPodAutoscaler of Kubernetes 1.34.3; the manual of Amazon EC2 Auto Scaling for step and scheduled scaling',
+  leavesOut:
+    'memory, predictive scaling, vertical scaling, failures of the metrics pipeline, the request limit of the Kubernetes controllers',
+  operations: { scale: 'sets the size of the group by hand, as kubectl scale does' },
+  countMax: 1,
+  params,
+  checkParams,
+  callees: [],
+  traits: [
+    resizes((given, groupOf) => {
+      const { spec, max } = given as Params;
+      const group = groupOf('group');
+      return spec ?? (group === undefined ? undefined : { group, max });
+    }),
+  ],
+  init(_durable, ctx) {
+    const control = ctx.controlPlane();
+    const [first] = ctx.params.group;
+    const group = ctx.params.spec?.group ?? ctx.groupName(first!);
+    const plan = planOf(ctx.params, group, control.capacityOf(group));
+    const state: State = { plan, memory: emptyMemory(), steppedAt: -Infinity, open: new Set() };
+    for (const [i, signal] of plan.signals.entries())
+      listen(control, signal, (value) => {
+        for (const windows of state.open) windows[i]!.values.push(value);
+      });
+    scheduleWindow(control.now() + periodOf(state, ctx), ctx);
+    return state;
+  },
+  on: {
+    measure: (state, { until }, ctx) => measureAndDecide(state, until, ctx),
+    request(state, request, ctx) {
+      const { value } = request;
+      const deployment = ctx.controlPlane().deployment(state.plan.group)!;
+      if (!Number.isInteger(value) || Number(value) < 0 || Number(value) > 2 * state.plan.max)
+        throw new Error(
+          `scale needs a value from 0 to ${2 * state.plan.max}, which is twice the maximum size`,
+        );
+      deployment.scale(Number(value));
+      ctx.ok(request, null);
+    },
+  },
+};
+
+/** Kubernetes waits for the interval after each sync. This is the mean time that a sync took in the measurements. */
+const SYNC_TIME = 140 * MILLISECOND;
+
+const periodOf = ({ plan }: State, { params }: Ctx) => params.interval + (plan.isKubernetes ? SYNC_TIME : 0);
+
+/** Schedules the start of the window for the decision at the time `until`. The first windows may be shorter. */
+function scheduleWindow(until: number, ctx: Ctx): void {
+  const { window, delay } = ctx.params;
+  ctx.after(Math.max(0, until - delay - window - ctx.controlPlane().now()), { kind: 'measure', until });
+}
+
+function* measureAndDecide(state: State, until: number, ctx: Ctx): Process {
+  const { delay } = ctx.params;
+  const { signals, group } = state.plan;
+  const control = ctx.controlPlane();
+  // After a pause, the decisions that were missed are skipped.
+  scheduleWindow(Math.max(until, control.now()) + periodOf(state, ctx), ctx);
+  if (until - delay <= control.now()) return;
+  const windows = signals.map((signal) => beginWindow(control, signal));
+  state.open.add(windows);
+  yield* ctx.sleep(until - delay - control.now());
+  state.open.delete(windows);
+  const samples = signals.map((signal, i) => endWindow(control, signal, windows[i]!));
+  yield* ctx.sleep(delay);
+  const size = nextSize(state, samples, ctx.params, control);
+  const deployment = control.deployment(group)!;
+  if (size === deployment.desired) return;
+  ctx.count(size > deployment.desired ? 'scale-ups' : 'scale-downs');
+  deployment.scale(size);
+}

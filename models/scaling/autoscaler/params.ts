@@ -1,0 +1,240 @@
+/** The parameters of the autoscaler, and the plan that they describe. */
+import {
+  count,
+  type Duration,
+  duration,
+  type Given,
+  hostsNodes,
+  type NamedGroup,
+  nodes,
+  type ParamsOf,
+  ratio,
+  structured,
+} from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { rule } from '../../kit/rule.js';
+import { readSignal, readTarget, type Signal, type Target, UNIT_EXAMPLES } from './signal.js';
+import { readBehavior, readSpec, SIZE_MAX, type Tracked } from './spec.js';
+import type { Behavior, Rules } from './stabilise.js';
+
+export const KUBERNETES = 'kubernetes@1.34';
+
+/** A step applies while the metric is above or below its threshold. `by` is a number of nodes, or a share of them. */
+export interface Step {
+  readonly sign: 1 | -1;
+  readonly threshold: Target;
+  readonly by: number;
+  readonly isShare: boolean;
+}
+
+function readStep(given: Given): Step {
+  const isUp = given.get('above').json !== undefined;
+  const [bound, change] = isUp ? ['above', 'add'] : ['below', 'remove'];
+  given.fields(
+    isUp || given.get('below').json !== undefined ? [bound, change] : ['above', 'add', 'below', 'remove'],
+  );
+  const by = given.get(change);
+  const isShare = String(by.json).endsWith('%');
+  return {
+    sign: isUp ? 1 : -1,
+    threshold: readTarget(given.get(bound)),
+    by: isShare ? by.quantity('ratio') : by.count(1),
+    isShare,
+  };
+}
+
+export interface Appointment {
+  readonly at: Duration;
+  readonly every: Duration;
+  readonly min: number;
+}
+
+function readAppointment(given: Given): Appointment {
+  given.fields(['at', 'every', 'min']);
+  const every = given.get('every').json === undefined ? Infinity : given.get('every').quantity('duration');
+  if (every === 0) given.get('every').fail('a duration above 0');
+  return { at: given.get('at').quantity('duration'), every, min: given.get('min').count(0, SIZE_MAX) };
+}
+
+export const params = {
+  like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
+  group: nodes('The node group to scale. Its `count` is the initial size'),
+  min: count(
+    1,
+    'The smallest size. With 0, a metric of another group, such as the length of a queue, must start the first node',
+    { max: SIZE_MAX },
+  ),
+  max: count(10, 'The largest size', { min: 1, max: SIZE_MAX }),
+  metric: structured(
+    'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. Machines are scaled by the number of nodes that need them',
+    (given) => given.items().map(readSignal),
+  ),
+  target: structured(
+    'The value at which to keep each metric, such as `60%` or `100/s`. The CPU, utilisation, rate and concurrency of the scaled group are means over its nodes. For any other metric, `100 per node` divides it by the number of nodes, and `100` does not',
+    (given) => given.items().map(readTarget),
+  ),
+  steps: structured(
+    'Step scaling, in place of `target`: a list such as `[{ above: 70%, add: 2 }, { above: 90%, add: 50% }, { below: 30%, remove: 1 }]`. The most extreme step that applies is taken',
+    (given) => given.items().map(readStep),
+  ),
+  cooldown: duration('1min', 'The time after a step during which no other step is taken'),
+  schedule: structured(
+    'Changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
+    (given) => given.items().map(readAppointment),
+  ),
+  cpuRequest: ratio(
+    '0%',
+    'The CPU that a node requests, where 100% is one core. `cpu` is measured as a share of it. With 0%, it is all cores of the node, or one core if they are unlimited',
+  ),
+  interval: duration('15s', 'The time between two decisions'),
+  window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
+  delay: duration('5s', 'The age of a metric when the autoscaler sees it'),
+  tolerance: ratio('10%', 'The deviation from the target that causes no change'),
+  scaleUpWindow: duration(
+    '0s',
+    'The group grows only to the smallest size that was recommended in this period',
+  ),
+  scaleDownWindow: duration(
+    '5min',
+    'The group shrinks only to the largest size that was recommended in this period',
+  ),
+  behavior: structured(
+    'The `behavior` of a HorizontalPodAutoscaler. Even `{}` selects another algorithm than none, as in Kubernetes',
+    readBehavior,
+  ),
+  spec: structured(
+    'A HorizontalPodAutoscaler or its `spec`, pasted or as the path of a YAML file. It replaces `min`, `max`, `metric`, `target` and `behavior`',
+    readSpec,
+  ),
+  metricNames: structured(
+    'What the custom metrics of a `spec` stand for, such as `{ jobs_ready: queue(jobs) }`',
+    (given) => given.fields().map(([, each]) => readSignal(each).text),
+  ),
+};
+
+export type Params = ParamsOf<typeof params>;
+
+export interface Plan extends Rules {
+  readonly group: string;
+  readonly isKubernetes: boolean;
+  readonly signals: readonly Signal[];
+  readonly tracked: readonly Tracked[];
+}
+
+/** `capacity` is the number of nodes that fit on a machine, if the scaled group consists of machines. */
+export function planOf(p: Params, group: string, capacity: number | undefined): Plan {
+  if (p.spec !== undefined)
+    return { ...p.spec, isKubernetes: true, signals: p.spec.tracked.map(({ signal }) => signal) };
+  const unlimited = (window: Duration) => ({ window, policies: [], select: 'Max' }) as const;
+  const own: Behavior = { up: unlimited(p.scaleUpWindow), down: unlimited(p.scaleDownWindow) };
+  const isKubernetes = p.like === KUBERNETES;
+  const rules = { group, min: p.min, max: p.max, isKubernetes, behavior: isKubernetes ? p.behavior : own };
+  if (capacity !== undefined && p.metric === undefined) {
+    const signal: Signal = { text: `the nodes on ${group}`, kind: 'guests', group, unit: 'count' };
+    return {
+      ...rules,
+      signals: [signal],
+      tracked: [{ signal, target: { value: capacity, unit: 'count', isPerNode: true } }],
+    };
+  }
+  const cpu: Signal = { text: `cpu(${group})`, kind: 'cpu', group, part: 'cores', unit: 'ratio' };
+  const signals = p.metric ?? ((p.target ?? p.steps) ? [cpu] : []);
+  return {
+    ...rules,
+    signals,
+    tracked: (p.target ?? []).map((target, i) => ({ signal: signals[i]!, target })),
+  };
+}
+
+const SPEC_REPLACES = ['metric', 'target', 'steps', 'behavior'] as const;
+
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const [scaled, ...more] = groupsOf('group');
+  const timing = [
+    rule(p.interval === 0, 'interval', 'a duration above 0'),
+    rule(p.window === 0, 'window', 'a duration above 0'),
+  ];
+  const isKubernetes = p.like === KUBERNETES || p.spec !== undefined;
+  const notWith = (broken: boolean, names: readonly (keyof Params)[], why: string) =>
+    names.map((name) =>
+      rule(
+        broken && p[name] !== DEFAULTS[name],
+        name,
+        `no value, because ${why}`,
+        'like',
+        'spec',
+        'steps',
+        'target',
+      ),
+    );
+  const common = [
+    ...timing,
+    ...notWith(
+      isKubernetes,
+      ['scaleUpWindow', 'scaleDownWindow'],
+      'Kubernetes takes its windows from behavior',
+    ),
+    ...notWith(p.steps === undefined, ['cooldown'], 'it applies only to steps'),
+    ...notWith(p.spec === undefined, ['metricNames'], 'it applies only to a spec'),
+    ...notWith(!isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES}`),
+  ];
+  if (p.spec !== undefined)
+    return [...common, ...notWith(true, [...SPEC_REPLACES, 'min', 'max'], 'the spec replaces it')];
+  if (scaled === undefined || more.length > 0 || scaled.isOwn)
+    return [rule(true, 'group', 'the name of one other node group')];
+  const isOfMachines = hostsNodes.of(scaled.model) !== undefined && p.metric === undefined;
+  const { signals } = planOf(p, scaled.name, isOfMachines ? 1 : undefined);
+  const thresholds = p.target ?? p.steps?.map(({ threshold }) => threshold) ?? [];
+  const wrong = thresholds.findIndex(({ unit }, i) => unit !== (signals[p.steps ? 0 : i]?.unit ?? unit));
+  const { text, unit = 'count' } = signals[p.steps ? 0 : wrong] ?? {};
+  const given = p.steps ? 'steps' : 'target';
+  return [
+    ...common,
+    ...notWith(
+      isOfMachines,
+      ['target', 'steps', 'tolerance'],
+      'machines are added and removed as their nodes need them',
+    ),
+    ...notWith(
+      p.steps !== undefined,
+      ['target', 'tolerance', 'scaleUpWindow', 'scaleDownWindow'],
+      'the autoscaler scales by steps',
+    ),
+    rule(p.min > p.max, 'min', `at most max, which is ${p.max}`),
+    rule(
+      p.schedule?.some(({ min }) => min > p.max) === true,
+      'schedule',
+      `sizes of at most max, which is ${p.max}`,
+    ),
+    rule(isKubernetes && p.min === 0, 'min', 'at least 1, because Kubernetes does not scale from zero'),
+    rule(isKubernetes && p.steps !== undefined, 'steps', 'a target, because Kubernetes has no step scaling'),
+    rule(
+      p.min === 0 &&
+        signals.length > 0 &&
+        signals.every(({ group, kind }) => group === scaled.name && kind !== 'guests'),
+      'min',
+      `at least 1, because a group without nodes has no ${signals[0]?.text} that could start one`,
+    ),
+    rule(
+      !isOfMachines && thresholds.length === 0 && (p.metric !== undefined || p.schedule === undefined),
+      'target',
+      'a target such as 60%, unless there are steps or only a schedule',
+    ),
+    rule(
+      p.target !== undefined && p.target.length !== signals.length,
+      'target',
+      `one target for each metric (${signals.length} in total)`,
+    ),
+    rule(
+      p.steps !== undefined && signals.length > 1,
+      'metric',
+      'one metric, because the autoscaler scales by steps',
+    ),
+    rule(wrong >= 0, given, `${UNIT_EXAMPLES[unit]}, for ${text}`),
+  ];
+}
+
+/** The values of the parameters that a scenario has not set. */
+const DEFAULTS: Partial<Record<keyof Params, unknown>> = {
+  ...{ min: 1, max: 10, cooldown: 60e9, tolerance: 0.1, scaleUpWindow: 0, scaleDownWindow: 300e9 },
+};

@@ -1,0 +1,94 @@
+/** Measures a metric over one window, as a metrics pipeline would. */
+import {
+  type ControlPlane,
+  type Instance,
+  type Instant,
+  type NodeId,
+  SECOND,
+} from '../../../src/model/index.js';
+import type { Signal } from './signal.js';
+
+/** A measurement in progress. Its listeners add the values of events, such as latencies. */
+export interface Window {
+  readonly from: Instant;
+  readonly totals: ReadonlyMap<NodeId, number>;
+  readonly values: number[];
+}
+
+/** The value for the whole group and, where nodes have their own, for each node that ran throughout the window. */
+export interface Sample {
+  readonly from: Instant;
+  readonly value: number | undefined;
+  readonly byNode: ReadonlyMap<NodeId, number>;
+}
+
+/** Passes the value of each event of the metric to `add`. */
+export function listen(
+  control: ControlPlane,
+  { kind, group, part }: Signal,
+  add: (value: number) => void,
+): void {
+  if (kind === 'measure') control.onMeasure(group, part!, add);
+  else if (kind === 'latency') control.onResponse(group, (_node, _f, _status, latency) => add(latency));
+  else if (kind === 'availability' || (kind === 'rate' && control.isClients(group)))
+    control.onResponse(group, (_node, _f, status) => add(Number(status === 'ok' || status === 'no')));
+}
+
+/** The running total of each node, for the metrics that have one. */
+function totalsOf(control: ControlPlane, { kind, group, part }: Signal): Map<NodeId, number> {
+  if (kind !== 'cpu' && kind !== 'utilisation' && kind !== 'concurrency' && kind !== 'rate') return new Map();
+  const instances = control.deployment(group)?.instances();
+  const totalOf = (node: NodeId, instance?: Instance): [NodeId, number] => {
+    if (kind === 'rate') return [node, control.requests(node) * SECOND];
+    const { busy = 0, present = 0, servers = 1 } = control.usage(node, part) ?? {};
+    if (kind === 'cpu') return [node, busy + (instance?.startupCpu() ?? 0)];
+    return [node, kind === 'concurrency' ? present : busy / servers];
+  };
+  return new Map(
+    instances?.map((each) => totalOf(each.node, each)) ?? control.nodesOf(group).map((node) => totalOf(node)),
+  );
+}
+
+export const beginWindow = (control: ControlPlane, signal: Signal): Window => ({
+  from: control.now(),
+  totals: totalsOf(control, signal),
+  values: [],
+});
+
+/** The value of `cpu` is in cores. */
+export function endWindow(control: ControlPlane, signal: Signal, { from, totals, values }: Window): Sample {
+  const length = control.now() - from;
+  const startedLate = new Set(
+    control
+      .deployment(signal.group)
+      ?.instances()
+      .flatMap(({ node, startedAt }) => (startedAt > from ? node : [])),
+  );
+  const byNode = new Map<NodeId, number>();
+  for (const [node, total] of totalsOf(control, signal))
+    if (totals.has(node) && !startedLate.has(node)) byNode.set(node, (total - totals.get(node)!) / length);
+  return { from, byNode, value: ofGroup(control, signal, [...byNode.values()], values, length) };
+}
+
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+const meanOf = (values: readonly number[]) =>
+  values.length === 0 ? undefined : sumOf(values) / values.length;
+
+function ofGroup(
+  control: ControlPlane,
+  signal: Signal,
+  ofNodes: readonly number[],
+  events: readonly number[],
+  length: number,
+): number | undefined {
+  const { kind, group, part, statistic = 'mean' } = signal;
+  if (kind === 'queue') return control.queueLength(group, part);
+  if (kind === 'gauge') return control.gauge(group, part!);
+  if (kind === 'guests') return control.deployment(group)!.guests();
+  if (kind === 'rate') return sumOf(ofNodes) + (events.length * SECOND) / length;
+  if (kind === 'concurrency') return sumOf(ofNodes);
+  if (kind === 'cpu' || kind === 'utilisation') return meanOf(ofNodes);
+  return statistic === 'mean'
+    ? meanOf(events)
+    : Float64Array.from(events).sort()[Math.ceil(statistic * events.length) - 1];
+}

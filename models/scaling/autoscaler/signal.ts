@@ -1,0 +1,126 @@
+/** The metrics on which an autoscaler can scale, and their targets. */
+import type { Given, ScopeGroup } from '../../../src/model/index.js';
+
+export type Unit = 'ratio' | 'rate' | 'count' | 'duration';
+
+/** A metric of one group. `part` is a resource, a gauge or a measure of that group. */
+export interface Signal {
+  readonly text: string;
+  readonly kind:
+    | 'cpu'
+    | 'utilisation'
+    | 'rate'
+    | 'concurrency'
+    | 'queue'
+    | 'gauge'
+    | 'guests'
+    | 'availability'
+    | 'latency'
+    | 'measure';
+  readonly group: string;
+  readonly part?: string | undefined;
+  /** For `latency` and `measure`: a quantile from 0 to 1, or the mean. */
+  readonly statistic?: number | 'mean';
+  readonly unit: Unit;
+}
+
+export interface Target {
+  /** In ns, per second, as a ratio or as a plain number. */
+  readonly value: number;
+  readonly unit: Unit;
+  /** Whether the metric is divided by the number of nodes before it is compared with the target. */
+  readonly isPerNode: boolean;
+}
+
+const NAMES = [
+  'cpu',
+  'utilisation',
+  'rate',
+  'concurrency',
+  'queue',
+  'availability',
+  'mean',
+  'max',
+  'p50',
+  'p95',
+  'p99',
+];
+const EXAMPLES =
+  'a metric such as cpu(api), rate(api), concurrency(api), queue(jobs), lag(jobs) or p99(users)';
+const UNITS = { duration: 'duration', count: 'count', share: 'ratio' } as const;
+
+export function readSignal(given: Given): Signal {
+  const text = given.text().trim();
+  const [, name = '', of = '', part] =
+    /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w -]+?))?\s*\)$/.exec(text) ?? given.fail(EXAMPLES);
+  const group = given.group(of);
+  const base = { text, group: of };
+  const statistic = statisticOf(name);
+  if (statistic !== undefined) {
+    if (part === undefined) return { ...base, kind: 'latency', statistic, unit: 'duration' };
+    const measure =
+      group.measures[part] ?? given.failChoice(`a measure of ${of}`, part, Object.keys(group.measures));
+    return { ...base, kind: 'measure', part, statistic, unit: UNITS[measure.kind] };
+  }
+  if (name === 'utilisation' || name === 'concurrency' || name === 'cpu' || name === 'queue') {
+    const resource = resourceOf(given, group, name === 'cpu' ? 'cores' : part, name === 'queue');
+    return {
+      ...base,
+      kind: name,
+      part: resource,
+      unit: name === 'cpu' || name === 'utilisation' ? 'ratio' : 'count',
+    };
+  }
+  const gauge = group.gauges[name];
+  if (name !== 'rate' && name !== 'availability' && gauge === undefined)
+    return given.failChoice(`a metric of ${of}`, name, [...NAMES, ...Object.keys(group.gauges)]);
+  if (part !== undefined) return given.fail(`a whole group, as in ${name}(${of})`);
+  if (gauge !== undefined) return { ...base, kind: 'gauge', part: name, unit: gauge.kind };
+  return name === 'rate'
+    ? { ...base, kind: name, unit: 'rate' }
+    : { ...base, kind: 'availability', unit: 'ratio' };
+}
+
+function statisticOf(name: string): Signal['statistic'] {
+  if (name === 'mean' || name === 'max') return name === 'max' ? 1 : name;
+  return /^p\d\d(\.\d+)?$/.test(name) ? Number(name.slice(1)) / 100 : undefined;
+}
+
+function resourceOf(
+  given: Given,
+  { name, resources, isQueue }: ScopeGroup,
+  part: string | undefined,
+  mayBeQueue: boolean,
+) {
+  if (mayBeQueue && isQueue && part === undefined) return undefined;
+  if (part === undefined) return resources[0] ?? given.fail(`a group with resources, which ${name} is not`);
+  return resources.includes(part) ? part : given.failChoice(`a resource of ${name}`, part, resources);
+}
+
+const PER_NODE = /\s+per node$/;
+
+/** Reads `60%`, `100/s`, `200ms` or `30`, each optionally followed by `per node`. */
+export function readTarget(given: Given): Target {
+  const text = given.text().trim();
+  const amount = text.replace(PER_NODE, '');
+  const unit = amount.endsWith('%')
+    ? 'ratio'
+    : amount.includes('/')
+      ? 'rate'
+      : /^[\d.]+$/.test(amount)
+        ? 'count'
+        : 'duration';
+  const value = unit === 'count' ? Number(amount) : given.with(amount).quantity(unit);
+  return value > 0 ? { value, unit, isPerNode: amount !== text } : given.fail('a value above 0');
+}
+
+export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
+  ratio: 'a percentage such as 60%',
+  rate: 'a rate such as 100/s',
+  count: 'a number such as 10',
+  duration: 'a duration such as 200ms',
+};
+
+/** Whether each node of the scaled group has its own value, of which the autoscaler takes the mean. */
+export const isOfEachNode = ({ kind, group }: Signal, scaled: string): boolean =>
+  group === scaled && ['cpu', 'utilisation', 'rate', 'concurrency'].includes(kind);

@@ -1,0 +1,117 @@
+/** Stabilisation windows and limits on the rate of change, as in the Kubernetes autoscaler. */
+import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+
+export interface Policy {
+  readonly type: 'Pods' | 'Percent';
+  readonly value: number;
+  readonly period: Duration;
+}
+
+export interface Direction {
+  readonly window: Duration;
+  /** An empty list sets no limit. */
+  readonly policies: readonly Policy[];
+  readonly select: 'Max' | 'Min' | 'Disabled';
+}
+
+export interface Behavior {
+  readonly up: Direction;
+  readonly down: Direction;
+}
+
+interface Stamped {
+  readonly at: Instant;
+  readonly count: number;
+}
+
+/** What the autoscaler remembers. A restart forgets it. */
+export interface Memory {
+  /** `undefined` before the first decision. */
+  recommended: Stamped[] | undefined;
+  readonly added: Stamped[];
+  readonly removed: Stamped[];
+}
+
+export const emptyMemory = (): Memory => ({ recommended: undefined, added: [], removed: [] });
+
+/** The window of the algorithm that Kubernetes uses if the autoscaler has no `behavior`. */
+const LEGACY_WINDOW = 300 * SECOND;
+
+export interface Rules {
+  readonly min: number;
+  readonly max: number;
+  readonly behavior: Behavior | undefined;
+}
+
+/** Returns the new size, and updates the memory. `recommended` is `undefined` if the metrics have failed. */
+export function decide(
+  memory: Memory,
+  now: Instant,
+  current: number,
+  recommended: number | undefined,
+  rules: Rules,
+): number {
+  const { min, max, behavior } = rules;
+  memory.recommended ??= [{ at: now, count: current }];
+  const isWithin = current >= min && current <= max;
+  const wanted =
+    isWithin && recommended !== undefined ? stabilised(memory, now, current, recommended, behavior) : current;
+  const next = Math.min(max, Math.max(min, wanted));
+  if (behavior !== undefined && next > current)
+    remember(memory.added, { at: now, count: next - current }, behavior.up);
+  if (behavior !== undefined && next < current)
+    remember(memory.removed, { at: now, count: current - next }, behavior.down);
+  return next;
+}
+
+function stabilised(
+  memory: Memory,
+  now: Instant,
+  current: number,
+  recommended: number,
+  behavior: Behavior | undefined,
+): number {
+  const longest = behavior === undefined ? LEGACY_WINDOW : Math.max(behavior.up.window, behavior.down.window);
+  const earlier = memory.recommended!.filter(({ at }) => now - at < longest);
+  memory.recommended = [...earlier, { at: now, count: recommended }];
+  const within = (window: Duration) => [
+    recommended,
+    ...earlier.flatMap(({ at, count }) => (now - at < window ? count : [])),
+  ];
+  // This algorithm follows the largest recent recommendation even upwards, so one spike keeps it climbing.
+  if (behavior === undefined) return Math.min(Math.max(...within(LEGACY_WINDOW)), Math.max(2 * current, 4));
+  const wanted = Math.min(
+    Math.max(current, Math.min(...within(behavior.up.window))),
+    Math.max(...within(behavior.down.window)),
+  );
+  const sign = Math.sign(wanted - current);
+  const allowed = allowedChange(memory, now, current, sign > 0 ? behavior.up : behavior.down, sign);
+  return current + sign * Math.min(Math.abs(wanted - current), allowed);
+}
+
+function allowedChange(
+  { added, removed }: Memory,
+  now: Instant,
+  current: number,
+  { policies, select }: Direction,
+  sign: number,
+): number {
+  if (select === 'Disabled') return 0;
+  if (policies.length === 0) return Infinity;
+  const changes = policies.map(({ type, value, period }) => {
+    const inPeriod = (all: readonly Stamped[]) =>
+      all.reduce((sum, { at, count }) => sum + (now - at < period ? count : 0), 0);
+    const base = current - inPeriod(added) + inPeriod(removed);
+    const scaled = base * (1 + (sign * value) / 100);
+    const limit = type === 'Pods' ? base + sign * value : sign > 0 ? Math.ceil(scaled) : Math.floor(scaled);
+    return Math.max(0, sign * (limit - current));
+  });
+  return select === 'Max' ? Math.max(...changes) : Math.min(...changes);
+}
+
+/** A change overwrites one that its own direction no longer needs, even if a policy of the other direction still does. */
+function remember(changes: Stamped[], change: Stamped, { policies }: Direction): void {
+  const longest = Math.max(0, ...policies.map(({ period }) => period));
+  const outdated = changes.findLastIndex(({ at }) => change.at - at >= longest);
+  changes[outdated < 0 ? changes.length : outdated] = change;
+}

@@ -1,0 +1,6 @@
+/** The family `scaling`: groups that change size. */
+import { defineFamily } from '../../src/plugin.js';
+import { autoscaler } from './autoscaler.js';
+import { machine } from './machine.js';
+
+export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine] });

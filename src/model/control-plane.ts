@@ -1,0 +1,108 @@
+/**
+ * The interface for models that observe and change the system, such as an autoscaler. `ctx.controlPlane()` returns it.
+ *
+ * It takes no simulated time and is not affected by network faults. A model adds the sampling and the delays of the
+ * real component itself. Times are in ns of simulated time, without the errors of any node's clock.
+ */
+import type { Duration, Instant } from '../kernel/time.js';
+import { defineTrait } from './extensions.js';
+import type { NodeId, Reply } from './message.js';
+
+type Params = Readonly<Record<string, unknown>>;
+
+/** Declares that the nodes are interchangeable and hold no durable data, so that a group can change its size. */
+export const scalable = defineTrait<true>('scalable');
+
+/**
+ * Declares that the model changes the size of a group, and returns that group with its maximum size. The function
+ * receives the parameters as `checkParams` does, and `groupOf` returns the name of the group in a parameter.
+ */
+export const resizes =
+  defineTrait<
+    (
+      params: Params,
+      groupOf: (param: string) => string | undefined,
+    ) => { group: string; max: number } | undefined
+  >('resizes');
+
+/** Declares that the nodes are machines, and returns how many nodes of other groups fit on each. */
+export const hostsNodes = defineTrait<(params: Params) => number>('hosts nodes');
+
+/** The message that a model with such a handler receives when `ControlPlane.isListed` has changed for a group. */
+export type EndpointsChanged = { readonly kind: 'endpoints'; readonly group: string };
+
+/** The message that a model with such a handler receives when an instance of a group has changed its phase. */
+export type InstanceChanged = { readonly kind: 'instance'; readonly group: string; readonly node: NodeId };
+
+/**
+ * A `pending` instance waits for a machine or is being provisioned. An `unready` instance has started, but has not yet
+ * passed its readiness check or has crashed. A `terminating` instance is draining.
+ */
+export type Phase = 'pending' | 'starting' | 'unready' | 'ready' | 'terminating';
+
+/** One member of a group that changes size, like a pod. When it has ended, a later instance reuses its node. */
+export interface Instance {
+  readonly node: NodeId;
+  readonly phase: Phase;
+  /** `-Infinity` for the instances that exist when the run begins. `startedAt` is `Infinity` while it is pending. */
+  readonly createdAt: Instant;
+  readonly startedAt: Instant;
+  /** When it last became ready or unready. */
+  readonly changedAt: Instant;
+  /** The CPU time that it has used up to now for starting and warming up, in core-ns. */
+  startupCpu(): number;
+}
+
+/** A group that changes size. It creates and removes instances until it has the desired number. */
+export interface Deployment {
+  readonly desired: number;
+  /** All instances, including those that are terminating, from the oldest. */
+  instances(): readonly Instance[];
+  scale(desired: number): void;
+  /** Removes one particular instance, and lowers the desired number by one. */
+  remove(node: NodeId): void;
+  /** For machines: the number of instances of other groups that run on them or wait for one. */
+  guests(): number;
+}
+
+/** Totals of one resource of a node since the run began. */
+export interface ResourceUsage {
+  readonly servers: number;
+  /** The time integrals of the numbers of busy servers and of jobs that are present. */
+  readonly busy: number;
+  readonly present: number;
+}
+
+/** A response that a node has sent, or that a client has received. */
+export type ResponseListener = (
+  node: NodeId,
+  operation: string,
+  status: Reply['status'],
+  latency: Duration,
+) => void;
+
+export interface ControlPlane {
+  now(): Instant;
+  /** All nodes of a node group or client group. In a group that changes size, some of them do not exist at present. */
+  nodesOf(group: string): readonly NodeId[];
+  /** Whether the group consists of clients. */
+  isClients(group: string): boolean;
+  /** For a group of machines, the number of nodes that fit on each. */
+  capacityOf(group: string): number | undefined;
+  /** `undefined` if the group has a fixed size. */
+  deployment(group: string): Deployment | undefined;
+  /** Whether callers have the node in their list. This is always true in a group of fixed size. */
+  isListed(node: NodeId): boolean;
+  isUp(node: NodeId): boolean;
+  /** The number of requests that the node has received since the run began. */
+  requests(node: NodeId): number;
+  /** `undefined` if the node has never run. Without `resource`, its first resource is used. */
+  usage(node: NodeId, resource?: string): ResourceUsage | undefined;
+  /** The work that waits for a resource or a meter now, summed over the group. The default is its first. */
+  queueLength(group: string, resource?: string): number;
+  /** The largest value of one of the model's `gauges` among the nodes that are up, if any has one. */
+  gauge(group: string, name: string): number | undefined;
+  /** Listeners are removed when the node that has added them crashes. */
+  onResponse(group: string, listener: ResponseListener): void;
+  onMeasure(group: string, measure: string, listener: (value: number) => void): void;
+}

@@ -1,0 +1,57 @@
+/** Parameters with a structure of their own, such as a list of rules. The model reads them, and errors get positions. */
+import type { Json } from '../kernel/json.js';
+
+/** A value in the scenario file. A method that finds something else than it expects reports an error and does not return. */
+export interface Given {
+  /** `undefined` if the value is absent. */
+  readonly json: Json | undefined;
+  /** A field of a mapping. */
+  get(key: string): Given;
+  /** The fields of a mapping. With `known`, any other key is an error. An absent value has no fields. */
+  fields(known?: readonly string[]): readonly (readonly [key: string, value: Given])[];
+  /** The items of a list. Any other value counts as a list of one item, and an absent value as an empty list. */
+  items(): readonly Given[];
+  text(): string;
+  choice<const Option extends string>(options: readonly Option[]): Option;
+  /** A whole number. */
+  count(min?: number, max?: number): number;
+  /** A duration in ns, a rate per second, a ratio, or a size in bytes. */
+  quantity(kind: 'duration' | 'rate' | 'ratio' | 'size'): number;
+  /** A text that is read in place of this value, for example a part of it. Errors keep the position. */
+  with(text: string): Given;
+  /** If the value is a path such as `./hpa.yaml`, the content of that YAML file. Otherwise the value itself. */
+  orFile(): Given;
+  /** Looks up a group whose name is a part of this value. */
+  group(name: string): ScopeGroup;
+  /** Another parameter of the same group. */
+  param(name: string): Given;
+  fail(expected: string, hint?: string): never;
+  /** Fails because `word` is none of the `options`, and suggests a similar one. */
+  failChoice(what: string, word: string, options: readonly string[]): never;
+}
+
+export interface ScopeGroup {
+  readonly name: string;
+  readonly kind: 'nodes' | 'clients';
+  /** The names of its resources, gauges and measures, with the kind of each gauge and measure. */
+  readonly resources: readonly string[];
+  readonly gauges: Readonly<Record<string, { readonly kind: 'duration' | 'count' }>>;
+  readonly measures: Readonly<Record<string, { readonly kind: 'duration' | 'count' | 'share' }>>;
+  /** Whether its model stands for a queue or a log. */
+  readonly isQueue: boolean;
+}
+
+export type StructuredSpec<Value = unknown> = {
+  readonly kind: 'structured';
+  readonly default: '';
+  readonly doc: string;
+  /** Returns plain data. It is not called if the parameter is absent; the model then receives `undefined`. */
+  readonly read: (given: Given) => Value;
+};
+
+export const structured = <Value>(doc: string, read: (given: Given) => Value): StructuredSpec<Value> => ({
+  kind: 'structured',
+  default: '',
+  doc,
+  read,
+});

@@ -1,0 +1,120 @@
+/** Reads the key `lifecycle` of a node group, and checks the groups that change size. */
+import type { Node } from '../../language/document.js';
+import { createParseContext, join, plain, quoted, readFields, type Section } from '../../language/section.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
+import type { Group, Groups } from '../../sim/declared-groups.js';
+import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
+import type { AllFields, ScenarioContext } from '../fields.js';
+import { slotsOf } from '../resized.js';
+import { reportNoEffect } from './no-effect.js';
+import { readParams, resourcesOf } from './params.js';
+
+interface Sketched {
+  readonly entry: { readonly key: string; readonly keyOffset: number };
+  readonly section: Section<AllFields['node']>;
+  readonly path: string;
+}
+
+/**
+ * Completes the groups with what their parameters imply: their resources, and for a group that changes size, the number
+ * of nodes that it may have. Errors in the parameters are reported later.
+ */
+export function completeGroups(
+  context: ScenarioContext,
+  nodes: readonly Sketched[],
+  groups: Map<string, Group>,
+): void {
+  const silent = { ...context, ...createParseContext(context, []) };
+  const paramsOf = ({ entry, section, path }: Sketched, known: Groups) => {
+    const model = groups.get(entry.key)?.model;
+    return (
+      model && readParams(silent, section.node('params'), join(path, 'params'), model, known, entry.key, 0)
+    );
+  };
+  const plainGroups = new Map(groups);
+  for (const each of nodes) {
+    const group = groups.get(each.entry.key);
+    const resources = () => {
+      const params = paramsOf(each, plainGroups);
+      return params && resourcesOf(group!.model!, params, true);
+    };
+    if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources });
+  }
+  const stated = nodes.map((each) => {
+    const { model, count = 1 } = groups.get(each.entry.key) ?? {};
+    const lifecycle = each.section.node('lifecycle');
+    const { machines } = (lifecycle?.kind === 'map' ? plain(lifecycle) : {}) as { machines?: string };
+    const params = resizes.of(model) === undefined ? {} : paramsOf(each, groups);
+    return {
+      name: each.entry.key,
+      count,
+      model: params && model,
+      params: params ?? {},
+      lifecycle: { machines },
+    };
+  });
+  const slots = slotsOf(stated, ({ model }) => model);
+  // After an error in the parameters of a model that resizes, any group may be the one that it was meant to resize.
+  const isUnknown = stated.some(
+    ({ name, model }) => model === undefined && resizes.of(groups.get(name)?.model),
+  );
+  for (const [name, group] of groups)
+    if (slots.has(name) || (isUnknown && scalable.of(group.model)))
+      groups.set(name, { ...group, count: slots.get(name), changesSize: true });
+}
+
+/** Returns `undefined` for a group of fixed size, and after an error. */
+export function readLifecycle(
+  context: ScenarioContext,
+  { entry, section, path }: Sketched,
+  groups: Groups,
+): Lifecycle | undefined {
+  const [node, count] = [section.node('lifecycle'), section.node('count')];
+  const at = join(path, 'lifecycle');
+  const { changesSize, model } = groups.get(entry.key)!;
+  if (changesSize !== true) {
+    if (section.values.count === 0)
+      context.report(count!, join(path, 'count'), {
+        expected: 'a whole number of at least 1',
+        received: '0',
+        hint: 'only a group that changes size can start without nodes',
+      });
+    const hint = `add a model that changes the size of ${entry.key}, such as an autoscaler, or remove lifecycle`;
+    reportNoEffect(context, node, at, { needs: 'a group that changes size', hint, causes: ['nodes'] });
+    return undefined;
+  }
+  if (scalable.of(model) !== true && model?.program === undefined)
+    context.report(section.node('model')!, join(path, 'model'), {
+      expected: 'a model whose groups can change size',
+      received: quoted(model!.name),
+      hint: `${entry.key} is resized or runs on machines, but its nodes hold data or know each other; use a stateless model such as service`,
+    });
+  const given: Node = node ?? { kind: 'map', entries: [], offset: entry.keyOffset };
+  const read = readFields(context, given, at, context.fields.lifecycle, given.offset);
+  const { machines, warmUp, slowdown, warmUpCpu } = read.values;
+  const hosts = [...groups.values()].flatMap(({ name, model }) =>
+    hostsNodes.of(model) && name !== entry.key ? name : [],
+  );
+  if (machines !== undefined && (!hosts.includes(machines) || hostsNodes.of(model)))
+    context.report(read.node('machines')!, join(at, 'machines'), {
+      expected:
+        hosts.length === 0
+          ? 'a group of machines, but the scenario has none'
+          : `a group of machines: ${oneOf(hosts)}`,
+      received: quoted(machines),
+      hint: didYouMean(machines, hosts),
+    });
+  const unused = (key: 'warmUp' | 'slowdown' | 'warmUpCpu', needs: string, causes: readonly string[]) =>
+    reportNoEffect(context, read.node(key), join(at, key), {
+      needs,
+      hint: `set ${causes.join(' or ')}, or remove ${key}`,
+      causes: causes.map((each) => join(at, each)),
+    });
+  if (warmUp === 0)
+    for (const key of ['slowdown', 'warmUpCpu'] as const) unused(key, 'a warmUp above 0', ['warmUp']);
+  else if (slowdown === 1 && warmUpCpu === 0)
+    unused('warmUp', 'a slowdown above 1, or warmUpCpu', ['slowdown', 'warmUpCpu']);
+  const isComplete = Object.keys(context.fields.lifecycle).every((key) => key in read.values);
+  return isComplete ? (read.values as Lifecycle) : undefined;
+}

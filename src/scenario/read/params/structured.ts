@@ -1,0 +1,170 @@
+/** Reads a parameter of the kind `structured` with the model's own function. */
+import type { Json } from '../../../kernel/json.js';
+import { type Node, readDocument } from '../../../language/document.js';
+import { expandSuffix } from '../../../language/large-number.js';
+import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
+import { isNull, join, type ParseContext, plain, quoted, received } from '../../../language/section.js';
+import { didYouMean, oneOf } from '../../../language/suggest.js';
+import { enqueues } from '../../../model/extensions.js';
+import type { Given, ScopeGroup, StructuredSpec } from '../../../model/structured.js';
+import type { Groups } from '../../../sim/declared-groups.js';
+import type { ParamSetting } from '../../scenario.js';
+
+interface Reading {
+  readonly context: ParseContext;
+  readonly groups: Groups;
+  readonly param: (name: string) => Node | undefined;
+  /** The groups that the value refers to. */
+  readonly named: Set<string>;
+  /** The content of the file that the parameter names, if it names one. */
+  file?: Json;
+}
+
+/** The place of a value. Errors in another file are reported at its path in the scenario. */
+interface Place {
+  readonly at: Node;
+  readonly path: string;
+  readonly file?: string | undefined;
+}
+
+const REPORTED = Symbol('the error has been reported');
+
+export const NO_STRUCTURE: ParamSetting = { written: undefined, value: undefined, groups: [] };
+
+/** Returns `undefined` after an error, which is reported. */
+export function readStructured(
+  spec: StructuredSpec,
+  node: Node,
+  path: string,
+  given: Pick<Reading, 'context' | 'groups' | 'param'>,
+): ParamSetting | undefined {
+  const reading: Reading = { ...given, named: new Set() };
+  try {
+    const value = spec.read(new Value(reading, node, { at: node, path }));
+    return { written: reading.file ?? plain(node), value, groups: [...reading.named] };
+  } catch (error) {
+    if (error !== REPORTED) throw error;
+    return undefined;
+  }
+}
+
+class Value implements Given {
+  private readonly node: Node | undefined;
+
+  constructor(
+    private readonly reading: Reading,
+    node: Node | undefined,
+    private readonly place: Place,
+  ) {
+    this.node = node === undefined || isNull(node) ? undefined : node;
+  }
+
+  get json(): Json | undefined {
+    return this.node && plain(this.node);
+  }
+
+  private child(node: Node | undefined, path: string): Value {
+    const { at, file } = this.place;
+    return new Value(this.reading, node, { at: file === undefined ? (node ?? at) : at, path, file });
+  }
+
+  get(key: string): Given {
+    return (
+      this.fields().find(([name]) => name === key)?.[1] ?? this.child(undefined, join(this.place.path, key))
+    );
+  }
+
+  fields(known?: readonly string[]) {
+    const { node } = this;
+    if (node === undefined) return [];
+    if (node.kind !== 'map') return this.fail(known ? `a mapping with ${oneOf(known)}` : 'a mapping');
+    return node.entries.map(({ key, value }) => {
+      const field = this.child(value, join(this.place.path, key));
+      if (known?.includes(key) === false)
+        field.report(oneOf(known), `unknown key ${quoted(key)}`, didYouMean(key, known));
+      return [key, field] as const;
+    });
+  }
+
+  items(): readonly Given[] {
+    const { node, place } = this;
+    if (node?.kind !== 'list') return node === undefined ? [] : [this];
+    return node.items.map((item, i) => this.child(item, `${place.path}[${i}]`));
+  }
+
+  text(): string {
+    return this.node?.kind === 'scalar' ? this.node.text : this.fail('a single value');
+  }
+
+  choice<const Option extends string>(options: readonly Option[]): Option {
+    const found = options.find((option) => option === this.json);
+    return found ?? this.fail(oneOf(options), didYouMean(String(this.json), options));
+  }
+
+  count(min = 0, max = Infinity): number {
+    const count = expandSuffix(this.json);
+    const range = max === Infinity ? `of at least ${min}` : `from ${min} to ${max}`;
+    const fits = Number.isSafeInteger(count) && Number(count) >= min && Number(count) <= max;
+    return fits ? Number(count) : this.fail(`a whole number ${range}`);
+  }
+
+  quantity(kind: Parameters<Given['quantity']>[0]): number {
+    if (this.node?.kind !== 'scalar') return this.fail(expectedQuantity(kind));
+    const read = parseQuantity(kind, this.node.text);
+    return read.ok ? read.value : this.fail(read.problem.expected, read.problem.hint);
+  }
+
+  with(text: string): Given {
+    const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : text;
+    return new Value(this.reading, { kind: 'scalar', value, text, offset: 0, exact: false }, this.place);
+  }
+
+  orFile(): Given {
+    if (this.node?.kind !== 'scalar') return this;
+    const file = this.node.text;
+    const text = this.reading.context.readFile(file);
+    if (text === undefined)
+      return this.fail('a mapping, or the path of a YAML file', 'the path is relative to the scenario file');
+    const read = readDocument(text);
+    if (!read.ok) return this.fail('a file with one valid YAML document');
+    this.reading.file = plain(read.root);
+    return new Value(this.reading, read.root, { ...this.place, file });
+  }
+
+  group(name: string): ScopeGroup {
+    const { groups, named } = this.reading;
+    const group = groups.get(name) ?? this.failChoice('a group', name, [...groups.keys()]);
+    const { kind, model } = group;
+    const resources = group.resources?.() ?? [];
+    // The errors of the other group are reported there.
+    if (kind === 'nodes' && model === undefined) throw REPORTED;
+    named.add(name);
+    const isQueue = enqueues.of(model) === true;
+    return { name, kind, resources, gauges: model?.gauges ?? {}, measures: model?.measures ?? {}, isQueue };
+  }
+
+  param(name: string): Given {
+    const node = this.reading.param(name);
+    const path = `${this.place.path.slice(0, this.place.path.indexOf('.params.'))}.params.${name}`;
+    return new Value(this.reading, node, { at: node ?? this.place.at, path });
+  }
+
+  fail(expected: string, hint?: string): never {
+    return this.report(expected, this.node === undefined ? 'nothing' : received(this.node), hint);
+  }
+
+  failChoice(what: string, word: string, options: readonly string[]): never {
+    const expected = options.length === 0 ? `${what}, but there is none` : `${what}: ${oneOf(options)}`;
+    return this.report(expected, quoted(word), didYouMean(word, options));
+  }
+
+  private report(expected: string, found: string, hint: string | undefined): never {
+    const { at, path, file } = this.place;
+    this.reading.context.reportAt(at.offset, path, {
+      expected,
+      received: file ? `${found} in ${file}` : found,
+      hint,
+    });
+    throw REPORTED;
+  }
+}

@@ -1,0 +1,42 @@
+/** Finds the node groups that change size during a run. */
+import { hostsNodes, resizes } from '../model/control-plane.js';
+import type { AnyModel } from '../model/model.js';
+import type { NodeGroup } from './node-group.js';
+import { visible } from './read/params.js';
+
+type Stated = Pick<NodeGroup, 'name' | 'count' | 'params'> & {
+  readonly lifecycle?: { readonly machines: string | undefined } | undefined;
+};
+
+/** The group that a model resizes, and its maximum size. */
+export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params']) {
+  const groupOf = (param: string) => {
+    const setting = params[param];
+    return typeof setting === 'object' && 'nodes' in setting ? setting.nodes[0] : undefined;
+  };
+  return resizes.of(model)?.(visible(params), groupOf);
+}
+
+/**
+ * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances
+ * that are terminating keep their nodes. Machines and the groups that run on them always count as changing.
+ */
+export function slotsOf<G extends Stated>(
+  groups: readonly G[],
+  modelOf: (group: G) => AnyModel | undefined,
+): ReadonlyMap<string, number> {
+  const maxima = new Map<string, number>();
+  for (const group of groups) {
+    const model = modelOf(group);
+    const resized = resizedBy(model, group.params);
+    if (resized !== undefined)
+      maxima.set(resized.group, Math.max(resized.max, maxima.get(resized.group) ?? 0));
+    if (hostsNodes.of(model) !== undefined || group.lifecycle?.machines !== undefined)
+      maxima.set(group.name, maxima.get(group.name) ?? 1);
+  }
+  return new Map(
+    groups.flatMap(({ name, count }) =>
+      maxima.has(name) ? [[name, 2 * Math.max(count, maxima.get(name)!)]] : [],
+    ),
+  );
+}

@@ -1,0 +1,58 @@
+/** One instance of a group that changes size. */
+import type { Instant } from '../../kernel/time.js';
+import type { Instance, Phase } from '../../model/control-plane.js';
+import type { NodeId } from '../../model/message.js';
+import type { FailBy, SlowBy } from '../world/node.js';
+import type { Lifecycle } from './lifecycle.js';
+
+export class Pod implements Instance {
+  phase: Phase = 'pending';
+  startedAt: Instant = Infinity;
+  changedAt: Instant;
+  /** When it first became ready. */
+  readyAt: Instant = Infinity;
+  /** It is increased whenever the steps that have been scheduled for the pod become obsolete. */
+  epoch = 0;
+  /** The machine on which it runs. */
+  host: Pod | undefined;
+  /** For a machine, the pods that run on it. */
+  readonly guests = new Set<Pod>();
+  slowBy: SlowBy | undefined;
+  refusal: FailBy | undefined;
+
+  constructor(
+    readonly node: NodeId,
+    readonly createdAt: Instant,
+    private readonly lifecycle: Lifecycle,
+    private readonly clock: { readonly now: Instant },
+  ) {
+    this.changedAt = createdAt;
+  }
+
+  startupCpu(): number {
+    if (this.createdAt === -Infinity) return 0;
+    const { startCpu, warmUpCpu, warmUp } = this.lifecycle;
+    const { now } = this.clock;
+    const starting = Math.max(0, Math.min(now, this.readyAt) - this.startedAt);
+    return startCpu * starting + warmUpCpu * Math.min(warmUp, Math.max(0, now - this.readyAt));
+  }
+}
+
+const RANKS: Readonly<Record<Phase, number>> = {
+  pending: 0,
+  starting: 1,
+  unready: 1,
+  ready: 2,
+  terminating: 3,
+};
+
+/**
+ * Orders pods as Kubernetes does when it scales down, the first to go first: those without a machine, pending, unready,
+ * on a machine with more pods, and ready for a shorter time. Of machines, the emptiest goes first.
+ */
+export const inOrderOfRemoval = (a: Pod, b: Pod): number =>
+  RANKS[a.phase] - RANKS[b.phase] ||
+  Number(a.host !== undefined) - Number(b.host !== undefined) ||
+  a.guests.size - b.guests.size ||
+  (b.host?.guests.size ?? 0) - (a.host?.guests.size ?? 0) ||
+  (a.changedAt === b.changedAt ? b.node - a.node : b.changedAt - a.changedAt);

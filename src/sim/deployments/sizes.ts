@@ -1,0 +1,59 @@
+/** Records the size of a group over time, in constant memory. */
+import { windowCount } from '../../analysis/metrics/windows.js';
+import type { DeploymentRecord, Sizes } from '../../analysis/run-record.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Timing } from '../world/meters.js';
+
+const KEYS = ['desired', 'ready', 'up', 'billed'] as const;
+const CHANGES_MAX = 10_000;
+
+const zeros = () => ({ desired: 0, ready: 0, up: 0, billed: 0 });
+
+export class SizeRecorder {
+  private sizes: Sizes = zeros();
+  private since: Instant = 0;
+  private readonly measured = zeros();
+  private readonly windows;
+  private readonly changes: DeploymentRecord['changes'][number][] = [];
+  private peak = 0;
+
+  constructor(private readonly timing: Timing) {
+    this.windows = Array.from({ length: windowCount(timing) }, zeros);
+  }
+
+  set(sizes: Sizes): void {
+    const { now } = this.timing.clock;
+    this.advance();
+    const isDuring = now < this.timing.duration;
+    if (isDuring && sizes.desired !== this.changes.at(-1)?.desired && this.changes.length < CHANGES_MAX)
+      this.changes.push({ at: now, desired: sizes.desired });
+    if (isDuring) this.peak = Math.max(now <= this.timing.warmUp ? 0 : this.peak, sizes.billed);
+    this.sizes = sizes;
+  }
+
+  private advance(): void {
+    const { step, warmUp, duration, clock } = this.timing;
+    for (const end = Math.min(clock.now, duration); this.since < end; ) {
+      const index = Math.floor(this.since / step);
+      const until = Math.min(end, (index + 1) * step);
+      for (const key of KEYS) {
+        this.windows[index]![key] += this.sizes[key] * (until - this.since);
+        this.measured[key] += this.sizes[key] * Math.max(0, until - Math.max(warmUp, this.since));
+      }
+      this.since = until;
+    }
+  }
+
+  /** The mean number of nodes that were up after the warm-up. */
+  meanUp(): number {
+    this.advance();
+    const time = this.since - this.timing.warmUp;
+    return time > 0 ? this.measured.up / time : this.sizes.up;
+  }
+
+  record(group: string, created: number): DeploymentRecord {
+    const meanUp = this.meanUp();
+    const { measured, windows, changes, peak } = this;
+    return { group, measured, windows, changes, peak, created, meanUp };
+  }
+}
