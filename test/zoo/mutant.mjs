@@ -1,4 +1,4 @@
-/** Loads a mutant: a temporary copy of the build in which one source file is patched and transpiled. */
+/** Loads a mutant: a temporary copy of the build, or of the programs, in which one source file is patched. */
 import {
   cpSync,
   mkdirSync,
@@ -16,7 +16,12 @@ import { transformSync } from 'rolldown/utils';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Loads the mutant's models and hunt functions. Call `remove` to delete the temporary copy. */
+const PROGRAMS = 'test/zoo/programs';
+
+/**
+ * Loads the mutant's models and hunt functions. The path of its scenario is relative to `root`. Call `remove` to delete
+ * the temporary copy.
+ */
 export async function loadMutant(mutant) {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-zoo-'));
   const dist = join(folder, 'dist');
@@ -24,6 +29,12 @@ export async function loadMutant(mutant) {
   try {
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+    const text = readFileSync(join(ROOT, mutant.file), 'utf8').replace(mutant.find, () => mutant.replace);
+    if (mutant.file.startsWith(PROGRAMS)) {
+      cpSync(join(ROOT, PROGRAMS), join(folder, PROGRAMS), { recursive: true });
+      writeFileSync(join(folder, mutant.file), text);
+      return { ...(await loadParts()), root: folder, remove };
+    }
     mkdirSync(join(dist, 'models'), { recursive: true });
     // Folders that may import the patched file are copied. All others are symbolic links to the build.
     const [part, family] = mutant.file.split('/');
@@ -32,9 +43,8 @@ export async function loadMutant(mutant) {
     share('reports', false, dist);
     for (const entry of readdirSync(join(ROOT, 'dist/models')))
       share(join('models', entry), isWide || entry === family || entry.startsWith('index.'), dist);
-    const text = readFileSync(join(ROOT, mutant.file), 'utf8').replace(mutant.find, () => mutant.replace);
     writeFileSync(join(dist, mutant.file.replace(/\.ts$/, '.js')), transpiled(text, mutant.file));
-    return { ...(await loadParts(dist)), remove };
+    return { ...(await loadParts(dist)), root: ROOT, remove };
   } catch (error) {
     remove();
     throw error;

@@ -13,6 +13,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -20,6 +21,7 @@ import { readableOf } from '../../dist/src/experiment/hunt/generate/values.js';
 import { createCases } from '../../dist/src/experiment/hunt/generate.js';
 import { variations } from '../../dist/src/experiment/hunt/run.js';
 import { openScenario } from '../../dist/src/host/files/scenario-file.js';
+import { loadProgram } from '../../dist/src/host/programs/load.js';
 import { campaign } from './campaign.mjs';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 import { loadMutant, loadParts } from './mutant.mjs';
@@ -122,8 +124,9 @@ async function huntPart(part) {
 
 async function huntOne(mutant) {
   if (mutant.test !== undefined) return { name: mutant.name, campaigns: [tested(mutant)] };
-  const cases = await casesOf(mutant.scenario);
-  const parts = await loadMutant(mutant);
+  const loaded = await loadMutant(mutant);
+  const { cases, programs } = await casesOf(join(loaded.root, mutant.scenario));
+  const parts = { ...loaded, models: new Map([...loaded.models, ...programs]) };
   const campaigns = [];
   for (let i = 0; i < CAMPAIGNS; i++)
     campaigns.push(campaign(mutant, parts, cases, { first: 1 + i * STRIDE, triesMax: TRIES_MAX }));
@@ -131,17 +134,20 @@ async function huntOne(mutant) {
   return { name: mutant.name, campaigns };
 }
 
-/** Returns the input from which `foretell hunt` generates cases for this file. It is cached across mutants. */
+/** Returns the input from which `foretell hunt` generates cases for this file, and its programs. It is cached. */
 async function casesOf(file) {
   if (!casesByFile.has(file)) casesByFile.set(file, readCases(file, await loadParts()));
   return casesByFile.get(file);
 }
 
-function readCases(file, { models, families }) {
-  const source = openScenario(`${root}${file}`);
+function readCases(file, { models: builtin, families }) {
+  const source = openScenario(file);
+  const programs = source.modelFiles([]).programs.map((each) => [each.path, loadProgram(each)]);
+  const models = new Map([...builtin, ...programs]);
   const { hunting } = source.loadWith(models, [], families);
   const variants = variations(hunting.vary, []).map(
     (each) => source.loadWith(models, each, families).scenario,
   );
-  return createCases(variants, hunting, models, readableOf(source, hunting.vary, [], families, models));
+  const readable = readableOf(source, hunting.vary, [], families, models);
+  return { cases: createCases(variants, hunting, models, readable), programs };
 }
