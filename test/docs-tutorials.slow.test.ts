@@ -1,4 +1,4 @@
-/** Follows the first two tutorials step by step, and checks the results that their text states. */
+/** Follows three tutorials step by step, and checks the results that their text states. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -46,5 +46,16 @@ describe('the tutorial on sizing', () => {
     const [, size, surviving, limit] = ran.map(unwrapped);
     expect([size, surviving].map((text) => /count = (\d+)/.exec(text!)?.[1])).toEqual(['3', '4']);
     expect(/\d+\/s/.exec(limit!)?.[0]).toBe('145/s');
+  });
+});
+
+describe('the tutorial on real code', () => {
+  const project = projectOutside();
+  afterAll(project.remove);
+  const ran = runAll('docs/tutorials/real-code.md', project);
+
+  test('the test fails as the page shows, and passes after the fix', () => {
+    expect(mismatches(ran).map(({ output }) => output)).toEqual([]);
+    expect(ran.map(({ code }) => code)).toEqual([1, 1, 0]);
   });
 });

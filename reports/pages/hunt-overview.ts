@@ -12,6 +12,7 @@ import {
   regressionsText,
   seedsText,
   shrunkText,
+  testsPrograms,
   totalsText,
   unchecked,
   warningsOf,
@@ -49,7 +50,9 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
       ...(first === undefined && result.activity.periods > 0
         ? [remark('Progress', progressText(result))]
         : []),
-      ...(first === undefined ? findings(huntCharts, result) : []).map((text) => remark('Coverage', text)),
+      ...(first === undefined && !testsPrograms(result) ? findings(huntCharts, result) : []).map((text) =>
+        remark('Coverage', text),
+      ),
     ],
     chain: first?.minimal?.chain,
     steps: first?.minimal ? [command('Replay', first.minimal.replay)] : [],

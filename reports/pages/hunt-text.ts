@@ -68,6 +68,9 @@ export const networkTexts = ({ network }: Minimal): string[] =>
 const sizeText = ({ faults, operations }: CaseSize): string =>
   `${faults === 0 ? 'no fault' : formatCount(faults, 'fault')} and ${formatCount(operations, 'operation')}`;
 
+/** A hunt of programs does not test the models beside them, so its overview omits their coverage. */
+export const testsPrograms = ({ activity }: HuntResult): boolean => activity.successes !== undefined;
+
 export const neverReached = ({ conditions }: Pick<HuntResult, 'conditions'>): readonly string[] =>
   conditions.filter(({ seeds }) => seeds === 0).map(conditionName);
 
@@ -78,7 +81,10 @@ export const neverReached = ({ conditions }: Pick<HuntResult, 'conditions'>): re
  */
 export function warningsOf(result: HuntResult, isBrief = false): readonly string[] {
   const required = new Set(result.required.map(({ condition }) => condition));
-  const missed = neverReached(result).filter((condition) => !required.has(condition));
+  const missed =
+    isBrief && testsPrograms(result)
+      ? []
+      : neverReached(result).filter((condition) => !required.has(condition));
   const idle = result.faults.filter(({ drawn, hit }) => drawn > 0 && hit === 0);
   const { done } = result.seeds;
   const share = shareOf(result) ?? done;

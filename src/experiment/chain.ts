@@ -15,7 +15,7 @@ import { ofViolation } from './chain/conflict.js';
 import { describe, type Scene } from './chain/describe.js';
 import { factsOf } from './chain/facts.js';
 import { leavesOf } from './chain/leaves.js';
-import { loggedLines, type ScoredLine } from './chain/logged.js';
+import { loggedLines, modelLogger, type ScoredLine } from './chain/logged.js';
 import { merged } from './chain/merge.js';
 import { learn, type Nodes } from './chain/node-names.js';
 import { relevanceOf } from './chain/relevance.js';
@@ -43,20 +43,25 @@ export function journalFor(subject: Subject): ChainJournal {
   const steps: Step[] = [];
   const logged: Logged[] = [];
   let nodes: Nodes = [];
+  const log = (line: Logged) => {
+    if (line.at <= subject.to && logged.push(line) > JOURNAL_MAX) logged.splice(0, JOURNAL_MAX / 2);
+  };
+  const logModel = modelLogger(log);
   return {
     from: subject.from,
     to: subject.to,
     add(step, world) {
       nodes = world.nodes;
+      logModel(step, world);
       if (steps.push(step) > JOURNAL_MAX) steps.splice(0, JOURNAL_MAX / 2);
     },
     log(line, world) {
       nodes = world.nodes;
-      if (line.at <= subject.to && logged.push(line) > JOURNAL_MAX) logged.splice(0, JOURNAL_MAX / 2);
+      log(line);
     },
     chain(record) {
       if (logged.length === 0) return chainOf(subject, steps, nodes, record);
-      const faults = faultLines(record.faults, subject, LOGGED);
+      const faults = faultLines(record.faults, subject, [...TOLD_ELSEWHERE, 'reset']);
       const lines = loggedLines(subject, logged, nodes, faults, LOGGED_MAX - faults.length);
       const ranked = lines.toSorted((a, b) => b.score - a.score);
       return lines.map((line) => ({ ...line.step, rank: ranked.indexOf(line) }));
@@ -115,8 +120,7 @@ function chainOf(subject: Subject, steps: readonly Step[], nodes: Nodes, record:
 }
 
 /** Crashes are steps of nodes, and a fault that hits a single message is told with that message. */
-const LOGGED = ['crash', 'restart'];
-const TOLD_ELSEWHERE = [...LOGGED, 'hold-next', 'drop-next'];
+const TOLD_ELSEWHERE = ['crash', 'restart', 'hold-next', 'drop-next'];
 
 function faultLines(
   faults: readonly FaultRecord[],

@@ -111,6 +111,10 @@ export interface LogLine {
   readonly text: string;
   /** A `detail` is the first to be left out of a counterexample. An `exception` is one that nothing has caught. */
   readonly level: 'detail' | 'normal' | 'lifecycle' | 'exception';
+  /** Whether the node sends a request or a response. */
+  readonly isMessage?: true;
+  /** The default is the origin of the current event. */
+  readonly origin?: Origin | undefined;
   /** The node whose message caused this line. */
   readonly from?: NodeId | undefined;
 }

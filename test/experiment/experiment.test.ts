@@ -78,8 +78,8 @@ test('the outcome of a run can be passed between threads unchanged', () => {
 });
 
 test('every scenario of the gallery can be passed between threads unchanged', () => {
-  const files = readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter((each) =>
-    each.endsWith('.yaml'),
+  const files = readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter(
+    (each) => each.endsWith('.yaml') && !each.startsWith('programs'),
   );
   expect(files.length).toBeGreaterThan(5);
   for (const file of files) {

@@ -14,9 +14,9 @@ import { chartNames } from './charts.js';
 export const FOLDER = new URL('../../scenarios/', import.meta.url);
 export const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
-/** All scenario files of the repository. */
+/** All scenario files of the repository, except those with programs, which need a loader. */
 export const files: readonly string[] = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter(
-  (name) => name.endsWith('.yaml'),
+  (name) => name.endsWith('.yaml') && !name.startsWith('programs'),
 );
 
 export const textOf = (file: string): string => readFileSync(new URL(file, FOLDER), 'utf8');

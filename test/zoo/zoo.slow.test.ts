@@ -11,9 +11,10 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../src/experiment/hunt/generate.js';
+import { loadScenario } from '../../src/host/testing/load.js';
 import { casesOf } from '../experiment/hunt/systems.js';
 import { SHORT_LIVED } from '../support/foretell.js';
-import { models } from '../support/small-scenario.js';
+import { models as builtin } from '../support/small-scenario.js';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
@@ -80,6 +81,7 @@ const SAMPLE = [
   'a snapshot omits the client sessions',
   'a confirmed reservation still expires',
   'a participant votes before its prepare is synced',
+  'a service reads a balance, and writes it back after an await',
 ];
 const SEEDS = 20;
 /** The number of seeds per hunt. Over all hunts, this detects a checker with one false positive in thirty runs. */
@@ -107,7 +109,10 @@ test('one mutant of each family is found by an expected checker within a few see
 test.each([...new Set(catalogue.map(({ scenario }) => scenario))])(
   'control: %s finds nothing when nothing is broken',
   (scenario) => {
-    const cases = casesOf(readFileSync(join(ROOT, scenario), 'utf8'));
+    const path = join(ROOT, scenario);
+    const { cases, models } = scenario.includes('/programs/')
+      ? loadScenario(path)
+      : { cases: casesOf(readFileSync(path, 'utf8')), models: builtin };
     for (let seed = 1; seed <= CLEAN_SEEDS; seed++)
       expect(runCase(generateScenario(cases, models, String(seed)), models).failures, `seed ${seed}`).toEqual(
         [],

@@ -88,12 +88,25 @@ const faultKind = record('Statistics on all faults of one kind.', {
   ),
 });
 
+const success = record('How often an operation succeeded.', {
+  operation: text('The client group and the operation, such as app.read.'),
+  count: count('Number of successes over all runs.'),
+  seed: text('Seed of the first run that tried the operation.'),
+  error: textOrNull('The most frequent error in that run, or null if the operation succeeded in any run.'),
+});
+
+export type Success = TypeOf<typeof success>;
+
 const activity = record(
   'How much of the time the system made progress. Each run is divided into 20 periods.',
   {
     periods: count('Number of periods in which clients tried operations, over all runs.'),
     progressing: count('Number of periods in which an operation succeeded.'),
     stuck: count('Number of runs in which no operation succeeded after the faults had ended.'),
+    successes: list(
+      'The successes of each operation. Present if the scenario has programs.',
+      success,
+    ).optional(),
   },
 );
 

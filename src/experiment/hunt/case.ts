@@ -19,8 +19,10 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../detail/context.js';
 import { disturbanceOf } from '../disturbance.js';
+import { hasPrograms } from '../simulate/programs.js';
 import { type Models, type SimulateOptions, simulate } from '../simulate.js';
 import { activityOf } from './activity.js';
+import { successesOf } from './successes.js';
 
 /** A failure of a case. */
 export interface Failure {
@@ -87,7 +89,9 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
   const { seed, digest, events, faults, conditions } = record;
   const failures = mapped(record.violations, (violation) => brokenRule(record, violation));
   let unknown = failures.length > 0 ? undefined : record.stopped;
-  const expectations = invariantChecks(record);
+  // A store that only serves programs need not exercise its own invariants, unless the file expects them.
+  const isDemanded = !hasPrograms(scenario) || scenario.expect.some(({ kind }) => kind === 'invariant');
+  const expectations = invariantChecks(record).filter(({ checked }) => isDemanded || checked > 0);
   const evidence = {
     scenario,
     record,
@@ -111,7 +115,10 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
     digest,
     events,
     operations,
-    activity: activityOf(record, scenario.duration),
+    activity: {
+      ...activityOf(record, scenario.duration),
+      ...(hasPrograms(scenario) && { successes: successesOf(record) }),
+    },
     failures: distinct(failures),
     expectations,
     unknown,

@@ -9,6 +9,7 @@
 import { roundedUp } from '../../kernel/samples.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { hasPrograms } from '../simulate/programs.js';
 import type { Models } from '../simulate.js';
 import { runCase } from './case.js';
 import { withMessageFaults } from './explicit/faults.js';
@@ -44,7 +45,8 @@ export function explicit(shrunk: Shrunk, models: Models, signature: string, opti
   if (!isAboutSafety(scenario) || !(isRandom(scenario) || scenario.clients.some(canBeScheduled)))
     return shrunk;
   const operations = isRandom(scenario) ? Infinity : runCase(scenario, models, common).operations;
-  if (operations <= OPERATIONS_SIMPLE) return shrunk;
+  // Each operation of a program adds several lines to the counterexample, so even a few are worth removing.
+  if (operations <= (hasPrograms(scenario) ? 1 : OPERATIONS_SIMPLE)) return shrunk;
   if (goOn?.(shrunk.tried) === false) return { ...shrunk, finished: false };
   const trials = createTrials(shrunk, models, signature, { ...common, goOn, isSame });
   const isBetter = (best: Failing) =>
@@ -99,7 +101,7 @@ function asScenario(best: Failing, trials: Trials): Scenario | undefined {
 const isRandom = ({ network, faults }: Scenario): boolean =>
   [network, ...network.links].some(
     ({ latency, loss, duplicate, corrupt }) => latency.kind !== 'constant' || loss + duplicate + corrupt > 0,
-  ) || faults.some(({ action }) => action.kind === 'degrade' || action.kind === 'interrupt');
+  ) || faults.some(({ action }) => ['degrade', 'interrupt', 'reset'].includes(action.kind));
 
 const EVENTUAL = new Set(['progress', 'recovers', 'converges', 'total-queue', 'set-full', 'pn-counter']);
 

@@ -12,13 +12,15 @@ import { durationNotation } from '../../language/quantity-format.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { hasPrograms } from '../simulate/programs.js';
 import type { Models } from '../simulate.js';
 import { timesWithin } from './generate/cluster.js';
 import { clusterOf, generateFaults, generateScheduledFaults } from './generate/faults.js';
 import { longerRun } from './generate/longer.js';
 import { generateNetwork } from './generate/network.js';
+import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
-import { generateWorkload, sparse, withBursts } from './generate/workload.js';
+import { forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
 import { type ProbeResults, probeResultsOf } from './probe.js';
 
 /** The input from which a hunt generates its scenarios. Plain data. */
@@ -62,6 +64,13 @@ const SCHEDULED = 0.5;
 const BURSTS = 0.4;
 const SPARSE = 0.7;
 
+/**
+ * The shares of seeds in a scenario with programs that use schedules, that run long enough for the programs' timeouts, and
+ * that keep the file's network, so that a schedule is the only disturbance. Their workload is never sparse, because a race
+ * needs concurrent operations.
+ */
+const OF_PROGRAMS = { scheduled: 0.85, long: 0.5, quiet: 0.6 };
+
 /** A schedule amounts to many failures. A file that allows fewer faults than this asks about single failures. */
 const SCHEDULED_FAULTS_MIN = 3;
 
@@ -74,30 +83,46 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
   // Use the expectations of the first variant, because a property test may have replaced those in the file.
   const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
-  const { base, observed, assumed } = baseOf(variant, models, hunting, probeResults);
+  const runsPrograms = hasPrograms(variant);
+  const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
+    runsPrograms && chance(choose(share), OF_PROGRAMS[share]);
+  const isLong = ofPrograms('long') && probeResults !== undefined && mayBeLonger(variant, hunting);
+  const { base, observed, assumed } = baseOf(
+    isLong ? longRunOf(variant, probeResults) : variant,
+    models,
+    hunting,
+    probeResults,
+  );
   const cluster = observed !== undefined && chance(choose('habits'), BY_PROBE_RESULTS) ? observed : assumed;
   const schedule = choose('schedule');
-  const isScheduled = hunting.faults.max >= SCHEDULED_FAULTS_MIN && chance(schedule, SCHEDULED);
+  const isScheduled =
+    hunting.faults.max >= SCHEDULED_FAULTS_MIN &&
+    chance(schedule, runsPrograms ? OF_PROGRAMS.scheduled : SCHEDULED);
   const scheduled = isScheduled
     ? generateScheduledFaults(schedule, observed ?? assumed, hunting.faults)
     : undefined;
   const hasBursts = isScheduled && chance(schedule, BURSTS);
-  const isSparse = scheduled?.every(({ action }) => action.kind !== 'interrupt') && chance(schedule, SPARSE);
+  const isSparse =
+    !runsPrograms &&
+    scheduled?.every(({ action }) => action.kind !== 'interrupt') &&
+    chance(schedule, SPARSE);
   const workloadOf = (client: ClientGroup) => {
     const own = choose(`workload/${client.name}`);
     const drawn = generateWorkload(own, client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : drawn;
-    return hasBursts ? withBursts(own, paced, client) : paced;
+    const shaped = hasBursts ? withBursts(own, paced, client) : paced;
+    return runsPrograms ? forPrograms(own, shaped, client, cluster) : shaped;
   };
   return {
     ...base,
     seed,
-    network: hunting.network
-      ? {
-          ...generateNetwork(choose('network'), base.network, cluster),
-          ...variedIn(base.network, 'network', hunting),
-        }
-      : base.network,
+    network:
+      hunting.network && !(scheduled && ofPrograms('quiet'))
+        ? {
+            ...generateNetwork(choose('network'), base.network, cluster),
+            ...variedIn(base.network, 'network', hunting),
+          }
+        : base.network,
     clients: hunting.workload
       ? base.clients.map((client) => ({
           ...workloadOf(client),
@@ -112,7 +137,8 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
 const baseOf = cached(
   (variant: Scenario, models: Models, hunting: Hunting, probeResults: ProbeResults | undefined) => {
     const [longest] = timesWithin(variant, models);
-    const longer = probeResults && longest !== undefined && mayBeLonger(variant, hunting);
+    const longer =
+      probeResults && longest !== undefined && !hasPrograms(variant) && mayBeLonger(variant, hunting);
     const base = longer ? longerRun(variant, longest, probeResults) : variant;
     return {
       // Drop `observe` expectations, because a hunt reports only failures. It ignores bounds, so it needs no time windows.

@@ -4,9 +4,11 @@
  *
  * Lists are sorted by name, so that the output is identical.
  */
+
 import { conditionName } from '../../analysis/format.js';
 import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../analysis/results/hunt.js';
 import { NO_ACTIVITY } from './activity.js';
+import { sumOfSuccesses } from './successes.js';
 
 export type Counted = Pick<
   HuntResult,
@@ -53,6 +55,9 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
       operations += counted.operations;
       events += counted.events;
       for (const key of ['periods', 'progressing', 'stuck'] as const) activity[key] += counted.activity[key];
+      const { successes } = counted.activity;
+      if (successes)
+        activity.successes = sumOfSuccesses([...(activity.successes ?? []), ...successes], place);
     },
     sum: () => ({
       expectations: [...expectations].map(([expectation, checked]) => ({ expectation, checked })),

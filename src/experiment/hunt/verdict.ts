@@ -6,6 +6,7 @@ import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
 import { seedList } from '../seeds.js';
+import { neverSucceeded } from './successes.js';
 
 /** A result without its verdict and reasons. */
 export type Added = Omit<HuntResult, 'kind' | 'verdict' | 'reasons'>;
@@ -60,11 +61,12 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   return { verdict, reasons: [...failing, ...unknown] };
 }
 
-function vacuous({ seeds, expectations }: Added): readonly string[] {
+function vacuous({ seeds, expectations, activity }: Added): readonly string[] {
   if (seeds.done === 0) return ['no seed was run'];
   return expectations
     .filter(({ checked }) => checked === 0)
-    .map(({ expectation }) => `${expectation}: nothing to check`);
+    .map(({ expectation }) => `${expectation}: nothing to check`)
+    .concat(neverSucceeded(activity.successes));
 }
 
 /** Describes the inconclusive runs, with one line per cause. */

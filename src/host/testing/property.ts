@@ -6,11 +6,13 @@
  */
 
 import { formatCount } from '../../analysis/format.js';
+import type { Success } from '../../analysis/results/hunt.js';
 import { type CaseOutcome, type Failure, isCorrectness, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { explicit } from '../../experiment/hunt/explicit.js';
 import { withoutWarmUp } from '../../experiment/hunt/minimal.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
+import { neverSucceeded, sumOfSuccesses } from '../../experiment/hunt/successes.js';
 import { hasChecks } from '../../experiment/hunt.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -129,6 +131,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   let isSame = (_: Scenario) => true;
   /** Set after an endless loop. Each further case would take seconds. */
   let isHung = false;
+  let successes: readonly Success[] = [];
   let tried = 0;
   let operations = 0;
 
@@ -137,6 +140,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     operations += outcome.operations;
+    successes = sumOfSuccesses([...successes, ...(outcome.activity.successes ?? [])], () => 0);
     const [failure] = outcome.failures;
     if (failure !== undefined) {
       found = { failure, drawn: { scenario, outcome } };
@@ -186,6 +190,8 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
             lines(`The first had seed ${first.seed}: ${first.unknown}`),
           ]),
         );
+      const [failing] = neverSucceeded(successes);
+      if (failing !== undefined) throw new Error(`${failing}, so it was not tested in ${of}`);
       const [expectation] = untested;
       if (expectation !== undefined)
         throw new Error(`${expectation.text} checked nothing in ${of}, so it was never tested`);

@@ -11,6 +11,8 @@ export interface Reset extends OnNodes {
   readonly kind: 'reset';
   /** Share of the writes, 0..1. */
   readonly share: number;
+  /** The number of the only write that breaks its connection, from 1. */
+  readonly only?: number;
 }
 
 export const reset = hitsNodes<Reset>({
@@ -28,19 +30,31 @@ export const reset = hitsNodes<Reset>({
       }),
       '100%',
     ),
+    only: field({
+      is: 'count',
+      min: 1,
+      about:
+        'Breaks only one connection: that of the request or response with this number, counted from the start of the fault. Shrinking writes such faults.',
+    }).optional(),
   }),
-  read: ({ share }, nodes) =>
-    share === undefined ? undefined : { kind: 'reset', nodes, share: share as number },
-  print: ({ share }) => ({ share: share === 1 ? undefined : notation('ratio', share) }),
+  read: ({ share, only }, nodes) =>
+    share === undefined
+      ? undefined
+      : { kind: 'reset', nodes, share: share as number, ...(typeof only === 'number' && { only }) },
+  print: ({ share, only }) => ({ share: share === 1 ? undefined : notation('ratio', share), only }),
   canHit: (node) => node.group.model?.program !== undefined,
-  hit(world, nodes, { share }) {
+  hit(world, nodes, { share, only }) {
     const { resets, resetSeed } = world.programs!;
     const hit = new Set(ids(nodes));
     let affected = 0;
-    // The choice depends only on the time and the nodes. Shrinking can then narrow the fault and keep its effect.
+    let [writes, instant, writesBefore] = [0, -1, 0];
+    // The choice depends only on the time and the nodes, so shrinking can narrow the fault and keep its effect. Writes at
+    // the same instant are independent, or an immediate retry would always be reset too.
     const breaks = (from: NodeId, to: NodeId) => {
-      const link = mix(resetSeed, from * 0x10000 + to);
-      const isBroken = (hit.has(from) || hit.has(to)) && drawFrom(link, world.kernel.now | 0) < share;
+      if (!hit.has(from) && !hit.has(to)) return false;
+      if (instant !== world.kernel.now) [instant, writesBefore] = [world.kernel.now, writes];
+      const link = mix(mix(resetSeed, from * 0x10000 + to), ++writes - writesBefore);
+      const isBroken = (only ?? writes) === writes && drawFrom(link, instant | 0) < share;
       if (isBroken) affected++;
       return isBroken;
     };

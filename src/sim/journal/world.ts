@@ -21,9 +21,9 @@ export interface Journal {
   readonly from: Instant;
   readonly to: Instant;
   /** Receives each step when it has ended. */
-  add(step: Step, world: Pick<World, 'nodes' | 'giveUp'>): void;
+  add(step: Step, world: Pick<World, 'nodes' | 'giveUp' | 'programs'>): void;
   /** Receives each line that a program logs, also outside the period. */
-  log(line: Logged, world: Pick<World, 'nodes' | 'giveUp'>): void;
+  log(line: Logged, world: Pick<World, 'nodes' | 'giveUp' | 'programs'>): void;
 }
 
 export class JournalledWorld extends World {

@@ -148,7 +148,7 @@ export class NodeMachine implements Machine, Owner {
 
   log(line: LogLine): void {
     const { log, world } = this.platform;
-    log?.({ ...line, node: this.node.id, at: world.kernel.now, origin: this.origin });
+    log?.({ origin: this.origin, ...line, node: this.node.id, at: world.kernel.now });
   }
 
   exit(exception?: string): void {

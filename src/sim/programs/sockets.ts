@@ -6,9 +6,11 @@
  * that doubles (RFC 6298, with the bounds of Linux). The operating system of a paused node still accepts connections
  * and buffers data. There is no flow control.
  */
+
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Accept, Origin, Socket, SocketEvents } from '../../model/program.js';
+import type { ProgramHooks } from '../world/program-hooks.js';
 import type { World } from '../world/world.js';
 
 const KINDS = ['syn', 'syn-ack', 'data', 'fin', 'rst'] as const;
@@ -73,6 +75,7 @@ export class End implements Socket {
 export class Sockets {
   /** The active `reset` faults. Each returns whether it breaks the connection on which data is being sent. */
   readonly resets: ((from: NodeId, to: NodeId) => boolean)[] = [];
+  onWrite: ProgramHooks['sockets']['onWrite'];
   private readonly ends = new Map<number, End>();
   private readonly losses = new WeakMap<Message, number>();
   private readonly event: { readonly local: number; readonly retransmit: number };
@@ -116,7 +119,9 @@ export class Sockets {
 
   write(end: End, bytes: string): void {
     this.world.kernel.digest.text(bytes);
-    if (!this.resets.some((breaks) => breaks(end.node, end.peer))) this.send(end, 'data', bytes);
+    const isReset = this.resets.some((breaks) => breaks(end.node, end.peer));
+    this.onWrite?.(end.node, end.peer, isReset);
+    if (!isReset) this.send(end, 'data', bytes);
     else for (const each of [end, end.other]) this.fail(each, 'ECONNRESET');
   }
 
@@ -223,6 +228,10 @@ export class Sockets {
 
 const isSegment = (message: Message): message is Segment =>
   'tcp' in message && (KINDS as readonly string[]).includes(message.kind);
+
+/** The number of the connection to which a message belongs, if it is a segment. */
+export const connectionOf = (message: Message): number | undefined =>
+  isSegment(message) ? message.tcp.id >> 1 : undefined;
 
 function own(end: End, owner: Owner): End {
   end.owner = owner;

@@ -1,8 +1,10 @@
 /** What the world needs from `sim/programs`. Only a scenario with programs has an implementation. */
+
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { Origin } from '../../model/program.js';
 import type { Node } from './node.js';
 
 /** What the nodes of a group did. Hunts use it to choose faults. */
@@ -22,6 +24,10 @@ export interface ProgramHooks {
   /** Passes a message of the call engine to the sender's driver. Returns false if it must go over the network. */
   drives(from: NodeId, to: NodeId, message: Message): boolean;
   crashed(node: Node): void;
+  /** The machine that ran last. */
+  readonly active: { readonly origin: Origin | undefined } | undefined;
+  /** Shrinking observes the writes to connections. */
+  readonly sockets: { onWrite: ((from: NodeId, to: NodeId, isReset: boolean) => void) | undefined };
   readonly aborted: RunRecord['aborted'];
   /** What the programs of each group have done so far. */
   readonly usage: ReadonlyMap<string, Usage>;

@@ -16,7 +16,9 @@ import { foretellIn } from '../../support/foretell.js';
 const SCENARIOS = new URL('../../../scenarios/', import.meta.url).pathname;
 const SHIPPED = effort(
   ['regressions/raft-leaving-node-stands.yaml', 'services/charged-twice.yaml'],
-  readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yaml')),
+  readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter(
+    (path) => path.endsWith('.yaml') && !path.startsWith('programs'),
+  ),
 );
 
 const SHOP = `# </script><!-- $& stays a comment

@@ -7,6 +7,7 @@ import type { Fault, FaultAction } from '../../../sim/faults/index.js';
 import { nameOf } from '../../../sim/faults/message-names.js';
 import { inOrder } from '../candidates/plans.js';
 import { withText } from '../candidates/refer.js';
+import { WRITE } from './programs.js';
 import { LOST, type Steered } from './steered.js';
 
 /** The number of a node in its group: 2 for `db/2`. */
@@ -24,11 +25,20 @@ export const lasting = (at: Instant, end: Instant, action: FaultAction): Fault =
 /** Each fault begins at the instant at which its message is sent. */
 export function withMessageFaults({ scenario, messages, isOrdered }: Steered): Scenario {
   const faults = [...scenario.faults];
-  /** The number of messages that have passed, by channel and instant. */
+  /** The number of messages that have passed, by channel and instant, and of writes, by node and instant. */
   const passed = new Map<string, number>();
   for (const sent of messages) {
     const { at, until, copyUntil } = sent;
     const [from, to] = [nodeNamed(sent.from), nodeNamed(sent.to)];
+    if (sent.message === WRITE) {
+      const ends = [...new Set([sent.from, sent.to])];
+      const node = ends.find((name) => scenario.nodes.some((group) => group.name === groupOf(name)));
+      const only = (passed.get(`${node} ${at}`) ?? 0) + 1;
+      if (until === undefined)
+        for (const end of ends) passed.set(`${end} ${at}`, (passed.get(`${end} ${at}`) ?? 0) + 1);
+      else faults.push(lasting(at, at + 1, { kind: 'reset', nodes: nodeNamed(node!), share: 1, only }));
+      continue;
+    }
     const key = `${sent.channel} ${at}`;
     const skip = passed.get(key) ?? 0;
     const next = { nodes: to, from, message: nameOf(sent.message), ...(skip > 0 && { skip }) };

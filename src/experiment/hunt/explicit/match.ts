@@ -14,8 +14,11 @@ import type { Sent } from './steered.js';
 /**
  * The counterpart is on the same channel. `time` chooses the nearest in time, and `order` counts. `content` chooses
  * the nearest with equal content, or else the nearest. All three keep the time at which a held message is released.
+ *
+ * `operation` counts the messages that the same operation has caused, and otherwise works as `content`. It suits programs,
+ * whose operations each have their own connections.
  */
-export type Matching = 'content' | 'time' | 'order';
+export type Matching = 'content' | 'time' | 'order' | 'operation';
 
 /** A channel is the messages with the same sender, receiver and name. */
 export const channelOf = (from: string, to: string, message: Message): string =>
@@ -24,7 +27,7 @@ export const channelOf = (from: string, to: string, message: Message): string =>
 export function matcher(
   messages: readonly Sent[],
   matching: Matching,
-): (channel: string, message: Message, at: Instant) => Sent | undefined {
+): (channel: string, message: Message, at: Instant, operation: Sent['operation']) => Sent | undefined {
   const channels = groupedBy(messages, ({ channel }) => channel);
   const altered = new Set(
     messages.flatMap((sent) => ((sent.until ?? sent.copyUntil) === undefined ? [] : sent.channel)),
@@ -41,8 +44,15 @@ export function matcher(
         groupedBy(channels.get(channel)!, (sent) => contentOf(sent.message)),
       )
     ).get(contentOf(message));
-  return (channel, message, at) => {
+  const byOperation = groupedBy(matching === 'operation' ? messages : [], ({ operation }) => operation);
+  return (channel, message, at, operation) => {
     if (!altered.has(channel)) return undefined;
+    const own = operation && byOperation.get(operation);
+    if (own !== undefined) {
+      const next = own.find((sent) => sent.channel === channel && !used.has(sent));
+      if (next !== undefined) used.add(next);
+      return next;
+    }
     const all = channels.get(channel)!;
     if (matching === 'order') return all[put(counts, channel, (counts.get(channel) ?? 0) + 1) - 1];
     let sent = nearest(all, at, used);

@@ -8,6 +8,7 @@ import type { Fault } from '../../../sim/faults/index.js';
 import { nameOf } from '../../../sim/faults/message-names.js';
 import { inOrder } from '../candidates/plans.js';
 import { groupOf, lasting, nodeNamed } from './faults.js';
+import { WRITE } from './programs.js';
 import { removeChunks, type Search } from './search.js';
 import { isAltered, LOST, type Sent, type Steered } from './steered.js';
 
@@ -97,7 +98,7 @@ const withFaults = (steered: Steered, faults: readonly Fault[]): Steered => ({
 
 /** The cuts that cover a message with a fate, those that cover the most first. */
 function cutsIn(steered: Steered): readonly Cut[] {
-  const altered = alteredIn(steered);
+  const altered = alteredIn(steered).filter(({ message }) => message !== WRITE);
   const isServer = (name: string) => steered.scenario.nodes.some((group) => group.name === groupOf(name));
   const all = (name: string): Selector => ({ kind: 'group', group: groupOf(name) });
   const cuts = altered.flatMap(({ from: a, to: b }): Cut[] => [

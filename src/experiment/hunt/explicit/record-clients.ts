@@ -10,11 +10,13 @@ import { scheduled } from '../../../sim/workload/schedule.js';
 import type { Rule } from '../../../sim/world/network.js';
 import type { World } from '../../../sim/world/world.js';
 import { numberOf } from './faults.js';
+import { watchDrivers } from './programs.js';
 
 /** The sender and the receivers of each operation, by the name of its client group and its number in that group. */
 export type Routes = Map<string, { readonly client: number; readonly to: number[] }>;
 
-export function watchAttempts({ network, nodes, callers }: World, routes: Routes): void {
+export function watchAttempts(world: World, routes: Routes): void {
+  const { network, nodes, callers } = world;
   const blocks: Rule['blocks'] = (from, to, message) => {
     const call =
       message?.kind === 'request' && callers.calls.attemptOf(from, (message as Request).id)?.operation;
@@ -26,6 +28,7 @@ export function watchAttempts({ network, nodes, callers }: World, routes: Routes
     if (route.to.length === call.tries + call.hedges - 1) route.to.push(numberOf(nodes[to]!.name));
     return false;
   };
+  watchDrivers(world, blocks);
   network.rules.unshift({ action: 'drop', blocks, affected: 0, held: [] });
 }
 

@@ -12,6 +12,7 @@ import { inOrder } from '../candidates/plans.js';
 import type { CaseOptions } from '../case.js';
 import { lasting, nodeNamed } from './faults.js';
 import { channelOf } from './match.js';
+import { writeOf } from './programs.js';
 import { type Routes, watchAttempts, withSchedule } from './record-clients.js';
 import { LOST, type Sent, type Steered } from './steered.js';
 import { type Armed, pin, pinsOf } from './timers.js';
@@ -33,6 +34,7 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const whole = { from: 0, to: Infinity, max: MESSAGES_MAX };
   const armed: Armed[] = [];
   const routes: Routes = new Map();
+  const writes: Sent[] = [];
   const { record, trace, nodes } = simulate(scenario, models, {
     seed: scenario.seed,
     ...options,
@@ -40,6 +42,9 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
     steer(world) {
       pin(world, undefined, armed);
       watchAttempts(world, routes);
+      if (world.programs !== undefined)
+        world.programs.sockets.onWrite = (from, to, isReset) =>
+          writes.push({ ...writeOf(world, from, to), until: isReset ? LOST : undefined });
     },
   });
   const names = nodes.map(({ name }) => name);
@@ -61,7 +66,7 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const isLossy = traced.some(({ fate }) => fate === 'loss' || fate === 'partition' || fate === 'corrupt');
   const steered = (kept: readonly Fault[], messages: readonly TracedMessage[]): Steered => ({
     ...{ scenario: { ...plain, faults: kept }, isOrdered, isLossy, pins: pinsOf(armed) },
-    messages: fatesOf(messages, names, latency, duration),
+    messages: [...fatesOf(messages, names, latency, duration), ...writes],
   });
   const unblocked = traced.filter(({ fate }) => fate !== 'partition' && fate !== 'held');
   const isTorn = scenario.faults.some(({ action }) => action.kind === 'interrupt' && action.with === 'crash');
@@ -73,10 +78,10 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   }
 }
 
-/** Replaces a triggered fault by its effect, `later` ns after the trigger. The effects of `degrade` are steered. */
+/** Replaces a triggered fault by its effect, `later` ns after the trigger. The effects of `degrade` and `reset` are steered. */
 function timed(fault: Fault, { from, to, nodes, affected }: FaultRecord, later: Duration): readonly Fault[] {
   const { action } = fault;
-  if (action.kind === 'degrade' || affected === 0) return [];
+  if (action.kind === 'degrade' || action.kind === 'reset' || affected === 0) return [];
   if (action.kind !== 'interrupt') return [fault];
   const node = nodeNamed(nodes[0]!);
   const { downMax } = action;

@@ -1,6 +1,7 @@
 /** Searches for the smallest steered case that fails. */
 
 import { MILLISECOND } from '../../../kernel/time.js';
+import { hasPrograms } from '../../simulate/programs.js';
 import { SCHEDULED_PASSES } from '../candidates.js';
 import { lessIdleTime } from './idle.js';
 import type { Matching } from './match.js';
@@ -31,8 +32,9 @@ export function smallest(
   let best = first;
   const isOver = () => operationsIn(best) <= operationsEnough || !mayRun(share);
   let parts = PARTS_FIRST;
+  const matchings: readonly Matching[] = hasPrograms(first.scenario) ? ['operation'] : MATCHINGS;
   const accepts = (candidate: Steered, faultsMax: number): boolean =>
-    MATCHINGS.some((matching) => {
+    matchings.some((matching) => {
       const next = isOver() ? undefined : run(candidate, matching);
       if (next === undefined) return false;
       if (operationsIn(next) === operationsIn(best) && faultsIn(next) > faultsMax) return false;

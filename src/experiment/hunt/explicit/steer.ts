@@ -11,6 +11,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Rule } from '../../../sim/world/network.js';
 import type { World } from '../../../sim/world/world.js';
 import { channelOf, type Matching, matcher } from './match.js';
+import { throughPrograms, WRITE, writeOf } from './programs.js';
 import { LOST, type Sent, type Steered } from './steered.js';
 
 /** Steers the run of `world`, and appends its messages to `log`. */
@@ -18,7 +19,7 @@ export function steer(world: World, steered: Steered, matching: Matching, log: S
   const { kernel, network, nodes } = world;
   const { scenario, messages, isOrdered } = steered;
   const fateOf = matcher(messages, matching);
-  const operationOf = operationFinder(world, scenario);
+  const operationOf = throughPrograms(world, operationFinder(world, scenario));
   const groups = new Set([...scenario.nodes, ...scenario.clients].map(({ name }) => name));
   const busyUntil = new Map<string, Instant>();
   let isReleasing = false;
@@ -37,10 +38,11 @@ export function steer(world: World, steered: Steered, matching: Matching, log: S
   const decide = (sender: NodeId, receiver: NodeId, message: Message) => {
     const [from, to, at] = [nodes[sender]!.name, nodes[receiver]!.name, kernel.now];
     const channel = channelOf(from, to, message);
-    const known = fateOf(channel, message, at);
+    const origin = operationOf(sender, message);
+    const known = fateOf(channel, message, at, origin?.operation);
     const until = known?.until !== undefined && known.until > at ? known.until : undefined;
     const copyUntil = known?.copyUntil && Math.max(known.copyUntil, at + 1);
-    log.push({ from, to, message, channel, at, until, copyUntil, ...operationOf(sender, message) });
+    log.push({ from, to, message, channel, at, until, copyUntil, ...origin });
     if (copyUntil !== undefined) once('copy', copyUntil);
     const heldUntil = Math.max(until ?? -1, (isOrdered && busyUntil.get(`${from} ${to}`)) || -1);
     if (until === LOST) once('drop', at);
@@ -61,6 +63,12 @@ export function steer(world: World, steered: Steered, matching: Matching, log: S
     held: [],
   };
   network.rules.push(steering);
+  world.programs?.resets.push((from, to) => {
+    const write = { ...writeOf(world, from, to), ...operationOf(from, WRITE) };
+    const until = fateOf(write.channel, WRITE, write.at, write.operation)?.until;
+    log.push({ ...write, until });
+    return until === LOST;
+  });
 }
 
 type Origin = Pick<Sent, 'operation' | 'attempt'>;

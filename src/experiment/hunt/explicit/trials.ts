@@ -2,6 +2,7 @@
 
 import type { Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { hasPrograms } from '../../simulate/programs.js';
 import type { Models } from '../../simulate.js';
 import { type CaseOptions, type CaseOutcome, runCase } from '../case.js';
 import { isReadable } from '../controls.js';
@@ -39,6 +40,8 @@ export interface Trials {
 /** The budget, in simulated events. Each run also counts as `EVENTS_PER_RUN` events. */
 const EVENTS_MAX = 6_000_000;
 const EVENTS_PER_RUN = 200;
+/** An event of a program takes about this many times longer. */
+const COST_OF_PROGRAMS = 10;
 
 export function createTrials(
   { scenario, tried: before }: { readonly scenario: Scenario; readonly tried: number },
@@ -50,7 +53,7 @@ export function createTrials(
   let [tried, events, isCutShort] = [before, 0, false];
   const failureIn = (outcome: CaseOutcome) => {
     tried += 1;
-    events += outcome.events + EVENTS_PER_RUN;
+    events += (outcome.events + EVENTS_PER_RUN) * (hasPrograms(scenario) ? COST_OF_PROGRAMS : 1);
     return outcome.failures.find((each) => each.signature === signature);
   };
   return {

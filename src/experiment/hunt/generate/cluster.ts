@@ -13,6 +13,7 @@ import type { Models } from '../../simulate.js';
 import { isSystem } from '../called-groups.js';
 import { ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
+import { programTimeoutsOf } from './program-times.js';
 
 /** Lists the models' timeouts and leases that are short enough for a fault to outlast them, longest first. */
 export const timesWithin = (scenario: Scenario, models: Models): readonly Duration[] =>
@@ -94,6 +95,7 @@ export function clusterOf(
     times,
     timeouts:
       times.length + timers.length === 0 ? [duration / 20] : [...times, ...timers].sort((a, b) => b - a),
+    programTimeouts: programTimeoutsOf(scenario, probeResults ?? [], duration * OUTLASTED),
     healedAt: healingAt(scenario, calmOf(scenario, hunting)),
     groups,
     clients: clients.length,

@@ -19,8 +19,13 @@ const EXTRA_COST_MAX = 0.25;
 
 /** @param longest the longest of the models' timeouts that fits into a run */
 export function longerRun(scenario: Scenario, longest: number, { idleShare }: ProbeResults): Scenario {
+  const wanted = (TIMES_PER_RUN * longest) / scenario.duration;
+  return lengthened(scenario, Math.min(LONGEST, wanted, 1 + EXTRA_COST_MAX / idleShare));
+}
+
+/** Returns the scenario itself if it has faults of its own, or if its clients have no steady rate. */
+export function lengthened(scenario: Scenario, factor: number): Scenario {
   const { duration, faults, clients } = scenario;
-  const factor = Math.min(LONGEST, (TIMES_PER_RUN * longest) / duration, 1 + EXTRA_COST_MAX / idleShare);
   const steady = clients.every(({ arrivals, until }) => until === duration && isSteady(arrivals));
   if (factor < 1.2 || faults.length > 0 || !steady) return scenario;
   const end = Math.floor((duration * factor) / MILLISECOND) * MILLISECOND;

@@ -34,7 +34,8 @@ export function generateNetwork(
     ...(on(0.7) && { latency }),
     ...(on(0.4) && !never.has('message-lost') && { loss }),
     ...(on(0.4) && !never.has('message-duplicated') && { duplicate }),
-    ...(on(0.25) && { order: 'fifo' as const }),
+    // With ordered links, one stalled connection of a program would block all others.
+    ...(on(0.25) && !groups.some(({ runsProgram }) => runsProgram) && { order: 'fifo' as const }),
     ...(never.has('message-reordered') && { order: 'fifo' as const }),
   };
   const { latency: _, ...others } = drawn;

@@ -6,7 +6,7 @@
  */
 import { type Choose, chance, oneOf, some, spread, weighted } from '../../../kernel/choose.js';
 import { numbersFrom } from '../../../kernel/collect.js';
-import { type Duration, MILLISECOND } from '../../../kernel/time.js';
+import type { Duration } from '../../../kernel/time.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import type { Link } from '../../../language/links/link.js';
 import { type Degrade, degrade } from '../../../sim/faults/degrade.js';
@@ -16,7 +16,7 @@ import { generateNode, groupOf } from '../../../sim/faults/generate/nodes.js';
 import { generateTimeout, rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { Fault, HuntedCluster } from '../../../sim/faults/index.js';
 import { interrupt } from '../../../sim/faults/interrupt.js';
-import { reset } from '../../../sim/faults/reset.js';
+import { generateProgramFaults } from './programs.js';
 
 type Drawn = Omit<Fault, 'text'>;
 
@@ -216,41 +216,14 @@ function provocation(setting: Setting): readonly Drawn[] {
   ];
 }
 
-/** Single connections of a program stall, which widens the gap at each `await`. The other connections overtake them. */
-const stalls: Schedule = {
-  share: 0.8,
-  canDraw: (cluster, group) => group.runsProgram && stragglers.canDraw(cluster, group),
-  draw(setting) {
-    const { choose } = setting;
-    const [share, high] = [generateShare(choose, 0.03, 0.3), delayOf(setting, 0.03, 3)];
-    const branches = [
-      { weight: Math.round(1000 * (1 - share)) / 1000, of: upTo(MILLISECOND) },
-      { weight: share, of: upTo(high) },
-    ];
-    const fault = throughout(setting, { latency: { kind: 'mixture', branches } }, high);
-    return [{ ...fault, action: { ...fault.action, to: undefined } as Degrade }];
-  },
-};
-
-/** Single connections of a program are reset throughout the run. */
-const resets: Schedule = {
-  share: 0.4,
-  canDraw: (cluster, group) => cluster.kinds.includes(reset) && group.runsProgram,
-  draw: ({ choose, group, end }) => [
-    {
-      at: 0,
-      duration: lengthOf(end),
-      action: { kind: 'reset', nodes: groupOf(group), share: generateShare(choose, 0.02, 0.25) },
-    },
-  ],
-};
-
 const SCHEDULES = [badNetwork, flappingLinks, flappingKinds, stragglers, badKinds, interrupts];
-/** TCP turns the loss of a message into a delay, so schedules that lose messages would only repeat `stalls`. */
-const OF_PROGRAMS = [stalls, resets, interrupts];
 
+/** TCP turns the loss of a message into a delay, so programs have their own schedules. */
 const schedulesOf = (cluster: HuntedCluster, group: Target): readonly Schedule[] =>
-  (group.runsProgram ? OF_PROGRAMS : SCHEDULES).filter((each) => each.canDraw(cluster, group));
+  group.runsProgram ? [] : SCHEDULES.filter((each) => each.canDraw(cluster, group));
+
+/** The share of the schedules that hit programs, if there are any. The others hit the models beside them. */
+const OF_PROGRAMS = 0.95;
 
 /** The share of the run after which the faults end, so that clients can observe what they have done. */
 const CALM_FROM = 0.85;
@@ -260,7 +233,10 @@ const ONLY_INTERRUPTS = 0.3;
 export function generateSchedules(choose: Choose, cluster: HuntedCluster): readonly Drawn[] {
   const groups = cluster.groups.filter((group) => schedulesOf(cluster, group).length > 0);
   const end = cluster.healedAt ?? CALM_FROM * cluster.duration;
-  if (groups.length === 0 || end < cluster.duration / 20) return [];
+  if (end < cluster.duration / 20) return [];
+  if (cluster.groups.some(({ runsProgram }) => runsProgram) && chance(choose, OF_PROGRAMS))
+    return generateProgramFaults(choose, cluster, end);
+  if (groups.length === 0) return [];
   const group = weighted(
     choose,
     groups.map((each) => [each.count, each] as const),

@@ -132,3 +132,28 @@ export function sparse(choose: Choose, drawn: ClientGroup, { timeouts }: Cluster
         : slower(arrivals as SingleArrivals),
   };
 }
+
+const PATIENT = 0.75;
+
+/**
+ * Adapts a drawn workload to programs. It uses only the file's keys, because the code may know no others. Clients often
+ * wait longer than any timeout of the programs, so that they see what a program reports after it.
+ */
+export function forPrograms(
+  choose: Choose,
+  drawn: ClientGroup,
+  stated: ClientGroup,
+  { duration }: Cluster,
+): ClientGroup {
+  const { keys } = drawn;
+  const isPatient = stated.attempts === 1 && stated.like === 'none' && chance(choose, PATIENT);
+  return {
+    ...drawn,
+    ...(keys.kind === 'scan' && { keys: { ...keys, count: Math.min(keys.count, stated.keys.count) } }),
+    // With few clients, sticky balancing would leave nodes unused.
+    ...(drawn.balance.kind === 'sticky' && { balance: stated.balance }),
+    // A single client that waits for each response cannot race with itself.
+    ...(stated.arrivals.kind === 'closed' && { count: stated.count }),
+    ...(isPatient && { timeout: Math.max(stated.timeout, rounded(duration)) }),
+  };
+}

@@ -56,6 +56,7 @@ export class HttpClient implements HostClient {
       machine.log({
         text: `sends ${exchange.name}${shown(body)}`,
         level: address.kind === 'model' && method !== 'GET' ? 'normal' : 'detail',
+        isMessage: true,
       });
     exchange.socket =
       address.kind === 'program'

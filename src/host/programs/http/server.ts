@@ -1,5 +1,5 @@
 /** The HTTP server in front of a program's fetch handler. It calls the handler when the whole request has arrived. */
-import type { Socket, SocketEvents } from '../../../model/program.js';
+import type { Origin, Socket, SocketEvents } from '../../../model/program.js';
 import type { HostServer } from '../runtime/host.js';
 import { STATUS_OF_FAILURE } from './models.js';
 import type { ProcessPort } from './port.js';
@@ -17,6 +17,7 @@ import {
 interface Pending {
   readonly socket: Socket;
   readonly head: Head;
+  readonly origin: Origin | undefined;
 }
 
 let lastDate = { second: NaN, text: '' };
@@ -37,7 +38,7 @@ export class HttpServer implements HostServer {
     let id = -1;
     const parser = messageParser('REQUEST', (head, body) => {
       id = this.next++;
-      this.handle(id, { socket, head }, body);
+      this.handle(id, { socket, head, origin: this.process.machine.origin }, body);
     });
     const close = () => {
       socket.close();
@@ -52,7 +53,7 @@ export class HttpServer implements HostServer {
     if (machine.isLogging)
       machine.log({
         text: `receives ${head.method} ${head.target}${shown(body)}`,
-        level: 'normal',
+        level: 'detail',
         from: socket.peer,
       });
     const failure = machine.imposedFailure(socket);
@@ -86,6 +87,8 @@ export class HttpServer implements HostServer {
       process.machine.log({
         text: `responds ${status}${shown(body)} to ${head.method} ${head.target}`,
         level: 'detail',
+        isMessage: true,
+        origin: pending.origin,
       });
     socket.write(responseHead(status, headers, isStreamed ? undefined : body.length) + (hasBody ? body : ''));
     if (!isStreamed || !hasBody) this.pending.delete(id);

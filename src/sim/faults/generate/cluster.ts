@@ -50,6 +50,8 @@ export interface Cluster {
   readonly times: readonly Duration[];
   /** `times` and the timers that were observed, longest first. If there are none, it holds a share of the run. */
   readonly timeouts: readonly Duration[];
+  /** The timeouts within programs, and those of their calls, that a fault in this run can exceed. */
+  readonly programTimeouts: readonly Duration[];
   /**
    * The time by which faults must have ended, or `undefined` for no limit. Faults on a minority of nodes may last
    * longer.

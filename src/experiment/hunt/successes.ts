@@ -1,0 +1,32 @@
+/** Counts the successes of each operation in a scenario with programs. A program that always fails violates nothing. */
+import type { Success } from '../../analysis/results/hunt.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { groupedBy } from '../../kernel/collect.js';
+
+export const successesOf = ({ clients, seed }: RunRecord): readonly Success[] =>
+  clients.flatMap(({ name: client, operations }) =>
+    [...groupedBy(operations, ({ name, f }) => name ?? f)].map(([f, all]) => {
+      const errors = groupedBy(all, ({ error }) => String(error ?? 'no response'));
+      const [error] = [...errors].sort((a, b) => b[1].length - a[1].length)[0]!;
+      const count = all.filter(({ outcome }) => outcome === 'ok').length;
+      return { operation: `${client}.${f}`, count, seed, error: count > 0 ? null : error };
+    }),
+  );
+
+/** Adds up counts. The error is that of the earliest seed. `place` returns the position of a seed. */
+export const sumOfSuccesses = (
+  all: readonly Success[],
+  place: (seed: string) => number,
+): readonly Success[] =>
+  [...groupedBy(all, ({ operation }) => operation).values()]
+    .map((same) => {
+      const count = same.reduce((sum, each) => sum + each.count, 0);
+      const first = same.toSorted((a, b) => place(a.seed) - place(b.seed))[0]!;
+      return { ...first, count, error: count > 0 ? null : first.error };
+    })
+    .sort((a, b) => (a.operation < b.operation ? -1 : 1));
+
+export const neverSucceeded = (successes: readonly Success[] = []): readonly string[] =>
+  successes
+    .filter(({ count }) => count === 0)
+    .map(({ operation, seed, error }) => `${operation} never succeeded (with seed ${seed}: ${error})`);

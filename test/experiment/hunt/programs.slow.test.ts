@@ -1,0 +1,51 @@
+/** Hunts of programs: they find the lost delete of lru-cache, shrink and explain it, and do not pass vacuously. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { projectOutside } from '../../support/outside.js';
+
+const project = projectOutside();
+afterAll(project.remove);
+const inProject = (path: string) => join(project.folder, path);
+cpSync(new URL('../../../scenarios/programs', import.meta.url), project.folder, { recursive: true });
+cpSync(new URL('../../zoo/programs', import.meta.url), inProject('zoo'), { recursive: true });
+
+function hunt(args: string) {
+  const { code, output } = project.run(`foretell hunt ${args} --jobs 1`);
+  return { code, text: output.replace(/\s+/g, ' ') };
+}
+
+test('lru-cache undoes a delete; the first screen shows the late response, and the case replays', () => {
+  const { code, text } = hunt('lru-cache.yaml --runs 200');
+  expect(text).toMatch(/to 1 fault and 3 operations/);
+  expect(text).toMatch(/prints: deleted \d from the cache .* gets 200 \w+ for GET db\/\d \(delayed by/);
+  expect(code).toBe(1);
+  expect(project.run('foretell replay out/lru-cache/latest/minimal.yaml').code).toBe(1);
+});
+
+test.each(['IGNORE_FETCH_ABORT', 'ALLOW_STALE_ON_FETCH_ABORT'])('the hunt passes without %s', (option) => {
+  const { code, text } = hunt(`lru-cache.yaml --runs 60 --set nodes.web.env.${option}=false`);
+  expect(text).not.toMatch(/never reached/);
+  expect(code).toBe(0);
+});
+
+test('an unhandled rejection shrinks to one operation, and its stack names the source', () => {
+  const source = readFileSync(inProject('zoo/register.ts'), 'utf8');
+  writeFileSync(inProject('zoo/register.ts'), source.replace(/\.catch\(.*;/, ';'));
+  const { code, text } = hunt('zoo/register.yaml --runs 200');
+  expect(text).toMatch(/to 1 fault and 1 operation /);
+  expect(text).toMatch(/throws, and nothing catches it: .* at .*zoo\/store\.ts:\d+/);
+  expect(code).toBe(1);
+});
+
+test('an operation that never succeeds passes neither a hunt nor a property test', () => {
+  const source = readFileSync(inProject('lru-cache/driver.ts'), 'utf8');
+  writeFileSync(inProject('broken.ts'), source.replace('return response.json()', "throw new Error('typo')"));
+  const { code, text } = hunt('lru-cache.yaml --runs 3 --set clients.app.driver=./broken.ts');
+  expect(text).toMatch(/app\.read never succeeded \(with seed 1: .*typo/);
+  expect(code).not.toBe(0);
+  const script = `import { assertHolds, loadScenario } from 'foretell/testing';
+    assertHolds(loadScenario('lru-cache.yaml', { set: { 'clients.app.driver': './broken.ts' } }), { runs: 3 });`;
+  writeFileSync(inProject('property.mjs'), script);
+  expect(project.run('node property.mjs').output).toMatch(/Error: app\.read never succeeded/);
+});
