@@ -20,7 +20,7 @@ import { longerRun } from './generate/longer.js';
 import { generateNetwork } from './generate/network.js';
 import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
-import { forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
+import { busier, forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
 import { type ProbeResults, probeResultsOf } from './probe.js';
 
 /** The input from which a hunt generates its scenarios. Plain data. */
@@ -108,7 +108,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     chance(schedule, SPARSE);
   const workloadOf = (client: ClientGroup) => {
     const own = choose(`workload/${client.name}`);
-    const drawn = generateWorkload(own, client, cluster);
+    const drawn = generateWorkload(own, runsPrograms ? busier(client, cluster) : client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : drawn;
     const shaped = hasBursts ? withBursts(own, paced, client) : paced;
     return runsPrograms ? forPrograms(own, shaped, client, cluster) : shaped;

@@ -1,8 +1,8 @@
 /**
  * Generates the workload: number of clients, arrivals, operations, keys, and client policies.
  *
- * To limit the cost of a run, the workload has no more operations than the file's workload. It uses few keys, because
- * only operations on the same key can conflict.
+ * To limit the cost of a run, the workload has no more operations than the file's workload, except for programs. It
+ * uses few keys, because only operations on the same key can conflict.
  */
 
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
@@ -131,6 +131,18 @@ export function sparse(choose: Choose, drawn: ClientGroup, { timeouts }: Cluster
         ? { ...arrivals, of: slower(arrivals.of) }
         : slower(arrivals as SingleArrivals),
   };
+}
+
+const OPERATIONS_MIN = 120;
+
+/** Raises a low rate. Races need operations that overlap, and starting the programs takes most of a run with few. */
+export function busier(client: ClientGroup, { duration }: Cluster): ClientGroup {
+  const { arrivals, from, until } = client;
+  if (arrivals.kind !== 'poisson' && arrivals.kind !== 'constant') return client;
+  const least = Math.ceil(
+    (OPERATIONS_MIN * SECOND) / Math.max(duration / 10, Math.min(until, duration) - from),
+  );
+  return { ...client, arrivals: { ...arrivals, rate: Math.max(arrivals.rate, least) } };
 }
 
 const PATIENT = 0.75;
