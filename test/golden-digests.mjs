@@ -2,19 +2,21 @@
  * Prints the Node version and, for a few scenarios, digests of all the outputs of a run.
  *
  *     node test/golden-digests.mjs | tail -n +2 > test/golden/digests.txt     (updates the golden file)
+ *     node test/golden-digests.mjs programs                                   (only the paths that contain this text)
  *
  * Works on the built package. `node-versions.mjs` compares the output between versions and with
  * `golden/digests.txt`.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { builtinFamilies, builtinModels } from '../dist/models/index.js';
+import { fileURLToPath } from 'node:url';
+import { builtinFamilies } from '../dist/models/index.js';
 import { chooseCharts } from '../dist/reports/charts/index.js';
 import { historyJsonl } from '../dist/src/analysis/history/record-history.js';
 import { createExperiment } from '../dist/src/experiment/experiment.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
 import { seedsOf } from '../dist/src/experiment/simulate.js';
-import { parseScenario, renderReport } from '../dist/src/host/builtin.js';
+import { renderReport } from '../dist/src/host/builtin.js';
+import { loadScenario } from '../dist/src/host/files/scenario-file.js';
 
 /** The columns are file, number of runs and settings. Short runs suffice, because a digest detects any difference. */
 const SCENARIOS = [
@@ -28,17 +30,16 @@ const SCENARIOS = [
   ['scenarios/messaging/quorum-hunt.yaml', 1],
   ['scenarios/queueing/call-centre.yaml', 2],
   ['scenarios/queueing/tail-at-scale.yaml', 1, { duration: '4s', 'clients.users.until': '2s' }],
+  ['test/host/programs/code/unruly.yaml', 2],
 ];
 
-const models = new Map(builtinModels.map((model) => [model.name, model]));
 const sha = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
 console.log(process.version);
-for (const [file, runs, set = {}] of SCENARIOS) {
-  const text = readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
+for (const [file, runs, set = {}] of SCENARIOS.filter(([path]) => path.includes(process.argv[2] ?? ''))) {
   const settings = Object.entries(set).map(([path, value]) => ({ path, value }));
-  const parsed = parseScenario(text, { file, models, settings, readFile: () => undefined });
-  if (!parsed.ok) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
+  const parsed = await loadScenario(fileURLToPath(new URL(`../${file}`, import.meta.url)), settings);
+  const { models } = parsed;
   const seeds = seedsOf(parsed.scenario.seed, runs);
   const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'golden', file });
   for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));

@@ -2,6 +2,7 @@
  * Checks that every supported Node version gives the same results for the same scenarios and seeds.
  *
  *     npm run test:node-versions
+ *     npm run test:node-versions -- programs    (only the paths that contain this text, compared with the running version)
  *
  * The npm package `node` provides the versions other than the running one. Each version runs `golden-digests.mjs` on
  * the built package and prints its actual version number. Its digests are compared with `golden/digests.txt`.
@@ -18,7 +19,13 @@ const MAJORS = [20, 22, 24];
 const OTHERS = MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
 const INSTALL_MS = 240_000;
 const script = fileURLToPath(new URL('golden-digests.mjs', import.meta.url));
-const golden = readFileSync(new URL('golden/digests.txt', import.meta.url), 'utf8');
+const only = process.argv.slice(2);
+const outputOf = (node) => execFileSync(node, [script, ...only], { encoding: 'utf8' });
+const golden =
+  only.length === 0
+    ? readFileSync(new URL('golden/digests.txt', import.meta.url), 'utf8')
+    : outputOf(process.execPath).replace(/.*\n/, '');
+if (golden === '') throw new Error(`no scenario matches ${only}`);
 
 // Installs outside this package, and without the environment that `npm run` sets. The package `node` starts its own npm
 // to install the binary for this machine, and that npm must use the folder below as its project.
@@ -43,8 +50,7 @@ execFileSync('npm', npm, { cwd: folder, env, stdio: ['ignore', 'ignore', 'inheri
 let failed = 0;
 for (const major of MAJORS) {
   const node = OTHERS.includes(major) ? join(folder, `node_modules/node${major}/bin/node`) : process.execPath;
-  const output = execFileSync(node, [script], { encoding: 'utf8' });
-  const [version, ...digests] = output.split('\n');
+  const [version, ...digests] = outputOf(node).split('\n');
   const right = new RegExp(`^v${major}\\.`).test(version);
   const same = digests.join('\n') === golden;
   if (!right) console.error(`expected Node ${major}, but its version is ${version}`);

@@ -47,6 +47,9 @@ const OPTIONS: BuildOptions = {
 const RENAMING = 'var __name = (target, value) => ';
 const RENAMING_CLASSES = `${RENAMING}!target.prototype || target.name === value ? target : `;
 
+/** A script cannot import. Requiring a native addon ends the run, so the imported names are never used. */
+const ADDON_IMPORT = /^import [^;"]*("[^"]+\.node");$/gm;
+
 const bundles = new Map<
   string,
   { readonly bundle: Bundle; readonly inputs: readonly string[]; readonly stamp: string }
@@ -82,12 +85,14 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
     const { outputFiles, metafile } = esbuild.buildSync(options);
     const text = (suffix: string) => outputFiles!.find(({ path }) => path.endsWith(suffix))!.text;
     const external = Object.values(metafile!.outputs).flatMap(({ imports }) => imports);
-    const imported = external.find(({ kind }) => kind === 'import-statement');
+    const foreign = external.filter(({ path }) => !path.endsWith('.node'));
+    const imported = foreign.find(({ kind }) => kind === 'import-statement');
     if (imported !== undefined) throw new UsageError(`imports ${imported.path}, which cannot be simulated`);
-    const missing = external.map(({ path }) => path).filter((path) => !path.endsWith('.node'));
+    const missing = foreign.map(({ path }) => path);
+    const code = text('.js').replace(RENAMING, RENAMING_CLASSES).replace(ADDON_IMPORT, 'require($1);');
     const inputs = Object.keys(metafile!.inputs).filter((path) => !/^<|^data:|node_modules/.test(path));
     return {
-      bundle: { code: text('.js').replace(RENAMING, RENAMING_CLASSES), map: text('.map'), entry, missing },
+      bundle: { code, map: text('.map'), entry, missing },
       inputs: inputs.map((path) => resolve(root, path)),
     };
   } catch (error) {

@@ -11,9 +11,10 @@ import { askProgram } from './http/models.js';
 import { HttpServer } from './http/server.js';
 import { clipped } from './http/wire.js';
 import { native } from './native.js';
-import { Realm, storage } from './realm.js';
+import { Realm } from './realm.js';
 import type { Guest, Host } from './runtime/host.js';
 import type { Stacks } from './stacks.js';
+import { stores } from './stores.js';
 import { Timers } from './timers.js';
 
 export interface Code {
@@ -140,12 +141,18 @@ export class Process implements RunningProgram, Host {
   }
 
   store(): unknown {
-    return this.realm.usesStorage ? storage.getStore() : undefined;
+    return stores.current;
   }
 
   withStore<T>(store: unknown, run: (() => T) | undefined): T | undefined {
-    this.realm.usesStorage = true;
-    return run === undefined ? void storage.enterWith(store) : storage.run(store, run);
+    const outer = stores.current;
+    stores.follow();
+    stores.current = store;
+    try {
+      return run?.();
+    } finally {
+      if (run !== undefined) stores.current = outer;
+    }
   }
 
   print(args: readonly unknown[]): void {

@@ -4,24 +4,20 @@
  * The context is no security boundary. It separates module state, globals and promises, so that the simulator can run
  * all the promise callbacks of an event synchronously.
  */
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
 import vm from 'node:vm';
 import type { Program } from '../../model/program.js';
 import { inPackage } from '../files/version.js';
 import type { Guest, Host } from './runtime/host.js';
+import { stores } from './stores.js';
 
 let runtime: vm.Script | undefined;
 /** Running any script drains the context's microtasks. */
 const DRAIN = new vm.Script('');
 const QUIET = { displayErrors: false };
 
-/** Holds the stores of all `AsyncLocalStorage` objects of programs. It slows promises down once it has been used. */
-export const storage = new AsyncLocalStorage<unknown>();
-
 export class Realm {
   readonly guest: Guest;
-  usesStorage = false;
   private readonly context: vm.Context;
 
   constructor(host: Host) {
@@ -39,11 +35,6 @@ export class Realm {
 
   /** Runs one callback of the event loop, then the `nextTick` queue and the microtasks until both are empty, as Node does. */
   turn(callback: (guest: Guest) => void): void {
-    if (this.usesStorage) storage.run({}, () => this.drain(callback));
-    else this.drain(callback);
-  }
-
-  private drain(callback: (guest: Guest) => void): void {
     const { guest } = this;
     callback(guest);
     let rejected: readonly Rejection[];
@@ -55,6 +46,7 @@ export class Realm {
       rejected = unhandledRejections();
       for (const [reason, promise] of rejected) guest.unhandled(reason, promise);
     } while (rejected.length > 0);
+    stores.current = undefined;
   }
 }
 
@@ -99,8 +91,7 @@ let watching: vm.Context | undefined;
  * Returns a function that calls `work`, and aborts it after the time limit. Each call starts a thread, so it is too slow
  * for single events. A program that has been aborted once gets less time, because a command may run it several times.
  */
-export function createWatch(): Program['watch'] {
-  let timeout = TIME_LIMIT_MS.usual;
+export function createWatch(timeout = TIME_LIMIT_MS.usual): Program['watch'] {
   return (work) => {
     watching ??= vm.createContext();
     watching.work = work;
@@ -109,6 +100,7 @@ export function createWatch(): Program['watch'] {
     } catch (error) {
       if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       if (process.emit === intercept) process.emit = emit;
+      stores.current = undefined;
       timeout = TIME_LIMIT_MS.afterAbort;
       return undefined;
     } finally {

@@ -43,9 +43,11 @@ export class HttpClient implements HostClient {
     content: string | Uint8Array | undefined,
   ): boolean {
     const { machine, isAlive } = this.process;
+    // The request never ends, so that a program that has been stopped does not retry it forever.
+    if (!isAlive) return true;
     const url = parsedUrl(href);
     const address = machine.resolve(url.hostname);
-    if (address === undefined || !isAlive) return address !== undefined;
+    if (address === undefined) return false;
     const headers = ['host', url.host];
     for (let i = 0; i < given.length; i += 2) if (given[i] !== 'host') headers.push(given[i]!, given[i + 1]!);
     for (const [name, value] of DEFAULT_HEADERS)

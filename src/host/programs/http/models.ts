@@ -32,6 +32,8 @@ interface CarriedResponse {
 }
 
 const carried = defineMeta<Carried>('programs/http');
+/** The key under which a value holds a whole response. No value that a program stores has this key. */
+const RESPONSE = 'foretell:response';
 const JSON_TYPE = ['content-type', 'application/json'];
 
 export const STATUS_OF_FAILURE: Readonly<Record<Failure['kind'], number>> = {
@@ -104,8 +106,8 @@ function parsed(body: string): Json {
 }
 
 function responseOf({ status, value, error, failure }: Outcome): CarriedResponse {
-  if (status === 'ok' && typeof value === 'object' && value !== null && 'httpStatus' in value)
-    return value as unknown as CarriedResponse;
+  if (status === 'ok' && typeof value === 'object' && value !== null && RESPONSE in value)
+    return value[RESPONSE] as unknown as CarriedResponse;
   const httpStatus = { ok: 200, no: 409, unknown: 504, fail: STATUS_OF_FAILURE[failure?.kind ?? 'error'] }[
     status
   ];
@@ -142,7 +144,11 @@ export function askProgram(
     'RESPONSE',
     (head, bytes) => {
       const whole = { httpStatus: head.status, headers: head.headers, body: bytes };
-      end(original === undefined ? outcomeOf(head.status, bytes) : { status: 'ok', value: whole });
+      end(
+        original === undefined
+          ? outcomeOf(head.status, bytes)
+          : { status: 'ok', value: { [RESPONSE]: whole } },
+      );
     },
     method === 'HEAD',
   );

@@ -81,13 +81,18 @@ export class HttpServer implements HostServer {
     const { socket, head } = pending;
     const body = bytesOf(content);
     const hasBody = head.method !== 'HEAD' && status !== 204 && status !== 304;
-    const headers = headerOf(given, 'date') ? given : [...given, 'date', dateOf(process.now())];
+    const headers = [...given];
+    if ((isStreamed || content !== undefined) && headerOf(given, 'content-type') === undefined)
+      headers.push('content-type', 'text/plain; charset=UTF-8');
+    if (headerOf(given, 'date') === undefined) headers.push('date', dateOf(process.now()));
+    const declared = head.method === 'HEAD' ? headerOf(given, 'content-length') : undefined;
+    const length = declared !== undefined ? Number(declared) : isStreamed ? undefined : body.length;
     if (process.machine.isLogging)
       process.machine.log({
         text: `responds ${status}${shown(body)} to ${head.method} ${head.target}`,
         level: 'detail',
       });
-    socket.write(responseHead(status, headers, isStreamed ? undefined : body.length) + (hasBody ? body : ''));
+    socket.write(responseHead(status, headers, length) + (hasBody ? body : ''));
     if (!isStreamed || !hasBody) this.pending.delete(id);
     return isStreamed && hasBody;
   }

@@ -31,6 +31,9 @@ export interface Parser {
 // The default, `ascii`, would clear the highest bit of each byte in a header.
 (HTTPParser as { encoding: string }).encoding = 'latin1';
 
+// The parser counts the body towards this limit if it arrives together with the head.
+(HTTPParser as { maxHeaderSize: number }).maxHeaderSize = Infinity;
+
 type Kind = 'REQUEST' | 'RESPONSE';
 
 const HEADS_MAX = 10_000;

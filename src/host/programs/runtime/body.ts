@@ -22,7 +22,9 @@ const bytesIn = (content: string | Uint8Array): Uint8Array =>
   typeof content === 'string' ? encode(content) : content;
 
 const textIn = (content: string | Uint8Array): string =>
-  typeof content === 'string' ? content : new native.TextDecoder().decode(content);
+  typeof content === 'string' && content[0] !== '\ufeff'
+    ? content
+    : new native.TextDecoder().decode(bytesIn(content));
 
 function joined(parts: readonly Uint8Array[]): Uint8Array {
   return new Uint8Array(native.Buffer.concat(parts));
@@ -74,6 +76,10 @@ export class Blob {
 
   async text(): Promise<string> {
     return textIn(this.#bytes);
+  }
+
+  async bytes(): Promise<Uint8Array> {
+    return this.#bytes.slice();
   }
 
   async arrayBuffer(): Promise<ArrayBufferLike> {
@@ -182,7 +188,16 @@ export abstract class Body {
     return this.#read((content) => new Blob([content], { type: this.headers.get('content-type') ?? '' }));
   }
 
-  formData(): never {
-    return unsupported('formData()');
+  /** A form without files has the same methods as `URLSearchParams`. */
+  formData(): Promise<URLSearchParams> {
+    const type = this.headers.get('content-type')?.toLowerCase() ?? '';
+    if (type.startsWith('multipart/form-data')) unsupported('formData() with a multipart body');
+    return this.#read((content) => {
+      if (type.startsWith('application/x-www-form-urlencoded'))
+        return new URLSearchParams(`&${textIn(content)}`);
+      throw new TypeError(
+        'Content-Type was not one of "multipart/form-data" or "application/x-www-form-urlencoded".',
+      );
+    });
   }
 }

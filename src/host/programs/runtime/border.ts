@@ -55,6 +55,10 @@ export function stub(name: string): () => never {
   return unsimulated;
 }
 
+/** Returns a {@link stub} for each name in a list with spaces. */
+export const stubs = (owner: string, names: string) =>
+  Object.fromEntries(names.split(/\s+/).map((name) => [name, stub(`${owner}.${name}`)]));
+
 /** Stops a callback that calls the runtime endlessly, for example in order to wait for the clock. */
 export function countCall(): void {
   if (system.isLooping()) stop('is in an endless loop, in which no simulated time passes');

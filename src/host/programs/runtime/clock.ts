@@ -35,6 +35,10 @@ function SimulatedDate(...args: unknown[]): Date | string {
 const FIELDS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
 const LOCALE = 'en-US';
 
+/** An empty list also means the default locale. */
+const orDefault = (locale: unknown) =>
+  locale === undefined || (Array.isArray(locale) && locale.length === 0) ? LOCALE : locale;
+
 /** Returns the date and the time in the format of `Date.prototype.toString`. */
 function textsOf(date: Date): readonly string[] {
   const [weekday = '', day, month, year, time] = date.toUTCString().split(' ');
@@ -46,7 +50,7 @@ function textsOf(date: Date): readonly string[] {
 function localise(prototype: object, name: string, index: number, defaults?: object): void {
   const real = Reflect.get(prototype, name);
   Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
-    args[index] ??= LOCALE;
+    args[index] = orDefault(args[index]);
     if (defaults !== undefined) args[1] = { ...defaults, ...(args[1] as object) };
     return Reflect.apply(real, this, args);
   });
@@ -67,8 +71,8 @@ function localisedIntl(intl: typeof Intl): typeof Intl {
   for (const name of Object.getOwnPropertyNames(intl)) {
     const real = Reflect.get(intl, name);
     if (real.supportedLocalesOf === undefined) continue;
-    const complete = ([locale = LOCALE, options]: unknown[]) => [
-      locale,
+    const complete = ([locale, options]: unknown[]) => [
+      orDefault(locale),
       real === DateTimeFormat ? { timeZone: 'UTC', ...(options as object) } : options,
     ];
     const wrapped = new Proxy(real, {
@@ -106,6 +110,7 @@ export function installClock(): void {
   localise(Number.prototype, 'toLocaleString', 0);
   localise(BigInt.prototype, 'toLocaleString', 0);
   localise(String.prototype, 'localeCompare', 1);
+  for (const name of ['toLocaleLowerCase', 'toLocaleUpperCase']) localise(String.prototype, name, 0);
   SimulatedDate.prototype = prototype;
   define(SimulatedDate, { name: 'Date', now, parse, UTC });
   define(globalThis, { Date: SimulatedDate });

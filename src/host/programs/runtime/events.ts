@@ -33,6 +33,9 @@ const STOPPED = Symbol('stopped');
 
 export class Event {
   readonly cancelable: boolean;
+  readonly bubbles = false;
+  readonly composed = false;
+  readonly isTrusted = false;
   readonly timeStamp = uptime() / 1e6;
   target: EventTarget | null = null;
   currentTarget: EventTarget | null = null;
@@ -114,6 +117,8 @@ let abort: (signal: AbortSignal, reason: unknown) => void;
 export class AbortSignal extends EventTarget {
   #aborted = false;
   #reason: unknown;
+  /** The results of `any`. They are aborted after the listeners of this signal have run. */
+  #dependents: AbortSignal[] | undefined;
   #onabort: ((event: Event) => unknown) | null | undefined;
 
   static {
@@ -123,6 +128,7 @@ export class AbortSignal extends EventTarget {
       signal.#reason =
         reason === undefined ? new DOMException('This operation was aborted', 'AbortError') : reason;
       signal.dispatchEvent(new Event('abort'));
+      for (const each of signal.#dependents ?? []) abort(each, signal.#reason);
     };
   }
 
@@ -142,9 +148,11 @@ export class AbortSignal extends EventTarget {
 
   static any(signals: Iterable<AbortSignal>): AbortSignal {
     const signal = new AbortSignal();
-    for (const each of signals)
+    for (const each of signals) {
       if (each.aborted) abort(signal, each.reason);
-      else each.addEventListener('abort', () => abort(signal, each.reason), { signal });
+      each.#dependents ??= [];
+      each.#dependents.push(signal);
+    }
     return signal;
   }
 

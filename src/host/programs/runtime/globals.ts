@@ -19,19 +19,24 @@ const CLASSES = {
 
 const NOT_SIMULATED = [
   ...['BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'File', 'FormData', 'MessageChannel'],
+  ...['Crypto', 'CryptoKey', 'SubtleCrypto', 'EventSource', 'MessageEvent', 'MessagePort', 'Performance'],
   ...['PerformanceObserver', 'WebSocket'],
 ];
 
 const STREAMS = [
   'ReadableStream',
+  'ReadableStreamDefaultController',
+  'ReadableStreamDefaultReader',
   'WritableStream',
+  'WritableStreamDefaultWriter',
   'TransformStream',
+  'TransformStreamDefaultController',
   'ByteLengthQueuingStrategy',
   'CountQueuingStrategy',
 ];
 
 /** The stack of the simulator lies between the program's synchronous frames and its asynchronous frames. */
-const STACK_FRAMES = 64;
+const STACK_FRAMES = 200;
 
 /** The garbage collector is not deterministic, so a weak reference never lets go. */
 class StrongRef<T> {
@@ -103,6 +108,9 @@ function synchronousWasm(wasm: Record<'Module' | 'Instance', new (...args: unkno
 
 export function installGlobals(): void {
   installClock();
+  // Node 20 defines these only in its main context.
+  for (const name of ['dispose', 'asyncDispose'])
+    if (!(name in Symbol)) define(Symbol, { [name]: Symbol.for(`nodejs.${name}`) });
   Object.assign(globalThis, {
     ...timers,
     ...{

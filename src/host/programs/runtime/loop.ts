@@ -1,5 +1,5 @@
 /** The event loop as a program sees it: timers, immediates, `nextTick`, microtasks and uncaught exceptions. */
-import { countCall, invalidArgument, system } from './border.js';
+import { countCall, invalidArgument, native, system, withCode } from './border.js';
 
 type Callback = (...args: unknown[]) => unknown;
 
@@ -17,9 +17,18 @@ export function uncaught(error: unknown, origin = 'uncaughtException'): void {
 
 export function unhandled(reason: unknown, promise: unknown): void {
   guarded(
-    () => hooks.emit?.('unhandledRejection', reason, promise) || uncaught(reason, 'unhandledRejection'),
+    () =>
+      hooks.emit?.('unhandledRejection', reason, promise) || uncaught(asError(reason), 'unhandledRejection'),
   );
 }
+
+const asError = (reason: unknown): unknown =>
+  typeof reason === 'object' && reason !== null && Object.hasOwn(reason, 'stack')
+    ? reason
+    : withCode(
+        new Error(`A promise was rejected with ${native.util.inspect(reason)}`),
+        'ERR_UNHANDLED_REJECTION',
+      );
 
 export function guarded(run: () => unknown): void {
   try {

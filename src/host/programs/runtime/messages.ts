@@ -1,6 +1,6 @@
 /** `Request` and `Response`, after the Fetch Standard. */
 import { Body, copy, fill, isStream, type Source, sourceOf, take } from './body.js';
-import { atBorder, native } from './border.js';
+import { atBorder, native, stub } from './border.js';
 import { AbortController, AbortSignal } from './events.js';
 import { Headers, type HeadersInit, headersFrom, listOf } from './headers.js';
 
@@ -115,6 +115,12 @@ export class Request extends Body {
   }
 }
 
+// The options that only a browser uses always have their default values.
+Object.assign(Request.prototype, {
+  ...{ cache: 'default', credentials: 'same-origin', destination: '', integrity: '', keepalive: false },
+  ...{ mode: 'cors', referrer: 'about:client', referrerPolicy: '' },
+});
+
 const normalised = (method: string): string =>
   METHODS.includes(method.toUpperCase()) ? method.toUpperCase() : method;
 
@@ -168,6 +174,8 @@ export class Response extends Body {
       return response;
     };
   }
+
+  static error = stub('Response.error');
 
   static json(data: unknown, init?: ResponseInit): Response {
     const text = JSON.stringify(data);

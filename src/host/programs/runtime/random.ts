@@ -1,5 +1,14 @@
 /** `crypto` and `node:crypto`. Random values come from the node's seeded stream, and hashes from the host. */
-import { atBorder, countCall, invalidArgument, native, stub, system, unsupported, viewOf } from './border.js';
+import {
+  atBorder,
+  countCall,
+  invalidArgument,
+  native,
+  stubs,
+  system,
+  unsupported,
+  viewOf,
+} from './border.js';
 import { timers } from './loop.js';
 
 type Data = string | ArrayBufferView;
@@ -31,7 +40,7 @@ export const webCrypto = () => ({
   getRandomValues,
   randomUUID,
   subtle: {
-    ...Object.fromEntries(SUBTLE.split(' ').map((name) => [name, stub(`crypto.subtle.${name}`)])),
+    ...stubs('crypto.subtle', SUBTLE),
     async digest(algorithm: string | { readonly name: string }, data: ArrayBufferView) {
       const name = (typeof algorithm === 'string' ? algorithm : algorithm.name).replace('-', '');
       return later(
@@ -51,7 +60,7 @@ function hashOf(inner: { update(data: never, encoding?: never): unknown; digest(
       const bytes = atBorder(() => inner.digest());
       return encoding === undefined ? Buffer.from(bytes) : bytes.toString(encoding);
     },
-    ...Object.fromEntries(['copy', 'end', 'on', 'pipe', 'write'].map((name) => [name, stub(`Hash.${name}`)])),
+    ...stubs('Hash', 'copy end on once pipe read setEncoding write'),
   };
 }
 

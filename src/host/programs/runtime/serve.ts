@@ -1,6 +1,6 @@
 /** Passes requests to the program's fetch handler, as `@hono/node-server` does, and operations to a driver. */
 import { isStream, received, type Stream, take } from './body.js';
-import { countCall, stop, system } from './border.js';
+import { countCall, stop, stub, system } from './border.js';
 import { listOf } from './headers.js';
 import { abortRequest, incomingRequest, type Request, Response } from './messages.js';
 
@@ -19,7 +19,11 @@ export function listen(program: Exports): void {
   system.listen(typeof found === 'function');
 }
 
-const ENV = {};
+/** `@hono/node-server` passes the objects of `node:http` here. */
+const ENV = Object.defineProperties(
+  {},
+  { incoming: { get: stub('env.incoming') }, outgoing: { get: stub('env.outgoing') } },
+);
 
 export async function request(
   id: number,

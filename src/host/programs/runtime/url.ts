@@ -1,6 +1,6 @@
 /** `URL`, `URLSearchParams` and the text codecs. Each object hides one of Node's own. */
 import type * as real from 'node:url';
-import { atBorder, encode, native } from './border.js';
+import { atBorder, encode, native, stub } from './border.js';
 
 const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 
@@ -91,6 +91,8 @@ export class URL {
       });
   }
 
+  static createObjectURL = stub('URL.createObjectURL');
+
   static canParse(url: string, base?: string): boolean {
     return native.URL.canParse(url, base);
   }
@@ -150,6 +152,14 @@ export class TextDecoder {
 
   get encoding(): string {
     return this.#inner.encoding;
+  }
+
+  get fatal(): boolean {
+    return this.#inner.fatal;
+  }
+
+  get ignoreBOM(): boolean {
+    return this.#inner.ignoreBOM;
   }
 
   decode(data?: Uint8Array, options?: { stream?: boolean }): string {

@@ -35,5 +35,14 @@ export function bufferModule() {
         .replaceAll('=', '');
     },
   });
+  // The package accepts only a Buffer where Node accepts any Uint8Array.
+  for (const name of ['copy', 'equals', 'indexOf', 'lastIndexOf']) {
+    const real = Buffer.prototype[name];
+    Buffer.prototype[name] = function (other: unknown, ...args: unknown[]) {
+      const view =
+        other instanceof Uint8Array ? Buffer.from(other.buffer, other.byteOffset, other.length) : other;
+      return real.call(this, view, ...args);
+    };
+  }
   return { Buffer, kMaxLength: module.kMaxLength, Blob, atob, btoa };
 }

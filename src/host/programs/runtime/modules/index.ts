@@ -1,7 +1,7 @@
 /** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
 import type { EventEmitter } from 'node:events';
 import { streams } from '../body.js';
-import { borrowed, defineLazy, native, stub, system } from '../border.js';
+import { borrowed, defineLazy, native, stub, stubs, system } from '../border.js';
 import { timers } from '../loop.js';
 import { nodeCrypto } from '../random.js';
 import { TextDecoder, TextEncoder, URL, URLSearchParams } from '../url.js';
@@ -15,11 +15,24 @@ const COMPARISONS =
   'equal notEqual strictEqual notStrictEqual deepEqual notDeepEqual deepStrictEqual notDeepStrictEqual';
 
 function assertModule(real: typeof native.assert.strict | typeof native.assert) {
-  const { fail, ...checks } = borrowed(real, words(`${COMPARISONS} fail match doesNotMatch ifError`));
+  const checks = borrowed(real, words(`${COMPARISONS} fail match doesNotMatch ifError`));
+  // The host does not recognise a message that is an error of this context.
+  for (const [name, check] of Object.entries(checks))
+    checks[name] = (...args) => {
+      const message = args[name === 'fail' ? 0 : 2];
+      try {
+        check(...args);
+      } catch (error) {
+        throw message instanceof Error ? message : error;
+      }
+    };
+  const AssertionError = Object.defineProperty(stub('assert.AssertionError'), Symbol.hasInstance, {
+    value: (error: unknown) => error instanceof Error && error.name === 'AssertionError',
+  });
   // Node's own `ok` would read the source file for its message.
   const ok = (value: unknown, message: unknown = 'The expression evaluated to a falsy value') =>
-    void (value || fail!(message));
-  return Object.assign(ok, { ...checks, ok, fail });
+    void (value || checks.fail!(message));
+  return Object.assign(ok, { ...checks, ok, AssertionError });
 }
 
 function pathModule() {
@@ -60,12 +73,21 @@ function eventsModule(): typeof EventEmitter {
   // The package ignores the option `signal`.
   events.once = (emitter: unknown, name: string, options?: { signal?: unknown }) =>
     options?.signal === undefined ? once(emitter, name) : stub('events.once with a signal')();
-  return Object.assign(events, { setMaxListeners() {} });
+  const addAbortListener = (signal: AbortSignal, listener: () => void) => {
+    if (signal.aborted) queueMicrotask(listener);
+    else signal.addEventListener('abort', listener, { once: true });
+    return { [Symbol.dispose]: () => signal.removeEventListener('abort', listener) };
+  };
+  return Object.assign(events, { addAbortListener, setMaxListeners() {} });
 }
 
 function streamModule() {
   builtin('buffer');
-  return require('readable-stream');
+  const module = require('readable-stream');
+  // The package has these functions, but not their implementation.
+  for (const name of ['Duplex', 'Readable', 'Writable'])
+    Object.assign(module[name], stubs(name, 'fromWeb toWeb'));
+  return module;
 }
 
 const MODULES: Readonly<Record<string, () => object>> = {

@@ -1,13 +1,16 @@
 /** `process`, `console` and `performance`. Their values are the same on every machine and with every version of Node. */
 import type { EventEmitter } from 'node:events';
-import { countCall, defineLazy, stub, system } from '../border.js';
+import { countCall, defineLazy, stub, stubs, system } from '../border.js';
 import { uptime } from '../clock.js';
 import { hooks, nextTick } from '../loop.js';
 
 const VERSION = '22.12.0';
 export const FOLDER = '/app';
 
-const STUBS = `abort binding chdir cpuUsage dlopen getActiveResourcesInfo kill loadEnvFile memoryUsage resourceUsage umask`;
+const STUBS = `abort binding chdir cpuUsage dlopen getActiveResourcesInfo kill loadEnvFile memoryUsage resourceUsage umask
+  getgid getuid setUncaughtExceptionCaptureCallback`;
+const MEASURING = `clearMarks clearMeasures eventLoopUtilization getEntries getEntriesByName getEntriesByType
+  mark measure timerify`;
 
 const nothing = () => {};
 
@@ -18,10 +21,14 @@ function print(...args: unknown[]): void {
 
 export const createConsole = () => ({
   ...Object.fromEntries(
-    ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'group'].map((name) => [name, print]),
+    ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'group', 'groupCollapsed', 'dirxml'].map(
+      (name) => [name, print],
+    ),
   ),
   ...Object.fromEntries(
-    ['groupEnd', 'time', 'timeEnd', 'timeLog', 'count', 'countReset'].map((name) => [name, nothing]),
+    'clear count countReset groupEnd profile profileEnd time timeEnd timeLog timeStamp'
+      .split(' ')
+      .map((name) => [name, nothing]),
   ),
   dir: (value: unknown) => print(value),
   assert: (holds: unknown, ...args: unknown[]) => void (holds || print('Assertion failed', ...args)),
@@ -33,7 +40,7 @@ export const createPerformance = () => ({
   get timeOrigin() {
     return Math.round(system.now() - system.uptime() / 1e6);
   },
-  ...Object.fromEntries(['mark', 'measure', 'getEntries'].map((name) => [name, stub(`performance.${name}`)])),
+  ...stubs('performance', MEASURING),
 });
 
 function hrtime([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonly number[] {
@@ -58,10 +65,11 @@ export function createProcess(builtin: (name: string) => unknown): object {
   defineLazy(process, 'stdout', output(1), true);
   defineLazy(process, 'stderr', output(2), true);
   return Object.assign(process, {
-    ...Object.fromEntries(STUBS.split(' ').map((name) => [name, stub(`process.${name}`)])),
+    ...stubs('process', STUBS),
     ...{
       env: JSON.parse(system.env),
       argv: ['node', `${FOLDER}/${system.entry}`],
+      execPath: '/usr/bin/node',
       execArgv: [],
       pid: 1,
       ppid: 0,
@@ -69,6 +77,7 @@ export function createProcess(builtin: (name: string) => unknown): object {
     ...{ platform: 'linux', arch: 'x64', title: 'node', release: { name: 'node' } },
     ...{ version: `v${VERSION}`, versions: { node: VERSION }, [Symbol.toStringTag]: 'process' },
     nextTick,
+    setSourceMapsEnabled: nothing,
     cwd: () => FOLDER,
     uptime: () => uptime() / 1e9,
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(uptime()) }),

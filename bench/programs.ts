@@ -1,0 +1,36 @@
+/**
+ * Measures real code: two hono nodes and a store, for 2 simulated seconds and about 100 operations.
+ *
+ *     node dist/bench/programs.js                      seeds per CPU second, with the history checked; the target is 40
+ *     node --expose-gc dist/bench/programs.js 10000    the heap over that many short seeds, in which nodes crash
+ */
+import { runCase } from '../src/experiment/hunt/case.js';
+import { loadScenario } from '../src/host/testing/load.js';
+import { seedsPerSecond } from './measure.js';
+
+const FILE = 'bench/programs/items.yaml';
+const SECONDS = 10;
+/** A node crashes at its second request, because of an unhandled rejection. */
+const CRASHING = { duration: '100ms', 'nodes.web.env.REJECT_EVERY': 2 };
+
+const seeds = Number(process.argv[2] ?? 0);
+const { scenario, models } = loadScenario(FILE, { set: seeds > 0 ? CRASHING : {} });
+const run = (seed: string) => runCase({ ...scenario, seed }, models);
+
+if (seeds === 0)
+  console.log(
+    `${seedsPerSecond(run, SECONDS).toFixed(0)} seeds per CPU second, ${run('1').operations} operations in the first`,
+  );
+else if (globalThis.gc === undefined) throw new Error('start Node with --expose-gc');
+
+let crashed = 0;
+for (let seed = 1; seed <= seeds; seed++) {
+  if (run(String(seed)).failures.length > 0) crashed++;
+  if (seed % Math.ceil(seeds / 10) !== 0) continue;
+  globalThis.gc!();
+  const { heapUsed, rss } = process.memoryUsage();
+  const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB`;
+  console.log(
+    `${seed} seeds, ${crashed} with a crash: heap ${megabytes(heapUsed)}, resident ${megabytes(rss)}`,
+  );
+}

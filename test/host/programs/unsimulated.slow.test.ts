@@ -1,0 +1,113 @@
+/** Whatever the simulator cannot reproduce ends the run as inconclusive, and never as a pass or a failure. */
+import { expect, test } from 'vitest';
+import { createWatch } from '../../../src/host/programs/realm.js';
+import { foretellIn } from '../../support/foretell.js';
+import { logged, programFolder } from '../../support/programs.js';
+
+const SCENARIO = `
+duration: 300ms
+nodes: { web: { code: ./web.ts } }
+clients: { app: { target: web, arrivals: constant(20/s), operations: { read: 100% } } }
+expect: [linearizable(app)]`;
+
+const { folder, load, run, write } = programFolder({ 'addon.node': '' });
+const foretell = foretellIn(folder);
+
+/** A handler that runs `code` on line 3, and hides its errors. */
+const handling = (code: string, imports = '') => ({
+  'web.ts': `${imports}
+export default async (request) => { try {
+${code};
+} catch {} return Response.json(null); };`,
+});
+
+const FS = handling("readFileSync('x')", "import { readFileSync } from 'node:fs';");
+
+test.each([
+  ['fs.readFileSync', "fs.readFileSync('x')", "import fs from 'fs';"],
+  ['fs.promises.readFile', "await fs.promises.readFile('x')", "import fs from 'node:fs';"],
+  ['fs/promises.readFile', "await (await import('node:fs/promises')).readFile('x')", ''],
+  ['child_process.execSync', "execSync('true')", "import { execSync } from 'node:child_process';"],
+  ['net.connect', 'net.connect(80)', "import * as net from 'node:net';"],
+  ['http.get', "require('http').get('http://web')", ''],
+  ['worker_threads.Worker', "new Worker('x')", "import { Worker } from 'node:worker_threads';"],
+  ['the native addon ./addon.node', "require('./addon.node')", ''],
+  ['the native addon ./addon.node', "await import('./addon.node')", ''],
+  ['a computed name to load GET', 'await import(request.method)', ''],
+  ['connects to example.com', "await fetch('https://example.com')", ''],
+  ['connects to example.com', "for (;;) await fetch('https://example.com').catch(() => {})", ''],
+  ['WebSocket', "new WebSocket('ws://web')", ''],
+  ['FormData', 'new FormData()', ''],
+  [
+    'multipart',
+    "await new Response('', { headers: { 'content-type': 'multipart/form-data' } }).formData()",
+    '',
+  ],
+  ['Readable.toWeb', 'Readable.toWeb(Readable.from([]))', "import { Readable } from 'node:stream';"],
+  ['an endless loop', 'for (const end = Date.now() + 1; Date.now() < end; );', ''],
+  ['an endless loop', 'const again = () => process.nextTick(again); again()', ''],
+])('%s ends the run and names the call site: %s', (name, code, imports) => {
+  const { record } = run(SCENARIO, handling(code, imports));
+  expect(record).toMatchObject({ aborted: 'unsimulated', violations: [] });
+  expect(record.stopped).toContain(name);
+  expect(record.stopped).toMatch(/^web .*\(at web\.ts:3:\d+\)$/);
+});
+
+test('a static import of a native addon ends the run', () => {
+  const { record } = run(SCENARIO, handling('a(b)', "import a, { b } from './addon.node';"));
+  expect(record.stopped).toMatch(/^web uses the native addon \.\/addon\.node.*\(at web\.ts:1:\d+\)$/);
+});
+
+test("the adapter's own request object ends the run", () => {
+  const { record } = run(SCENARIO, {
+    'web.ts': 'export default (_, env) => Response.json(env.incoming.url);',
+  });
+  expect(record.stopped).toMatch(/^web uses env\.incoming.*\(at web\.ts:1:\d+\)$/);
+});
+
+test('importing and extending are harmless, and a missing optional package throws as in Node', () => {
+  const imports = `import fs from 'node:fs'; import { Agent } from 'node:http'; import 'node:net'; class Own extends Agent {}`;
+  const code =
+    "try { require('not-installed') } catch (e) { console.log(e.code, fs.constants.R_OK, Own.name) }";
+  const { record, printed } = run(SCENARIO, handling(code, imports));
+  expect([record.stopped, printed[0]]).toEqual([undefined, 'MODULE_NOT_FOUND 4 Own']);
+});
+
+test.each([['run'], ['hunt', '--runs', '3']])(
+  '%s is inconclusive, and passes without the call',
+  (...command) => {
+    const start = () => foretell(...command, 's.yaml', '--jobs', '1', '--no-report');
+    write({ ...FS, 's.yaml': SCENARIO });
+    const { status, stdout } = start();
+    expect(stdout.replace(/\s+/g, ' ')).toContain(
+      'web uses fs.readFileSync, which is not simulated (at web.ts:3:1)',
+    );
+    expect(status).toBe(2);
+    write(handling(''));
+    expect(start().status).toBe(0);
+  },
+);
+
+const STORAGE = "import { AsyncLocalStorage } from 'node:async_hooks';";
+
+test.each([
+  ['for (;;);', ''],
+  ['for (;;) await null', ''],
+  ['await new AsyncLocalStorage().run(1, async () => { await null; for (;;); })', STORAGE],
+])('an endless loop is stopped, and the next run works: %s', async (code, imports) => {
+  const healthy = load(SCENARIO, handling("Promise.reject(new Error('x'))"));
+  const before = logged(healthy).record;
+  const { scenario, models } = load(SCENARIO, handling(code, imports));
+  const model = models.get('./web.ts')!;
+  const impatient = { ...model, program: { ...model.program!, watch: createWatch(400) } };
+  // Node checks its own bookkeeping of asynchronous calls at the end of a callback.
+  const { record } = await new Promise<ReturnType<typeof logged>>((resolve) =>
+    setImmediate(() => resolve(logged({ scenario, models: new Map(models).set('./web.ts', impatient) }))),
+  );
+  expect(record).toMatchObject({
+    aborted: 'hung',
+    stopped: expect.stringMatching(/^web is in an endless loop/),
+  });
+  expect(before.violations).not.toEqual([]);
+  expect(logged(healthy).record).toMatchObject({ digest: before.digest, violations: before.violations });
+});
