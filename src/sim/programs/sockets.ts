@@ -206,7 +206,7 @@ export class Sockets {
     const phase = message.kind === 'data' || message.kind === 'fin' ? 'data' : 'handshake';
     const losses = this.losses.get(message) ?? 0;
     const { kernel } = this.world;
-    const delay: Duration = Math.min(RETRANSMISSION.max, RETRANSMISSION[phase] * 2 ** losses);
+    const delay: Duration = Math.min(RETRANSMISSION.max, RETRANSMISSION[phase] * (1 << losses));
     this.losses.set(message, losses + 1);
     if (losses < RETRANSMISSIONS_MAX[phase])
       kernel.post(kernel.now + delay, this.event.retransmit, to, 0, message);

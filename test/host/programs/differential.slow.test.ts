@@ -40,7 +40,7 @@ function differences(...files: readonly [suite: string, server?: string]): reado
   });
 }
 
-test.each<[string] | [string, string]>([
+test.each<[suite: string, server?: string]>([
   ['event-loop'],
   ['web-classes'],
   ['modules'],

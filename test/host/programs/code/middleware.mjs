@@ -30,7 +30,11 @@ export default new Hono()
   .get('/denied', () => Promise.reject(new HTTPException(403, { message: 'denied' })))
   .get('/error', () => JSON.parse('{'))
   .get('/text', (c) =>
-    streamText(c, async (out) => void (await out.writeln('a'), await out.sleep(5), await out.write('b'))),
+    streamText(c, async (out) => {
+      await out.writeln('a');
+      await out.sleep(5);
+      await out.write('b');
+    }),
   )
   .get('/events', (c) => streamSSE(c, (out) => out.writeSSE({ data: 'a\nb', event: 'e', id: '1' })))
   .post('/json', validator('json', positive), (c) => c.json(c.req.valid('json')))
