@@ -12,6 +12,7 @@ import { defaultSettings } from '../../scenario/read/params.js';
 import { unknownDelayKeys, unsentOperations } from '../../scenario/read/unsent.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Scope } from '../../sim/faults/shrink/selectors.js';
+import { hasPrograms } from '../simulate/programs.js';
 import { fewerClients, fewerOperations, laterClients, simplerPolicies } from './candidates/clients.js';
 import { fromOriginal } from './candidates/from-original.js';
 import { type DefaultsOf, isSmaller, measureOf, measureOfPlan, metricsOf } from './candidates/measure.js';
@@ -75,7 +76,10 @@ export const PASSES: readonly Pass[] = [
   restarting((scenario, context) => (context.failedAt === undefined ? [] : untilFailure(scenario, context))),
   restarting(singleRun),
   continuing(plans(fewer)),
-  restarting((scenario, { models }) => fewerServices(scenario, models ?? NO_MODELS)),
+  // A driver that bypassed its program would fail for another reason.
+  restarting((scenario, { models }) =>
+    hasPrograms(scenario) ? [] : fewerServices(scenario, models ?? NO_MODELS),
+  ),
   restarting(earlier),
   continuing(plans(shrink)),
   continuing(plans(shorter)),

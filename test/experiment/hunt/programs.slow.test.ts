@@ -38,6 +38,12 @@ test('an unhandled rejection shrinks to one operation, and its stack names the s
   expect(code).toBe(1);
 });
 
+test('shrinking keeps the program between the driver and the store', () => {
+  const source = readFileSync(inProject('zoo/batch.ts'), 'utf8');
+  writeFileSync(inProject('zoo/batch.ts'), source.replace(/.*acknowledge only.*/, ''));
+  expect(hunt('zoo/batch.yaml --runs 200').text).toMatch(/web\/1 crashes/);
+});
+
 test('an operation that never succeeds passes neither a hunt nor a property test', () => {
   const source = readFileSync(inProject('lru-cache/driver.ts'), 'utf8');
   writeFileSync(inProject('broken.ts'), source.replace('return response.json()', "throw new Error('typo')"));

@@ -78,10 +78,14 @@ function stall(setting: Setting): readonly Drawn[] {
   const [low, high] = lengthsOf(setting);
   const calls = stepsOf(group).filter(([, name]) => name !== 'data');
   const messages = calls.length === 0 ? [] : [...calls, [3, 'reply'] as const];
+  const peers = group.talksTo.filter((name) =>
+    cluster.groups.some((each) => each.name === name && each.runsProgram),
+  );
   const only = weighted<() => Pick<Degrade, 'to' | 'message'>>(choose, [
     [1, () => ({ message: 'data' })],
     [1, () => ({})],
-    [group.talksTo.length > 0 ? 3 : 0, () => ({ to: groupOf({ name: oneOf(choose, group.talksTo) }) })],
+    [peers.length > 0 ? 4 : 0, () => ({ to: groupOf({ name: oneOf(choose, peers) }) })],
+    [group.talksTo.length > 0 ? 2 : 0, () => ({ to: groupOf({ name: oneOf(choose, group.talksTo) }) })],
     [messages.length > 0 ? 4 : 0, () => ({ message: weighted(choose, messages) })],
   ])();
   const share = generateShare(choose, 0.08, only.message === undefined ? 0.4 : 0.6);
