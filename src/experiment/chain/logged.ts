@@ -3,7 +3,7 @@ import { formatDuration } from '../../analysis/format.js';
 import type { ChainStep } from '../../analysis/results/chain.js';
 import { put } from '../../kernel/collect.js';
 import { type Instant, MILLISECOND } from '../../kernel/time.js';
-import type { NodeId, Request } from '../../model/message.js';
+import type { NodeId, Reply, Request } from '../../model/message.js';
 import type { Origin } from '../../model/program.js';
 import type { Step } from '../../sim/journal/step.js';
 import type { Logged } from '../../sim/programs/machine.js';
@@ -37,6 +37,8 @@ export function modelLogger(log: (line: Logged) => void) {
     if (event.kind !== 'receive' || event.flight.message.kind !== 'request') return;
     const request = event.flight.message as Request;
     if (!origins.has(callOf(request)) || nodes[node]!.group.model?.program !== undefined) return;
+    // The search for a leader would fill the explanation.
+    if (sent.some(({ message }) => ['redirect', 'fail'].includes((message as Reply).status))) return;
     const { f, key = null, value = null } = request;
     const shown = value === null ? '' : `, ${JSON.stringify(value)}`;
     const cut = shown.length > VALUE_LENGTH_MAX ? `${shown.slice(0, VALUE_LENGTH_MAX)}…` : shown;
@@ -134,6 +136,8 @@ function sourcesOf(lines: readonly Logged[]): ReadonlyMap<Logged, Logged> {
     const byNode = latest.get(line.origin) ?? put(latest, line.origin, new Map());
     const source = line.from === undefined ? undefined : byNode.get(line.from);
     if (source !== undefined) sources.set(line, source);
+    // The line of a model both receives a request and sends its only response.
+    if (source?.from !== undefined) byNode.delete(source.node);
     if (line.isMessage) byNode.set(line.node, line);
   }
   return sources;
