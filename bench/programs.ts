@@ -3,6 +3,8 @@
  *
  *     node dist/bench/programs.js                      seeds per CPU second, with the history checked; the target is 40
  *     node --expose-gc dist/bench/programs.js 10000    the heap over that many short seeds, in which nodes crash
+ *
+ * V8 frees dropped contexts late if it has room, so single samples can be high. With `--max-old-space-size=128`, they stay low.
  */
 import { runCase } from '../src/experiment/hunt/case.js';
 import { loadScenario } from '../src/host/testing/load.js';

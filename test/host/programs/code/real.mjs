@@ -11,6 +11,8 @@ if (process.send === undefined) {
     hosts[name] = `http://127.0.0.1:${(await once(child, 'message'))[0]}`;
     if (name === 'down' && child.kill()) await once(child, 'exit');
   }
+  // The timer of `AbortSignal.timeout` does not keep a process alive.
+  setInterval(() => {}, 1000);
   const results = await (await import(suite)).read({ hosts });
   process.stdout.write(JSON.stringify(results), () => process.exit());
 } else {
