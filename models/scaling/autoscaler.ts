@@ -1,5 +1,12 @@
 /** An autoscaler. It samples metrics over a window, sees them late, and sets the size of one group. See docs/how-to/autoscaling.md. */
-import { type Context, MILLISECOND, type Model, type Process, type Request, resizes } from '../../src/model/index.js';
+import {
+  type Context,
+  MILLISECOND,
+  type Model,
+  type Process,
+  type Request,
+  resizes,
+} from '../../src/model/index.js';
 import { checkParams, type Params, params, planOf } from './autoscaler/params.js';
 import { beginWindow, endWindow, listen, type Window } from './autoscaler/sample.js';
 import { type Deciding, nextSize } from './autoscaler/size.js';

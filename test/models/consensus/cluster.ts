@@ -138,6 +138,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       degraded: absent,
       abort: absent,
       emit: absent,
+      controlPlane: absent,
       meter: () => new Meters().of({ id: 0, group: { name: 'raft', members: [] } }, { name: 'unread' }),
       groupName: absent,
       respond: absent,

@@ -113,12 +113,12 @@ describe('single decisions', () => {
   type Pods = readonly [
     count: number,
     pod: Pick<Instance, 'phase' | 'startedAt' | 'changedAt'>,
-    value?: number,
+    value?: number | undefined,
   ];
   const old = (count: number, value?: number): Pods => [
     count,
     { phase: 'ready', startedAt: 0, changedAt: 0 },
-    ...(value === undefined ? [] : ([value] as const)),
+    value,
   ];
   const starting = (count: number): Pods => [
     count,
