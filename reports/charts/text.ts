@@ -1,5 +1,6 @@
 /** Formats numbers, seeds and operations for charts and pages. */
 
+import { currencyOf, formatCost, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import { formatDuration, formatNumber, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import { isSteps } from '../../src/analysis/history/transaction.js';
 import type { OperationRow } from '../../src/analysis/results/result.js';
@@ -31,6 +32,8 @@ export function quantity(value: number | null, unit: string): string {
   if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
   if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
   if (unit === '1/s') return `${number(value)} per s`;
+  const currency = currencyOf(unit);
+  if (currency !== undefined) return formatCost(currency)(value);
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
 }
 
@@ -46,7 +49,7 @@ export const withUnit = (name: string, unit: string): string =>
 
 /** Whether the name of a row's metric contains its group, as `lag(worker)` does. */
 export const namesGroup = ({ metric, of }: { readonly metric: string; readonly of: string }): boolean =>
-  metric.includes(`(${of}`);
+  of === WHOLE_SYSTEM || metric.includes(`(${of}`);
 
 /** Formats a range with its unit, such as `49 to 53.1 ms`. */
 export const range = (low: number, high: number, unit: string): string =>
@@ -54,7 +57,7 @@ export const range = (low: number, high: number, unit: string): string =>
 
 /** A range of two formatted values; a common unit is written once. */
 export function joinedRange(low: string, high: string): string {
-  const unit = high.includes(' ') ? high.slice(high.indexOf(' ')) : '';
+  const unit = / .*|\/month$/.exec(high)?.[0] ?? '';
   return `${unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low} to ${high}`;
 }
 

@@ -1,5 +1,6 @@
 /** The overviews of `foretell compare`, `size` and `limit`. */
 
+import { WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { warningsIn } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
@@ -32,6 +33,7 @@ import {
   unevaluatedTexts,
 } from '../charts/sizing.js';
 import { MAXIMUM_REPORTED } from '../charts/text.js';
+import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import {
   basisOf,
@@ -84,6 +86,7 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
     numbers: { table: table(columns, body), noun: 'metric' },
     findings: [
       remark('Designs', `A: ${a.name}; B: ${b.name}`),
+      ...comparedCostRemarks(rows),
       ...reasons,
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
@@ -118,8 +121,9 @@ function familyFindings({ a, b }: ComparisonResult): Remark[] {
   });
 }
 
-/** Whether a metric belongs in a short table: what clients see, and how busy the resources are. */
+/** Whether a metric belongs in a short table: what clients see, the total cost, and how busy the resources are. */
 function isKey({ metric, of, operation, quantile }: ComparedRow, rows: readonly ComparedRow[]): boolean {
+  if (of === WHOLE_SYSTEM) return true;
   const isOfClients = rows.some((row) => row.of === of && row.metric === 'availability');
   const isSeen =
     metric === 'latency'

@@ -1,5 +1,6 @@
 /** Formats a metric for a table cell: with its unit and interval, or the reason why it is missing. */
 
+import { currencyOf, formatCost } from '../../src/analysis/cost.js';
 import { formatDuration, formatMissing, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import { withSuccessRate } from '../../src/analysis/metrics/measure.js';
 import type { Row } from '../../src/analysis/results/result.js';
@@ -12,6 +13,8 @@ const ABSENT_CELL: Cell = { text: '–' };
 /** Formats a value, such as `31.2 ms` or `97.3 %`. Rates and counts get no unit, because the column's title states it. */
 export function metricText(value: number, unit: string): string {
   if (unit === 'ms') return formatDuration(value * NS_PER_MS);
+  const currency = currencyOf(unit);
+  if (currency !== undefined) return formatCost(currency)(value);
   return unit === 'ratio' ? formatRatio(value) : formatNumber(value);
 }
 

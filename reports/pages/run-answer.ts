@@ -1,5 +1,6 @@
 /** Writes the answer of a run: one sentence that says what was found, with the numbers. */
 
+import { CURRENCIES, costUnit, formatCost } from '../../src/analysis/cost.js';
 import {
   formatBeside,
   formatCount,
@@ -92,6 +93,7 @@ const FORMATS: Readonly<Record<string, (value: number, digits?: number) => strin
   ms: (value, digits) => formatDuration(value * 1e6, digits),
   ratio: formatRatio,
   '1/s': formatRate,
+  ...Object.fromEntries(CURRENCIES.map((currency) => [costUnit(currency), formatCost(currency)])),
 };
 const formatOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatNumber;
 const BOUND_DIGITS = 6;

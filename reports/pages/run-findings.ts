@@ -1,5 +1,6 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery, and which step it suggests next. */
 
+import { currencyOf } from '../../src/analysis/cost.js';
 import { edgeName, formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import { AS_BUSY } from '../../src/analysis/metrics/resource.js';
 import { firstOf, OF_CLIENTS } from '../../src/analysis/results/first-to-fail.js';
@@ -8,6 +9,7 @@ import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { failedBound, isViolation } from '../charts/expectation.js';
 import { seconds } from '../charts/text.js';
+import { costRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import { command, type Remark, remark } from './overview.js';
 import { sensitivityRemarks } from './sensitivity.js';
@@ -78,8 +80,13 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
-  // Show the result of `--sensitivity` early, but never in place of the cause of a failure.
-  return found.toSpliced(isFailed ? 1 : 0, 0, ...sensitivityRemarks(result.sensitivity));
+  // Show the result of `--sensitivity` and the cost early, but never in place of the cause of a failure.
+  return found.toSpliced(
+    isFailed ? 1 : 0,
+    0,
+    ...sensitivityRemarks(result.sensitivity),
+    ...costRemarks(result.rows),
+  );
 }
 
 /** The next steps after a failure: an experiment that tests a remedy, and the command that replays the failure. */
@@ -98,6 +105,8 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       'Follow the steps that lead to the violation in the report. After you change the design, replay this run',
     );
+  if (currencyOf(failedBound(data)?.metric?.unit ?? '') !== undefined)
+    return next('Find the cheapest design that meets the other bounds: run foretell size with several --vary');
   if (followsFailures(data)) return next(HANDLE_FAULT);
   const retries = firstOf(timeline, ['retries']);
   const full = firstOf(timeline, ['full']);

@@ -17,6 +17,7 @@ import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import { chainBlocks } from './chain.js';
+import { costBlocks } from './cost.js';
 import type { ResultPage } from './overview.js';
 import {
   type Block,
@@ -66,6 +67,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       ...expectations(data),
       ...informational(data),
       ...data.tables.flatMap(familyTable),
+      ...costBlocks(result.rows),
       ...sensitivityBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),

@@ -6,6 +6,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { CostRecord } from './cost.js';
 import type { Operation } from './history/history.js';
 import type { OrderRecord } from './history/version-order.js';
 import type { Metrics } from './metrics/metrics.js';
@@ -56,6 +57,8 @@ export interface RunRecord extends Observed {
   readonly audits: readonly StationAudit[];
   /** The groups that change size, if there are any. */
   readonly deployments?: readonly DeploymentRecord[];
+  /** The items of the bill, if the scenario has prices. */
+  readonly costs?: readonly CostRecord[];
   /** The time slices of the bounds that apply to every window, by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** What the families' preparations report about the initial state of each node group. */

@@ -26,6 +26,7 @@ import type { Dataset, Scenario } from '../scenario/scenario.js';
 import { behindBacklog } from './aggregate/behind-backlog.js';
 import { boundedRows, metricResultOf } from './aggregate/bounded.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
+import { costRows } from './aggregate/costs.js';
 import { extensionOf } from './aggregate/extension.js';
 import { failureRows } from './aggregate/failures.js';
 import { poolObserved } from './aggregate/informational.js';
@@ -77,7 +78,7 @@ export interface Aggregate {
 
 type Kept = RunFacts &
   RunMetrics &
-  Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages'>;
+  Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages' | 'costs'>;
 
 /** `theory` supplies the predictions that are added to the rows. `steadiness` decides which metrics are reliable. */
 export function createAggregate(
@@ -147,6 +148,7 @@ export function createAggregate(
     });
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     const ofMeasures = tableRows(measured(), runs.length);
+    const costs = costRows(scenario, runs);
     const notes = families.notes(ofMeasures);
     return {
       scenario: scenario.name,
@@ -176,7 +178,8 @@ export function createAggregate(
           ),
           runs.length,
         ),
-        ...boundedRows(metrics, rows, runs.length),
+        ...costs,
+        ...boundedRows(metrics, [...rows, ...costs], runs.length),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => withTheory(row, theory)),
       resources: resourceResults(scenario, merged),
@@ -220,7 +223,8 @@ export function createAggregate(
         evaluations,
         informational,
       };
-      runs.push({ ...facts, aborted: run.aborted, statistics: own, counts, endedAt: run.endedAt });
+      const { aborted, endedAt, costs } = run;
+      runs.push({ ...facts, aborted, statistics: own, counts, endedAt, ...(costs && { costs }) });
     },
     throughput: () => throughputOverTime(scenario, merged),
     datasets: (wanted) =>

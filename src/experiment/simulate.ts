@@ -40,6 +40,7 @@ import type { Nodes } from './chain/node-names.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
+import { billingOf } from './simulate/costs.js';
 import { countersOf, rulesOf } from './simulate/counts.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { needsHistory, needsOf } from './simulate/needs.js';
@@ -140,7 +141,9 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   warmUpUntil(world, scenario.warmUp);
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
-  world.observers = needs.recordings && observersOf(world, needs.recordings);
+  const billing = billingOf(scenario, world);
+  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  world.observers = recordings && observersOf(world, recordings);
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
@@ -155,36 +158,33 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     withChangingSize(each, audits, deployments),
   );
   const histories = mapped(clients, (group) => group.record());
-  return {
-    record: {
-      seed: options.seed,
-      digest: kernel.digest.hex(),
-      events: kernel.events,
-      endedAt: kernel.now,
-      stopped: world.stopped,
-      ...(world.programs?.aborted && { aborted: world.programs.aborted }),
-      clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
-      unrecorded: live.clients,
-      faults: faults.records(kernel.now),
-      series: world.series,
-      counters,
-      measures: world.measures.records(),
-      violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
-      rules: rulesOf(world),
-      conditions: world.conditions.records(),
-      orders: [...world.orders.values()],
-      contents,
-      observed: world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED,
-      stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
-      meters: world.meters.results(),
-      audits,
-      ...(deployments.length > 0 && { deployments }),
-      ...(preparation && { prepared: preparation.facts }),
-      ...(sliced && { slices: sliced.finish(histories, faults.records(kernel.now), kernel.now) }),
-    },
-    trace,
-    nodes: world.nodes,
+  const record: RunRecord = {
+    seed: options.seed,
+    digest: kernel.digest.hex(),
+    events: kernel.events,
+    endedAt: kernel.now,
+    stopped: world.stopped,
+    ...(world.programs?.aborted && { aborted: world.programs.aborted }),
+    clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
+    unrecorded: live.clients,
+    faults: faults.records(kernel.now),
+    series: world.series,
+    counters,
+    measures: world.measures.records(),
+    violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
+    rules: rulesOf(world),
+    conditions: world.conditions.records(),
+    orders: [...world.orders.values()],
+    contents,
+    observed: world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED,
+    stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
+    meters: world.meters.results(),
+    audits,
+    ...(deployments.length > 0 && { deployments }),
+    ...(preparation && { prepared: preparation.facts }),
+    ...(sliced && { slices: sliced.finish(histories, faults.records(kernel.now), kernel.now) }),
   };
+  return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
 }
 
 const NOTHING_OBSERVED: RunRecord['observed'] = new Map();

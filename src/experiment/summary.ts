@@ -31,6 +31,7 @@ export interface RunSummary
     | 'violations'
     | 'prepared'
     | 'aborted'
+    | 'costs'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -70,6 +71,7 @@ export function summarise(
     ...facts,
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
+    ...(record.costs && { costs: record.costs }),
     metrics,
     outages,
     collected,

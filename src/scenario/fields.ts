@@ -130,6 +130,7 @@ const nodeFields = {
   params: z.unknown().optional(),
   calls: z.unknown().optional(),
   lifecycle: z.unknown().optional(),
+  price: z.unknown().optional(),
   clock: z.unknown().optional(),
   disk: z.unknown().optional(),
 };

@@ -31,6 +31,7 @@ import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
 import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-schema.js';
+import { priceFields } from './price.js';
 import type { Family } from './scenario.js';
 
 const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
@@ -316,6 +317,10 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
     lifecycle: {
       ...section(fields.lifecycle),
       description: 'How nodes start and stop in a group that changes size.',
+    },
+    price: {
+      ...section(priceFields),
+      description: 'The prices from which the cost of the group is computed.',
     },
     clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
     disk: {

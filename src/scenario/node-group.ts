@@ -5,6 +5,7 @@ import type { Distribution } from '../language/distributions/index.js';
 import type { Policy } from '../model/policy.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
 import type { OperationSteps } from '../sim/steps/index.js';
+import type { Price } from './price.js';
 
 export interface NodeGroup {
   readonly name: string;
@@ -19,6 +20,7 @@ export interface NodeGroup {
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
   /** Only a group that changes size has this field. `count` is then its initial size. */
   readonly lifecycle?: Lifecycle;
+  readonly price?: Price;
   readonly clock: Clock;
   readonly disk: Disk;
 }

@@ -29,6 +29,7 @@ import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { unusedParams } from './applies-when.js';
 import { type CountOf, calleesOf, usageByClients, usageByNodes } from './policy-usage.js';
+import { printPrice } from './price.js';
 import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
@@ -174,6 +175,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
       group.lifecycle && countOf(group.name) !== group.count
         ? unlessEmpty(printLifecycle(group.lifecycle))
         : undefined,
+    price: group.price && unlessEmpty(printPrice(group.price)),
     clock: unlessEmpty({
       offset: unless(printDistribution(group.clock.offset), '0s'),
       drift: unless(printDistribution(group.clock.drift, 'ratio'), '0'),

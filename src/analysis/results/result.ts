@@ -87,7 +87,7 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
 
 const metric = record('The metric that an expectation bounds, over all runs.', {
   name: text('The expectation without its bound, such as lag(worker).'),
-  unit: text('The unit: ms, 1/s, ratio or count.'),
+  unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
   better: oneOf('Whether lower or higher values are better.', ['lower', 'higher']),
   bound: number('The bound of the expectation, in the unit of the metric.'),
   value: numberOrNull('The value, or null if it is missing or infinite.'),

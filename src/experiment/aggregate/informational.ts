@@ -33,6 +33,7 @@ export function poolObserved(
     expectation.kind !== 'bound' &&
     expectation.kind !== 'measured' &&
     expectation.kind !== 'in every' &&
+    expectation.kind !== 'cost' &&
     seeds.length > 0 &&
     relevant.length > 1;
   const seen = inRuns

@@ -13,6 +13,7 @@ import { sectionedInterval } from '../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../analysis/stats/share-interval.js';
 import { worst } from '../../analysis/verdict.js';
 import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js';
+import { type CostBound, evaluateCost } from '../../scenario/expectations/cost.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { summaryOf } from '../../scenario/expectations/index.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
@@ -31,6 +32,7 @@ export function poolExpectation(
   all: AllRuns,
 ): Pooled {
   if (expectation.kind === 'in every') return poolWindowed(expectation, bySeed);
+  if (expectation.kind === 'cost') return poolCost(expectation, bySeed);
   if (expectation.kind === 'measured') return poolMeasured(expectation, bySeed, all);
   return expectation.kind === 'bound' ? poolBound(expectation, bySeed, all) : poolRuns(expectation, bySeed);
 }
@@ -77,6 +79,16 @@ function poolMeasured(bound: Measured, bySeed: readonly SeedEvaluation[], all: A
     'value',
   );
   return poolMetric(bound, evaluated, bySeed, sample);
+}
+
+/** A bill adds up many periods like the measured one, so the bound applies to the mean of the runs. */
+function poolCost(bound: CostBound, bySeed: readonly SeedEvaluation[]): Pooled {
+  const values = bySeed.flatMap(({ evaluation }) => evaluation.value ?? []);
+  if (values.length < bySeed.length) return poolRuns(bound, bySeed);
+  const { verdict, observed, checked, reason } = evaluateCost(bound, values);
+  const against = bySeed.filter(({ evaluation }) => verdict === 'fail' && evaluation.verdict === 'fail');
+  const seeds = against.map(({ seed }) => seed);
+  return { result: { text: bound.text, verdict, observed, checked, seeds }, reason };
 }
 
 /** Whether the share is exactly 0 or 100 %. The number of operations is then reported in place of an interval. */

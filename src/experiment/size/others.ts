@@ -12,6 +12,7 @@ import { mean } from '../../analysis/stats/interval.js';
 import { type ShareSample, shareVerdict } from '../../analysis/stats/share-interval.js';
 import { sumOf } from '../../kernel/collect.js';
 import { boundedBy, isBounded, valueOverRuns } from '../../scenario/expectations/bounded.js';
+import { evaluateCost } from '../../scenario/expectations/cost.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
@@ -148,6 +149,11 @@ function ofExpectation(
 ): BoundEstimate {
   const metric = boundedBy(expectation)!;
   const value = valueOverRuns(metric, evaluations);
+  if (expectation.kind === 'cost' && value !== undefined) {
+    const costs = valuesOf(evaluations);
+    const estimate = plainMetric(expectation, value, evaluations, evaluateCost(expectation, costs).observed);
+    return decided(estimate, costs, { limit: metric.bound, estimate: value }, strictness);
+  }
   const worst =
     evaluations.find((each) => each.verdict === 'fail' && each.value === value) ??
     evaluations.find(({ verdict }) => verdict === 'fail') ??

@@ -1,6 +1,7 @@
 /** Parses, resolves and evaluates expectations, which are the conditions that a run must satisfy. */
 
 import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
+import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
@@ -24,6 +25,7 @@ import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { progress, recovers } from './after-faults.js';
 import { type Bound, evaluateBound } from './bound.js';
 import { converges } from './converges.js';
+import { cost } from './cost.js';
 import { HISTORY_EXPECTATIONS, linearizable } from './history-keywords.js';
 import { invariant } from './invariant.js';
 import { ISOLATION_EXPECTATIONS } from './isolation.js';
@@ -50,6 +52,7 @@ const BUILT_IN = [
   progress,
   converges,
   recovers,
+  cost,
   inEvery,
 ] as const;
 const EXPECTATION_KEYWORDS: readonly AnyExpectation[] = BUILT_IN;
@@ -90,12 +93,16 @@ function readTokens(
   whole: Pick<Subject, 'text' | 'window'>,
 ): Read<Expectation> {
   const rest = cursorOver(tokens);
-  return andThen(readExpression(rest, 0), (call) => {
-    if (call.kind !== 'call') return unknownName(call, show(call), own);
-    const spec = [...EXPECTATION_KEYWORDS, ...own].find(({ name }) => name === call.name);
+  return andThen(readExpression(rest, 0), (head) => {
+    const written = head.kind === 'call' ? head.name : show(head);
+    const spec = [...EXPECTATION_KEYWORDS, ...own].find(({ name }) => name === written);
+    const isAlone = head.kind === 'word' && spec?.isGroupOptional === true;
+    const call = isAlone ? ({ kind: 'call', name: written, args: [], offset: head.offset } as const) : head;
+    if (call.kind !== 'call') return unknownName(call, written, own);
     const metric = metricOf(call.name);
     if (spec === undefined && metric === undefined) return unknownName(call, call.name, own);
-    return andThen(subjectOf(call, rest, whole, own), (subject) => {
+    const alone = { call, of: WHOLE_SYSTEM, part: undefined, rest, ...whole };
+    return andThen(isAlone ? ok<Subject>(alone) : subjectOf(call, rest, whole, own), (subject) => {
       const read: Read<Expectation> =
         spec === undefined
           ? readBound(metric!, subject)
@@ -150,6 +157,7 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
   }
   const [keyword, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
   const name = keyword.groupOf(expectation);
+  if (name === WHOLE_SYSTEM) return read;
   const group = known.groups.get(name);
   if (group?.kind !== keyword.groups) return wrongGroup(name, group, keyword.groups, known.groups);
   return keyword.misuse?.(expectation, group, known.groups) ?? read;

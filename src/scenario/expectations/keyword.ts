@@ -7,6 +7,7 @@ import type { Evaluation, LinearizabilityCheck } from '../../analysis/check/eval
 import type { HistoryEvidence } from '../../analysis/check/histories.js';
 import type { ProgressEvidence } from '../../analysis/check/progress.js';
 import type { RecoveryEvidence } from '../../analysis/check/recovery.js';
+import type { CostUnit } from '../../analysis/cost.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import type { Recording } from '../../analysis/observed.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -30,7 +31,7 @@ export interface Evidence {
     RecoveryEvidence['scenario'];
   readonly record: Pick<
     RunRecord,
-    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults'
+    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults' | 'costs'
   > &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
@@ -59,11 +60,11 @@ export interface ExpectationData {
   readonly text: string;
 }
 
-/** A metric with its bound. Values are in ns, ratios from 0 to 1, per second, or plain numbers. */
+/** A metric with its bound. Values are in ns, ratios from 0 to 1, per second, per month, or plain numbers. */
 export interface BoundedMetric extends Compared {
   /** The expectation without its bound, such as `lag(worker)`. Metrics with the same name are compared. */
   readonly name: string;
-  readonly unit: 'duration' | 'ratio' | 'rate' | 'count';
+  readonly unit: 'duration' | 'ratio' | 'rate' | 'count' | CostUnit;
   /**
    * Whether the metric is the worst case within a run. If so, its value over all runs is that of the worst run.
    * Otherwise it is the mean over the runs, weighted by `Evaluation.checked`.
@@ -76,6 +77,8 @@ export interface BoundedMetric extends Compared {
 export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   /** Whether the expectation refers to a client group or a node group. */
   readonly groups: 'clients' | 'nodes';
+  /** Whether the name may stand alone, without parentheses. The group is then `WHOLE_SYSTEM`. */
+  readonly isGroupOptional?: true;
   read(subject: Subject): Read<C>;
   /** The name of that group. */
   groupOf(expectation: C): string;

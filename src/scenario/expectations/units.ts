@@ -1,4 +1,5 @@
 /** The units of bounded metrics. */
+import { formatCost } from '../../analysis/cost.js';
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import type { Bound } from './bound.js';
 import type { Measured } from './measured.js';
@@ -10,6 +11,9 @@ export const UNITS = {
   ratio: { unit: 'ratio', scale: 1, format: formatRatio },
   rate: { unit: '1/s', scale: 1, format: formatRate },
   count: { unit: 'count', scale: 1, format: formatNumber },
+  '$/month': { unit: '$/month', scale: 1, format: formatCost('$') },
+  '€/month': { unit: '€/month', scale: 1, format: formatCost('€') },
+  '£/month': { unit: '£/month', scale: 1, format: formatCost('£') },
 } as const;
 
 export function unitOf(bound: Bound | Measured): keyof typeof UNITS {

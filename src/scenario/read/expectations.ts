@@ -4,6 +4,7 @@ import type { Node } from '../../language/document.js';
 import { itemsOf, join, type ParseContext, received } from '../../language/section.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Groups } from '../../sim/declared-groups.js';
+import { misuseOfPrices } from '../expectations/cost.js';
 import {
   EXPECTATIONS,
   type Expectation,
@@ -53,7 +54,10 @@ export function readExpectations(
       measured !== undefined &&
       measured > 0 &&
       misfitOf(read.value, measured);
-    const resolved = misfit || resolveExpectation(read.value, { groups, resources });
+    const named = misfit || resolveExpectation(read.value, { groups, resources });
+    // An invalid group may have had prices.
+    const isCost = 'kind' in named && named.kind === 'cost' && broken.length === 0;
+    const resolved = (isCost && misuseOfPrices(named, nodes)) || named;
     if (!('keyword' in resolved && 'expected' in resolved)) return [resolved];
     // Do not report a reference to an invalid group, because the group's own error has been reported.
     if (broken.some(({ name }) => name === resolved.keyword)) return [read.value];

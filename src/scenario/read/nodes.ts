@@ -4,6 +4,7 @@
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
 
+import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { Entry, Node } from '../../language/document.js';
 import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
@@ -30,6 +31,7 @@ import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';
+import { readPrice } from './price.js';
 import { readSchedule } from './schedule.js';
 import { checkScript, withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
@@ -153,6 +155,7 @@ function addGroup(
 
 /** Reads the node groups, and returns the groups that have no errors. */
 export function readNodes(context: ScenarioContext, sketch: Sketch): readonly NodeGroup[] {
+  let currency: Currency | undefined;
   const nodes = sketch.nodes.flatMap(({ entry, section, path }) => {
     const at = entry.keyOffset;
     const clock = readPart(context, section, 'clock', path, context.fields.clock, at);
@@ -171,6 +174,8 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const { code, model: name = code, count } = section.values;
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
+    const price = readPrice(context, section.node('price'), join(path, 'price'), { model, params, currency });
+    currency ??= price?.currency;
     const caller = { name: entry.key, model: name ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
     const { offset, drift } = clock.values;
@@ -187,6 +192,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const parts = {
       calls,
       ...(lifecycle && { lifecycle }),
+      ...(price && { price }),
       clock: { offset, drift },
       disk: { sync, onCrash },
     };

@@ -41,7 +41,7 @@ export function networkOf(
  * Returns the size of a message. The sender's model states the size of its own messages, and other messages have a
  * default size.
  */
-function bytesOf(world: NetworkHost, from: Node, message: Message): number {
+export function bytesOf(world: NetworkHost, from: Node, message: Message): number {
   const { model } = from.group;
   if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined) return DEFAULT_BYTES;
   return world.asNode(from, () => model.bytes!(message));

@@ -1,0 +1,57 @@
+/** The breakdown of cost by group, for `run` and `compare`. */
+import { costName, currencyOf, formatMoney, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
+import type { Row } from '../../src/analysis/results/result.js';
+import type { ComparedRow } from '../../src/analysis/results/sweep.js';
+import { firstFew } from '../../src/kernel/text.js';
+import { measuredCell } from './metric-cells.js';
+import { type Remark, remark } from './overview.js';
+import { type Block, note, right, table, titled } from './page.js';
+
+type Cost = Pick<Row, 'metric' | 'of' | 'unit' | 'value'>;
+
+const PARTS_MAX = 4;
+const EXTRAPOLATED = 'extrapolated from the measured period';
+
+const isCost = ({ unit, value }: Cost): boolean => currencyOf(unit) !== undefined && value !== null;
+const isSum = ({ metric, of }: Cost): boolean => metric === costName(of);
+/** The name of a group, or of an item such as `requests`. */
+const nameOf = (row: Cost): string => (isSum(row) ? row.of : row.metric.split(' ').at(-1)!);
+
+/** The total and its largest parts. The parts are the groups, or the items if only one group has prices. */
+function breakdown(rows: readonly Cost[]): string | undefined {
+  const [total, ...others] = rows
+    .filter(isCost)
+    .toSorted((a, b) => +(b.of === WHOLE_SYSTEM) - +(a.of === WHOLE_SYSTEM));
+  if (total === undefined) return undefined;
+  const money = ({ value, unit }: Cost) => formatMoney(value!, currencyOf(unit)!);
+  const groups = others.filter(isSum);
+  const parts = (groups.length > 1 ? groups : others.filter((row) => !isSum(row)))
+    .toSorted((a, b) => b.value! - a.value!)
+    .map((row) => `${nameOf(row)} ${money(row)}`);
+  const only = groups.length === 1 ? ` for ${groups[0]!.of}` : '';
+  return `${money(total)}/month${only}${parts.length === 0 ? '' : ` (${firstFew(parts, PARTS_MAX)})`}`;
+}
+
+export function costRemarks(rows: readonly Row[]): Remark[] {
+  const text = breakdown(rows);
+  return text === undefined ? [] : [remark('Cost', `${text}, ${EXTRAPOLATED}`)];
+}
+
+export function comparedCostRemarks(rows: readonly ComparedRow[]): Remark[] {
+  const texts = (['a', 'b'] as const).flatMap((side) => {
+    const text = breakdown(rows.map((row) => ({ ...row, value: row[side] })));
+    return text === undefined ? [] : `${side.toUpperCase()}: ${text}`;
+  });
+  return texts.length === 0 ? [] : [remark('Cost', `${texts.join('; ')}; ${EXTRAPOLATED}`)];
+}
+
+export function costBlocks(rows: readonly Row[]): Block[] {
+  const [total, ...parts] = rows.filter(isCost);
+  if (total === undefined) return [];
+  const label = (row: Row) => (isSum(row) ? row.of : `${row.of}: ${nameOf(row)}`);
+  const body = [...parts.map((row) => [label(row), measuredCell(row)]), ['Total', measuredCell(total)]];
+  return titled('Cost', 'cost', [
+    table(['Group', right('Cost', 10, { interval: '95 % interval' })], body),
+    note(`The cost of a month of 730 hours is ${EXTRAPOLATED}.`),
+  ]);
+}

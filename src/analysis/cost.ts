@@ -1,0 +1,45 @@
+/** The cost of a run. All costs are for one month, and are extrapolated from the period after the warm-up. */
+import { sumOf } from '../kernel/collect.js';
+import { formatNumber } from './format.js';
+
+export const CURRENCIES = ['$', '€', '£'] as const;
+export type Currency = (typeof CURRENCIES)[number];
+
+/** A month has 730 hours, which is a twelfth of a year. */
+export const SECONDS_PER_MONTH = 730 * 3600;
+
+/** What the rows of the total cost have in place of a group. No group can have this name. */
+export const WHOLE_SYSTEM = 'the system';
+
+/** One item of the bill. */
+export interface CostRecord {
+  readonly group: string;
+  readonly item: 'nodes' | 'cores' | 'requests' | 'execution' | 'transfer';
+  readonly perMonth: number;
+}
+
+/** The monthly cost of a group, or of {@link WHOLE_SYSTEM}. */
+export const costOf = (costs: readonly CostRecord[], of: string): number =>
+  sumOf(costs, ({ group, perMonth }) => (of === WHOLE_SYSTEM || of === group ? perMonth : 0));
+
+/** The name of the metric, as an expectation writes it. */
+export const costName = (of: string): string => (of === WHOLE_SYSTEM ? 'cost' : `cost(${of})`);
+
+export type CostUnit = `${Currency}/month`;
+export const costUnit = (currency: Currency): CostUnit => `${currency}/month`;
+
+/** The currency of a result's unit, or `undefined` if the unit is not that of a cost. */
+export const currencyOf = (unit: string): Currency | undefined =>
+  CURRENCIES.find((currency) => unit === costUnit(currency));
+
+/** Formats an amount: `$1,230`, `$70.08`, `$0.0125`. */
+export function formatMoney(amount: number, currency: Currency, digits = 3): string {
+  const hasCents = digits === 3 && Math.abs(amount) >= 9.995 && Math.abs(amount) < 99.995;
+  return `${amount < 0 ? '-' : ''}${currency}${formatNumber(Math.abs(amount), hasCents ? 4 : digits)}`;
+}
+
+/** Returns a formatter of monthly costs: `$1,230/month`. */
+export const formatCost =
+  (currency: Currency) =>
+  (perMonth: number, digits?: number): string =>
+    `${formatMoney(perMonth, currency, digits)}/month`;

@@ -1,0 +1,61 @@
+/** The prices of a node group: the key `price`. */
+import type { Currency } from '../analysis/cost.js';
+import { field } from '../language/field.js';
+import { type Money, moneyPer } from '../language/money.js';
+import { notation } from '../language/quantity-format.js';
+
+export const PRICE_KEYS = ['node', 'core', 'request', 'execution', 'transfer'] as const;
+
+export interface Price extends Readonly<Record<(typeof PRICE_KEYS)[number], Money | undefined>> {
+  readonly currency: Currency;
+  /** In bytes. */
+  readonly responseSize: number | undefined;
+}
+
+const price = (kind: Parameters<typeof moneyPer>[0], example: string, about: string) =>
+  field({
+    is: moneyPer(kind, example),
+    expected: `an amount such as ${example}`,
+    examples: [example],
+    about,
+  }).optional();
+
+export const priceFields = {
+  node: price(
+    'time',
+    '$0.096/h',
+    'The price of one node, for as long as it exists. This includes the time in which it starts, drains or is down. A month has 730 hours.',
+  ),
+  core: price(
+    'time',
+    '$0.04/h',
+    'The price of each of a node’s cores, in addition to the price of the node.',
+  ),
+  request: price('requests', '$0.20/million', 'The price of the requests that the group receives.'),
+  execution: price(
+    'time',
+    '$0.0000167/s',
+    'The price of the time from the arrival of a request at a node until its response, including all waiting.',
+  ),
+  transfer: price(
+    'bytes',
+    '$0.09/GB',
+    'The price of the data that the nodes send to other nodes and to clients.',
+  ),
+  responseSize: field({
+    is: 'size',
+    positive: true,
+    about:
+      'The mean size of a successful response, for the price of transfer. Other messages have 256 bytes, unless the model states their size.',
+  }).optional(),
+};
+
+/** The currency of a scenario, or `undefined` if it has no prices. */
+export const currencyIn = (nodes: readonly { readonly price?: Price }[]): Currency | undefined =>
+  nodes.find(({ price }) => price !== undefined)?.price?.currency;
+
+/** Returns the prices as a scenario file writes them. */
+export const printPrice = (given: Price): Readonly<Record<string, string | undefined>> => ({
+  ...Object.fromEntries(PRICE_KEYS.map((key) => [key, given[key]?.text])),
+  responseSize: given.responseSize === undefined ? undefined : notation('size', given.responseSize),
+});

@@ -1,0 +1,77 @@
+/** Meters what the nodes of a group are billed for: requests, their execution time, and the bytes that they send. */
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Message, Reply } from '../../model/message.js';
+import { CANCEL } from '../calls/request.js';
+import { bytesOf } from './network-of.js';
+import { defineObserver, type FamilyObserver } from './observed-run.js';
+import type { World } from './world.js';
+
+/** The usage of one group in the measured period. */
+export interface Usage {
+  requests: number;
+  execution: Duration;
+  bytes: number;
+}
+
+export interface Metered {
+  readonly group: string;
+  readonly hasExecution: boolean;
+  readonly hasTransfer: boolean;
+  /** The size of a successful response in bytes, if the scenario states it. */
+  readonly responseSize: number | undefined;
+}
+
+/** The maximum number of unanswered requests of a group. Beyond it, the older half is forgotten and not billed. */
+const UNANSWERED_MAX = 1_000_000;
+
+/**
+ * Returns an observer whose result is the usage of each group from `from` to `to`. The execution of a request ends when
+ * the node answers or forwards it, or when its sender cancels it. Otherwise it has no execution time.
+ */
+export const usageObserver = (
+  world: World,
+  groups: readonly Metered[],
+  { from: start, to: end }: { readonly from: Instant; readonly to: Instant },
+): FamilyObserver<ReadonlyMap<string, Usage>> =>
+  defineObserver('usage', ({ now }) => {
+    const { nodes } = world;
+    const meters = new Map(
+      groups.map((each) => [
+        each.group,
+        { ...each, usage: { requests: 0, execution: 0, bytes: 0 }, arrivals: new Map<number, Instant>() },
+      ]),
+    );
+    const isMeasured = () => now() >= start && now() < end;
+    const finish = (meter: ReturnType<typeof meters.get>, message: Message) => {
+      const { id } = message as Reply;
+      const arrival = meter?.arrivals.get(id);
+      if (meter === undefined || arrival === undefined) return;
+      meter.arrivals.delete(id);
+      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival, start));
+    };
+    return {
+      received(node, { id }) {
+        const meter = meters.get(node.group.name);
+        if (meter === undefined) return;
+        if (isMeasured()) meter.usage.requests++;
+        if (!meter.hasExecution || meter.arrivals.has(id)) return;
+        if (meter.arrivals.size === UNANSWERED_MAX)
+          meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
+        meter.arrivals.set(id, now());
+      },
+      sent(from, to, message) {
+        const { kind } = message;
+        if (kind === CANCEL) finish(meters.get(nodes[to]!.group.name), message);
+        const node = nodes[from]!;
+        const meter = meters.get(node.group.name);
+        // The refusals of a node that is down are not sent by that node.
+        if (meter === undefined || node.mode === 'down') return;
+        if (kind === 'reply' || kind === 'request') finish(meter, message);
+        if (!meter.hasTransfer || from === to || !isMeasured()) return;
+        const stated =
+          kind === 'reply' && (message as Reply).status === 'ok' ? meter.responseSize : undefined;
+        meter.usage.bytes += stated ?? bytesOf(world, node, message);
+      },
+      finish: () => new Map(Array.from(meters, ([group, { usage }]) => [group, usage])),
+    };
+  });

@@ -1,0 +1,121 @@
+/** Costs equal hand arithmetic, and prices never change a run. */
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../src/experiment/simulate.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { printScenario } from '../../src/scenario/print.js';
+import { models, parsed } from './queues.js';
+import { resultOf } from './result-of.js';
+
+const SECONDS = 730 * 3600;
+
+/** 10 requests a second. Each takes 40 ms at api and then 10 ms at db. */
+const system = (price: string, expectations = '', arrivals = 'constant(10/s)') => `
+duration: 12s
+warmUp: 2s
+network: { latency: 0s }
+nodes:
+  api: { model: service, count: 3, params: { cores: 2, operations: [compute 40ms, call db] }${price && `, price: { ${price} }`} }
+  db: { model: service, params: { operations: [compute 10ms] }${price && `, price: { node: $100/month }`} }
+clients:
+  users: { target: api, arrivals: ${arrivals} }
+expect: [${expectations}]
+`;
+const costsOf = (text: string) =>
+  Object.fromEntries(
+    resultOf(text).rows.flatMap(({ metric, unit, value }) => (unit === '$/month' ? [[metric, value!]] : [])),
+  );
+const problemsOf = (text: string) => {
+  const read = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
+  return read.ok ? [] : read.problems;
+};
+
+describe('the cost of a month', () => {
+  test.each([
+    ['node: $0.10/h', 3 * 0.1 * 730],
+    ['node: $2.40/day', 3 * 0.1 * 730],
+    ['core: $0.04/h', 3 * 2 * 0.04 * 730],
+    ['request: $0.20/million', (10 * SECONDS * 0.2) / 1e6],
+    ['request: $0.002/1000', 10 * SECONDS * 2e-6],
+    ['request: $0.000002', 10 * SECONDS * 2e-6],
+    ['execution: $0.0001/s', 10 * 0.05 * SECONDS * 0.0001],
+    // A request to db, and a response.
+    ['transfer: $0.09/GB', (10 * (256 + 256) * SECONDS * 0.09) / 1e9],
+    ['transfer: $0.09/GB, responseSize: 20kB', (10 * (256 + 20_000) * SECONDS * 0.09) / 1e9],
+  ])('with %s', (price, expected) => {
+    const costs = costsOf(system(price));
+    expect(costs['cost(api)']).toBeCloseTo(expected, 6);
+    expect(costs.cost).toBeCloseTo(expected + 100, 6);
+  });
+
+  test('a group that changes size pays for its nodes while they start', () => {
+    // The autoscaler raises the group to its minimum at once, and the new nodes never finish starting.
+    const scenario = parsed(`
+duration: 100s
+warmUp: 60s
+nodes:
+  api: { model: service, count: 1, lifecycle: { start: 10min }, params: { cores: 1 }, price: { node: $1/h } }
+  hpa: { model: scaling/autoscaler, params: { group: api, min: 4, max: 8, target: 60% } }
+clients:
+  users: { target: api, arrivals: constant(1/s) }
+`);
+    const { costs, deployments } = simulate(scenario, models, { seed: '1' }).record;
+    expect(deployments![0]!.meanUp).toBe(1);
+    expect(costs).toEqual([{ group: 'api', item: 'nodes', perMonth: expect.closeTo(4 * 730, 6) }]);
+  });
+});
+
+const ALL = 'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB, responseSize: 1KiB';
+
+test('prices do not change the digest, and a run without prices meters nothing', () => {
+  const [plain, priced] = ['', ALL].map(
+    (price) => simulate(parsed(system(price, '', 'poisson(10/s)')), models, { seed: '1' }).record,
+  );
+  expect(priced!.digest).toBe(plain!.digest);
+  expect([plain!.costs, plain!.observed.size]).toEqual([undefined, 0]);
+});
+
+test('prices and bounds on cost survive printing', () => {
+  const scenario = parsed(system(ALL, 'cost < $5k/month, cost(api) < $100/day'));
+  const again = parsed(printScenario(scenario, models));
+  expect([again.nodes, again.expect]).toEqual([scenario.nodes, scenario.expect]);
+});
+
+describe('a bound on cost', () => {
+  test('passes or fails, in any period', () => {
+    const bounds = 'cost <= $319/month, cost < $319/month, cost(api) < $7.21/day, cost(api) < $7.19/day';
+    const { expectations } = resultOf(system('node: $0.10/h', bounds));
+    expect(expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'fail', 'pass', 'fail']);
+    expect(expectations[3]).toMatchObject({ observed: '$7.20/day', metric: { unit: '$/month', value: 219 } });
+  });
+
+  test('applies to the mean of the runs, which has an interval', () => {
+    const at = (bound: number) =>
+      resultOf(system('request: $1/million', `cost(api) < $${bound}/month`, 'poisson(10/s)'), 6).expectations[0]!;
+    const { value, ciLow, ciHigh } = at(100).metric!;
+    expect(ciLow).toBeLessThan(26.28);
+    expect(ciHigh).toBeGreaterThan(26.28);
+    expect([at(value! + 0.01).verdict, at(value! - 0.01).verdict]).toEqual(['pass', 'fail']);
+  });
+});
+
+test.each([
+  [system('', 'cost < $5/month'), 10, 'a scenario with prices'],
+  [system('', 'cost(api) < $5/month'), 10, 'a node group with a price'],
+  [system('node: $1/h', 'cost(users) < $5/month'), 10, 'a node group: api or db'],
+  [system('node: $1/h', 'cost < €5/month'), 10, 'an amount in $'],
+  [system('node: $1/h', 'cost < $5'), 10, 'an amount such as $5000/month'],
+  [system('node: €1/h'), 7, 'an amount in €'],
+  [system('node: 1/h'), 6, 'an amount such as $0.096/h'],
+  [system('node: $1/GB'), 6, 'an amount such as $0.096/h'],
+  [system('node: $1/h, responseSize: 1kB'), 6, 'a price for transfer'],
+  [system('core: $1/h').replace('cores: 2, ', ''), 6, 'a limited number of cores'],
+  [
+    system('').replace('nodes:', 'nodes:\n  pool: { model: scaling/machine, price: { transfer: $1/GB } }'),
+    6,
+    'a group that sends messages',
+  ],
+])('a mistake has a position (%#)', (text, line, expected) => {
+  expect(problemsOf(text)).toContainEqual(
+    expect.objectContaining({ line, expected: expect.stringContaining(expected) }),
+  );
+});
