@@ -64,7 +64,8 @@ clients:
   });
 });
 
-const ALL = 'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB, responseSize: 1KiB';
+const ALL =
+  'node: $1/h, core: $1/day, request: $1/million, execution: $1/h, transfer: $1/GB, responseSize: 1KiB';
 
 test('prices do not change the digest, and a run without prices meters nothing', () => {
   const [plain, priced] = ['', ALL].map(
@@ -90,7 +91,8 @@ describe('a bound on cost', () => {
 
   test('applies to the mean of the runs, which has an interval', () => {
     const at = (bound: number) =>
-      resultOf(system('request: $1/million', `cost(api) < $${bound}/month`, 'poisson(10/s)'), 6).expectations[0]!;
+      resultOf(system('request: $1/million', `cost(api) < $${bound}/month`, 'poisson(10/s)'), 6)
+        .expectations[0]!;
     const { value, ciLow, ciHigh } = at(100).metric!;
     expect(ciLow).toBeLessThan(26.28);
     expect(ciHigh).toBeGreaterThan(26.28);
@@ -112,7 +114,15 @@ test.each([
   [
     system('').replace('nodes:', 'nodes:\n  pool: { model: scaling/machine, price: { transfer: $1/GB } }'),
     6,
-    'a group that sends messages',
+    'a group that has traffic',
+  ],
+  [
+    system('').replace(
+      'nodes:',
+      'nodes:\n  hpa: { model: scaling/autoscaler, params: { group: api, max: 5 }, price: { transfer: $1/GB } }',
+    ),
+    6,
+    'a group that has traffic',
   ],
 ])('a mistake has a position (%#)', (text, line, expected) => {
   expect(problemsOf(text)).toContainEqual(

@@ -10,6 +10,7 @@ import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
 import { createStreams } from '../../kernel/random.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
+import { currencyIn } from '../../scenario/price.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { hasPrograms } from '../simulate/programs.js';
@@ -141,11 +142,13 @@ const baseOf = cached(
       probeResults && longest !== undefined && !hasPrograms(variant) && mayBeLonger(variant, hunting);
     const base = longer ? longerRun(variant, longest, probeResults) : variant;
     return {
-      // Drop `observe` expectations, because a hunt reports only failures. It ignores bounds, so it needs no time windows.
+      // Drop `observe` expectations, because a hunt reports only failures. It ignores bounds, so it needs no time windows
+      // and no prices.
       base: {
         ...base,
+        nodes: currencyIn(base.nodes) ? base.nodes.map(({ price: _, ...group }) => group) : base.nodes,
         expect: [
-          ...base.expect.filter(({ kind }) => kind !== 'in every'),
+          ...base.expect.filter(({ kind }) => kind !== 'in every' && kind !== 'cost'),
           ...progressExpectations(base, hunting),
         ],
         observe: [],

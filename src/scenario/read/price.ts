@@ -48,15 +48,23 @@ export function readPrice(
   if (model.program !== undefined)
     for (const key of ['request', 'execution', 'transfer'] as const)
       never(key, 'a group that runs a model', 'the traffic of programs is not metered; use the price node');
-  else if (!('request' in model.on)) {
+  else if (isInfrastructure(model))
+    for (const key of ['request', 'execution', 'transfer'] as const)
+      never(
+        key,
+        'a group that has traffic',
+        `${model.name} has none; put this price on the nodes that serve the requests`,
+      );
+  else if (!('request' in model.on))
     for (const key of ['request', 'execution', 'responseSize'] as const)
       never(key, 'a group that receives requests', `${model.name} receives none`);
-    if (hostsNodes.of(model) !== undefined || resizes.of(model) !== undefined)
-      never('transfer', 'a group that sends messages', `${model.name} sends none`);
-  }
   if (read.node('transfer') === undefined)
     never('responseSize', 'a price for transfer', 'set transfer, or remove responseSize');
   return currency === undefined || PRICE_KEYS.every((key) => read.values[key] === undefined)
     ? undefined
     : { currency, node: ofNode, core, request, execution, transfer, responseSize };
 }
+
+/** Whether the model only hosts or resizes other groups. One that also takes any operation passes requests on to them. */
+const isInfrastructure = (model: AnyModel): boolean =>
+  hostsNodes.of(model) !== undefined || (resizes.of(model) !== undefined && model.operations !== undefined);
