@@ -109,7 +109,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
   const control = new Control(world);
   world.control = control;
-  control.deploy(deployedIn(scenario, models));
+  control.deploy(deployedIn(scenario, models, world));
   sliced?.measures(world.measures);
   const positions = { next: 0 };
   let sessions = 0;

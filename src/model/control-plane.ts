@@ -34,6 +34,12 @@ export type EndpointsChanged = { readonly kind: 'endpoints'; readonly group: str
 /** The message that a model with such a handler receives when an instance of a group has changed its phase. */
 export type InstanceChanged = { readonly kind: 'instance'; readonly group: string; readonly node: NodeId };
 
+/** The message that a model with such a handler receives when the desired size of a group has changed. */
+export type DesiredChanged = { readonly kind: 'desired'; readonly group: string };
+
+/** The version that all nodes run when a run begins. */
+export const FIRST_VERSION = 'v1';
+
 /**
  * A `pending` instance waits for a machine or is being provisioned. An `unready` instance has started, but has not yet
  * passed its readiness check or has crashed. A `terminating` instance is draining.
@@ -44,6 +50,7 @@ export type Phase = 'pending' | 'starting' | 'unready' | 'ready' | 'terminating'
 export interface Instance {
   readonly node: NodeId;
   readonly phase: Phase;
+  readonly version: string;
   /** `-Infinity` for the instances that exist when the run begins. `startedAt` is `Infinity` while it is pending. */
   readonly createdAt: Instant;
   readonly startedAt: Instant;
@@ -61,6 +68,17 @@ export interface Deployment {
   scale(desired: number): void;
   /** Removes one particular instance, and lowers the desired number by one. */
   remove(node: NodeId): void;
+  /** The version of new instances, unless there are replica sets. */
+  version: string;
+  /**
+   * Sets the number of instances of each version, and removes those of other versions. From then on, `scale` changes only
+   * `desired`. `undefined` ends this.
+   */
+  setReplicaSets(sizes: ReadonlyMap<string, number> | undefined): void;
+  /** Makes callers use only the instances of this version. With `undefined`, they use all that are ready. */
+  route(version: string | undefined): void;
+  /** Changes the version of an instance without a restart, as a new configuration does. */
+  reconfigure(node: NodeId, version: string): void;
   /** For machines: the number of instances of other groups that run on them or wait for one. */
   guests(): number;
 }
@@ -81,8 +99,13 @@ export type ResponseListener = (
   latency: Duration,
 ) => void;
 
+/** A negative answer that the operation provides for is a success. */
+export const isSuccess = (status: Reply['status']): boolean => status === 'ok' || status === 'no';
+
 export interface ControlPlane {
   now(): Instant;
+  /** The end of the run. Measures that cover the whole run must be recorded before it. */
+  endsAt(): Instant;
   /** All nodes of a node group or client group. In a group that changes size, some of them do not exist at present. */
   nodesOf(group: string): readonly NodeId[];
   /** Whether the group consists of clients. */
@@ -94,6 +117,11 @@ export interface ControlPlane {
   /** Whether callers have the node in their list. This is always true in a group of fixed size. */
   isListed(node: NodeId): boolean;
   isUp(node: NodeId): boolean;
+  versionOf(node: NodeId): string;
+  /** A number that grows whenever the process of the node ends. */
+  incarnationOf(node: NodeId): number;
+  /** The operations of all clients that have ended since the first call of this method, and those that have failed. */
+  outcomes(): { readonly ended: number; readonly failed: number };
   /** The number of requests that the node has received since the run began. */
   requests(node: NodeId): number;
   /** `undefined` if the node has never run. Without `resource`, its first resource is used. */

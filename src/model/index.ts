@@ -18,12 +18,13 @@ export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './co
 export type {
   ControlPlane,
   Deployment,
+  DesiredChanged,
   EndpointsChanged,
   Instance,
   InstanceChanged,
   ResourceUsage,
 } from './control-plane.js';
-export { hostsNodes, resizes, scalable } from './control-plane.js';
+export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   defineChannel,

@@ -37,6 +37,12 @@ export interface ScopeGroup {
   readonly resources: readonly string[];
   readonly gauges: Readonly<Record<string, { readonly kind: 'duration' | 'count' }>>;
   readonly measures: Readonly<Record<string, { readonly kind: 'duration' | 'count' | 'share' }>>;
+  /** The name of its model, its initial number of nodes, and the names of its versions. */
+  readonly model: string | undefined;
+  readonly count: number;
+  readonly versions: readonly string[];
+  /** The parameters of a node group, as `checkParams` receives them. If they have errors, it does not return. */
+  params(): Readonly<Record<string, unknown>>;
   /** Whether its model stands for a queue or a log. */
   readonly isQueue: boolean;
 }

@@ -17,6 +17,7 @@ import { selector } from '../language/selectors/field.js';
 import { MOST_NODES } from '../language/selectors/selector.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
+import { versionFields } from '../sim/deployments/defects.js';
 import { lifecycleFields } from '../sim/deployments/lifecycle.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
@@ -130,6 +131,7 @@ const nodeFields = {
   params: z.unknown().optional(),
   calls: z.unknown().optional(),
   lifecycle: z.unknown().optional(),
+  versions: z.unknown().optional(),
   price: z.unknown().optional(),
   clock: z.unknown().optional(),
   disk: z.unknown().optional(),
@@ -300,6 +302,7 @@ export const allFields = (outside: Outside) => ({
   top: topFields,
   node: nodeFields,
   lifecycle: lifecycleFields(outside),
+  version: versionFields(outside),
   clock: clockFields(outside),
   disk: diskFields(outside),
   call: callFields,

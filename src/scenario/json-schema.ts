@@ -322,6 +322,14 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
       ...section(priceFields),
       description: 'The prices from which the cost of the group is computed.',
     },
+    versions: {
+      type: 'object',
+      description: 'The versions that a rollout can release. The nodes run v1 when the run begins.',
+      propertyNames: { pattern: GROUP_NAME },
+      additionalProperties: section(fields.version, {
+        params: { type: 'object', description: 'The parameters that differ from those of the group.' },
+      }),
+    },
     clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
     disk: {
       ...section(fields.disk),

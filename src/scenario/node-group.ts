@@ -2,6 +2,8 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Distribution } from '../language/distributions/index.js';
+import { FIRST_VERSION } from '../model/control-plane.js';
+import type { Defects } from '../sim/deployments/defects.js';
 import type { Policy } from '../model/policy.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
 import type { OperationSteps } from '../sim/steps/index.js';
@@ -21,9 +23,22 @@ export interface NodeGroup {
   /** Only a group that changes size has this field. `count` is then its initial size. */
   readonly lifecycle?: Lifecycle;
   readonly price?: Price;
+  /** The entries under `versions`, if there are any. The first version need not be among them. */
+  readonly versions?: readonly Version[];
   readonly clock: Clock;
   readonly disk: Disk;
 }
+
+export interface Version {
+  readonly name: string;
+  /** The parameters that differ from those of the group. */
+  readonly params: NodeGroup['params'];
+  readonly defects: Defects;
+}
+
+/** The names of all versions of a group, or `undefined` if it has only the first. */
+export const versionsOf = ({ versions }: NodeGroup): readonly string[] | undefined =>
+  versions && [...new Set([FIRST_VERSION, ...versions.map(({ name }) => name)])];
 
 /** The error of a node's clock relative to simulated time. It is sampled separately for each node. */
 export interface Clock {

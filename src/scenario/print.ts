@@ -19,6 +19,8 @@ import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS, defaultsFor } from '../sim/calls/defaults.js';
 import { type Usage, unusedIn } from '../sim/calls/no-effect.js';
 import { printPolicy } from '../sim/calls/policy.js';
+import type { Version } from './node-group.js';
+import { printDefects } from '../sim/deployments/defects.js';
 import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import type { Fault } from '../sim/faults/index.js';
@@ -176,6 +178,10 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
         ? unlessEmpty(printLifecycle(group.lifecycle))
         : undefined,
     price: group.price && unlessEmpty(printPrice(group.price)),
+    versions:
+      group.versions && countOf(group.name) !== group.count
+        ? Object.fromEntries(group.versions.map((each) => [each.name, versionTree(each, spec)]))
+        : undefined,
     clock: unlessEmpty({
       offset: unless(printDistribution(group.clock.offset), '0s'),
       drift: unless(printDistribution(group.clock.drift, 'ratio'), '0'),
@@ -185,6 +191,11 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
       onCrash: unless(group.disk.onCrash, 'tear'),
     }),
   };
+}
+
+function versionTree({ params, defects }: Version, spec: Readonly<Record<string, ParamSpec>>): Tree {
+  const overrides = Object.entries(params).map(([name, setting]) => [name, paramTree(setting, spec[name])]);
+  return { params: unlessEmpty(Object.fromEntries(overrides)), ...printDefects(defects) };
 }
 
 const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boolean =>

@@ -14,6 +14,7 @@ import { OperationKinds } from '../model/operations.js';
 import type { Group, Groups } from '../sim/declared-groups.js';
 import type { Expectation } from './expectations/index.js';
 import { keywordsOf } from './family.js';
+import { versionsOf } from './node-group.js';
 import { readExpectations } from './read/expectations.js';
 import { summaryOf } from './read/transactions.js';
 import type { Scenario } from './scenario.js';
@@ -52,10 +53,10 @@ function groupsOf(
     history: undefined,
   };
   return new Map<string, Group>([
-    ...nodes.map(({ name, count, model }): [string, Group] => [
-      name,
-      { ...none, name, kind: 'nodes', count, model: models.get(model) },
-    ]),
+    ...nodes.map((group): [string, Group] => {
+      const { name, count, model } = group;
+      return [name, { ...none, name, kind: 'nodes', count, model: models.get(model), versions: versionsOf(group) }];
+    }),
     ...clients.map(({ operations, ...group }): [string, Group] => [
       group.name,
       {

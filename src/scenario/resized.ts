@@ -6,6 +6,7 @@ import { visible } from './read/params.js';
 
 type Stated = Pick<NodeGroup, 'name' | 'count' | 'params'> & {
   readonly lifecycle?: { readonly machines: string | undefined } | undefined;
+  readonly versions?: readonly unknown[] | undefined;
 };
 
 /** The group that a model resizes, and its maximum size. */
@@ -19,7 +20,8 @@ export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params
 
 /**
  * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances
- * that are terminating keep their nodes. Machines and the groups that run on them always count as changing.
+ * that are terminating keep their nodes, and three times if it has versions, of which a rollout may run two in full.
+ * Machines and the groups that run on them always count as changing.
  */
 export function slotsOf<G extends Stated>(
   groups: readonly G[],
@@ -35,8 +37,8 @@ export function slotsOf<G extends Stated>(
       maxima.set(group.name, maxima.get(group.name) ?? 1);
   }
   return new Map(
-    groups.flatMap(({ name, count }) =>
-      maxima.has(name) ? [[name, 2 * Math.max(count, maxima.get(name)!)]] : [],
+    groups.flatMap(({ name, count, versions }) =>
+      maxima.has(name) ? [[name, (versions ? 3 : 2) * Math.max(count, maxima.get(name)!)]] : [],
     ),
   );
 }

@@ -15,6 +15,11 @@ export interface Group {
   /** For a group that changes size, the largest number that one of its nodes can have. */
   readonly count: number | undefined;
   readonly changesSize?: true;
+  readonly initialCount?: number | undefined;
+  /** The names of all versions, if there are several. */
+  readonly versions?: readonly string[] | undefined;
+  /** Returns the parameters of a node group as its model sees them before a run, or `undefined` if they have errors. */
+  readonly params?: () => Readonly<Record<string, unknown>> | undefined;
   readonly model: AnyModel | undefined;
   /** Returns the names of a node group's resources, or `undefined` if its parameters have errors. */
   readonly resources?: () => readonly string[] | undefined;

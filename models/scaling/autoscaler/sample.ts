@@ -3,6 +3,7 @@ import {
   type ControlPlane,
   type Instance,
   type Instant,
+  isSuccess,
   type NodeId,
   SECOND,
 } from '../../../src/model/index.js';
@@ -31,7 +32,7 @@ export function listen(
   if (kind === 'measure') control.onMeasure(group, part!, add);
   else if (kind === 'latency') control.onResponse(group, (_node, _f, _status, latency) => add(latency));
   else if (kind === 'availability' || (kind === 'rate' && control.isClients(group)))
-    control.onResponse(group, (_node, _f, status) => add(Number(status === 'ok' || status === 'no')));
+    control.onResponse(group, (_node, _f, status) => add(Number(isSuccess(status))));
 }
 
 /** The running total of each node, for the metrics that have one. */

@@ -7,6 +7,8 @@ import type { EventQueue } from '../../kernel/queue.js';
 import type { NodeId } from '../../model/message.js';
 import { conditionsOf } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
+import { versionsOf } from '../../scenario/node-group.js';
+import { versionMeasures } from '../../sim/deployments/version-measures.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { type Journal, JournalledWorld } from '../../sim/journal/world.js';
@@ -61,6 +63,7 @@ export function buildWorld(
   for (const group of scenario.nodes) {
     const model = models.get(group.model);
     invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
+    const [versions, bounded] = [versionsOf(group), needs.measures.get(group.name) ?? []];
     world.addGroup({
       name: group.name,
       count: slots.get(group.name) ?? group.count,
@@ -70,7 +73,8 @@ export function buildWorld(
       prepared:
         preparation &&
         ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
-      bounded: needs.measures.get(group.name) ?? [],
+      bounded,
+      measures: versions && versionMeasures(versions, bounded),
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,

@@ -2,6 +2,10 @@
 import type { StationAudit, StationMetrics } from '../../analysis/metrics/station.js';
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
+import type { ParamSpec } from '../../model/params.js';
+import type { Deployed } from '../../sim/deployments/deployment.js';
+import type { World } from '../../sim/world/world.js';
+import { compileParams } from './params.js';
 import { slotsOf } from '../../scenario/resized.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
@@ -12,10 +16,18 @@ export const slotsIn = cached((nodes: Scenario['nodes'], models: Models) =>
 );
 
 /** The groups that change size, for `Control.deploy`. */
-export const deployedIn = ({ nodes }: Scenario, models: Models) =>
-  nodes.flatMap(({ name, count, lifecycle }) =>
-    slotsIn(nodes, models).has(name) ? { name, count, lifecycle: lifecycle! } : [],
-  );
+export const deployedIn = ({ nodes }: Scenario, models: Models, world: World): readonly Deployed[] =>
+  nodes.flatMap((group) => {
+    if (!slotsIn(nodes, models).has(group.name)) return [];
+    const numbers = new Map(Array.from(world.groups, ([name, { members }]) => [name, members]));
+    const specs = models.get(group.model)!.params as Record<string, ParamSpec>;
+    const versions = (group.versions ?? []).map(({ name, defects, params }) => {
+      const changed = { ...group, params: { ...group.params, ...params } };
+      const hasParams = Object.keys(params).length > 0;
+      return { name, defects, params: hasParams ? compileParams(world, changed, specs, numbers) : undefined };
+    });
+    return { name: group.name, count: group.count, lifecycle: group.lifecycle!, versions };
+  });
 
 /** Replaces the numbers of nodes and servers by their means over time. No node counts as the busiest. */
 export function withChangingSize(

@@ -23,6 +23,7 @@ import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { measuresOfVersion } from '../../sim/deployments/version-measures.js';
 import type { Bound } from './bound.js';
 import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
@@ -101,7 +102,7 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
     const names = namesOf(groups);
     return { keyword: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
   }
-  if (group.kind === 'nodes') return ofModel(read, group) ?? ofStation(read as Bound, group, known);
+  if (group.kind === 'nodes') return ofVersion(read, group) ?? ofModel(read, group) ?? ofStation(read as Bound, group, known);
   if (read.kind === 'measured')
     return {
       keyword: read.measure,
@@ -131,6 +132,25 @@ const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
   METRICS.filter((each) => each.of === of).map(({ name }) => name);
 
 const UNITS = { duration: 'a duration', share: 'a share', count: 'a number' } as const;
+
+/** Resolves a bound on one version, as in `errors(api.v2) < 1%`, or returns `undefined` if it refers to something else. */
+function ofVersion(read: Bound | Measured, { name, versions }: Group): Measured | Misuse | undefined {
+  const part = read.kind === 'bound' ? read.operation : read.measure;
+  if (part === undefined || versions?.includes(part) !== true) return undefined;
+  const { text, metric, comparison, bound } = read;
+  const isShare = metric.kind === 'errors' || metric.kind === 'availability';
+  if (read.kind === 'measured' || read.during !== 'always' || !(isShare || isOfMeasure(metric)))
+    return {
+      keyword: part,
+      expected: 'a bound on the latency, the errors or the availability of a version over the whole run',
+      hint: `such as p99(${name}.${part}) < 200ms or errors(${name}.${part}) < 1%`,
+    };
+  const common = { kind: 'measured', text, group: name, comparison, bound } as const;
+  const keys = measuresOfVersion(part);
+  return isOfMeasure(metric)
+    ? { ...common, metric, measure: keys.latency, unit: 'duration' }
+    : { ...common, metric: { kind: 'mean' }, measure: metric.kind === 'errors' ? keys.errors : keys.availability, unit: 'ratio' };
+}
 
 /** The measures of a group's model, by name. */
 const measuresOf = ({ model }: Group): Readonly<Partial<Record<string, MeasureSpec>>> =>

@@ -8,7 +8,7 @@ import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import { slotsOf } from '../resized.js';
 import { reportNoEffect } from './no-effect.js';
-import { readParams, resourcesOf } from './params.js';
+import { readParams, resourcesOf, visible } from './params.js';
 
 interface Sketched {
   readonly entry: { readonly key: string; readonly keyOffset: number };
@@ -39,10 +39,14 @@ export function completeGroups(
       const params = paramsOf(each, plainGroups);
       return params && resourcesOf(group!.model!, params, true);
     };
-    if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources });
+    const params = () => {
+      const settings = paramsOf(each, plainGroups);
+      return settings && visible(settings);
+    };
+    if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources, params });
   }
   const stated = nodes.map((each) => {
-    const { model, count = 1 } = groups.get(each.entry.key) ?? {};
+    const { model, count = 1, versions } = groups.get(each.entry.key) ?? {};
     const lifecycle = each.section.node('lifecycle');
     const { machines } = (lifecycle?.kind === 'map' ? plain(lifecycle) : {}) as { machines?: string };
     const params = resizes.of(model) === undefined ? {} : paramsOf(each, groups);
@@ -52,6 +56,7 @@ export function completeGroups(
       model: params && model,
       params: params ?? {},
       lifecycle: { machines },
+      versions,
     };
   });
   const slots = slotsOf(stated, ({ model }) => model);
@@ -61,7 +66,7 @@ export function completeGroups(
   );
   for (const [name, group] of groups)
     if (slots.has(name) || (isUnknown && scalable.of(group.model)))
-      groups.set(name, { ...group, count: slots.get(name), changesSize: true });
+      groups.set(name, { ...group, count: slots.get(name), initialCount: group.count, changesSize: true });
 }
 
 /** Returns `undefined` for a group of fixed size, and after an error. */

@@ -25,7 +25,7 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { scheduled } from '../../sim/workload/schedule.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import { usageByClients } from '../policy-usage.js';
-import type { NodeGroup } from '../scenario.js';
+import type { NodeGroup, ParamSetting } from '../scenario.js';
 import { checkPolicy, fieldsFor, MISPLACED, readCalls, reportUnused } from './calls.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
@@ -35,6 +35,7 @@ import { readPrice } from './price.js';
 import { readSchedule } from './schedule.js';
 import { checkScript, withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
+import { readVersions, versionNames } from './versions.js';
 
 /** Hints for client keys that earlier versions accepted. */
 const FORMER = {
@@ -89,6 +90,7 @@ export function sketchGroups(
       kind: 'nodes',
       count: section.values.count,
       model,
+      versions: versionNames(section),
       operations: accepted && kinds.extend(accepted),
       target: undefined,
       object: undefined,
@@ -189,8 +191,10 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
         hint: 'split the nodes into several groups',
       });
     }
+    const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
+      ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),
       ...(price && { price }),
       clock: { offset, drift },
@@ -207,8 +211,8 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
 }
 
 /** The steps of a service, by operation; empty for other models. */
-const stepsOf = ({ params }: NodeGroup): readonly OperationSteps[] =>
-  Object.values(params).flatMap((setting) =>
+const stepsOf = ({ params, versions = [] }: NodeGroup): readonly OperationSteps[] =>
+  [params, ...versions.map((each) => each.params)].flatMap(Object.values<ParamSetting>).flatMap((setting) =>
     typeof setting === 'object' && 'steps' in setting ? setting.steps : [],
   );
 

@@ -3,28 +3,30 @@ import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { ControlPlane, ResourceUsage, ResponseListener } from '../../model/control-plane.js';
-import { hostsNodes } from '../../model/control-plane.js';
-import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import { FIRST_VERSION, hostsNodes, isSuccess } from '../../model/control-plane.js';
+import type { Message, NodeId } from '../../model/message.js';
 import { handlerOf } from '../world/handlers.js';
-import type { Group, Node, Responses } from '../world/node.js';
+import type { Group, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
-import { type DeploymentPort, GroupDeployment } from './deployment.js';
-import type { Lifecycle } from './lifecycle.js';
+import { type Deployed, type DeploymentPort, GroupDeployment } from './deployment.js';
+import { ResponseListeners } from './responses.js';
+import { measuresOfVersion } from './version-measures.js';
 
 export class Control implements ControlPlane, DeploymentPort {
   private readonly deployments = new Map<string, GroupDeployment>();
   private readonly listeners = new Map<string, ResponseListeners>();
   private event: number | undefined;
+  private totals: ReturnType<ControlPlane['outcomes']> | undefined;
 
   constructor(readonly world: World) {}
 
   /** Makes groups changeable. Call it once, after all node groups have been added. */
-  deploy(
-    groups: readonly { readonly name: string; readonly count: number; readonly lifecycle: Lifecycle }[],
-  ): void {
+  deploy(groups: readonly Deployed[]): void {
     const { deployments, world } = this;
-    for (const { name, count, lifecycle } of groups)
-      deployments.set(name, new GroupDeployment(this, world.groups.get(name)!, lifecycle, count));
+    for (const each of groups) {
+      deployments.set(each.name, new GroupDeployment(this, world.groups.get(each.name)!, each));
+      if (each.versions.length > 0) this.measureVersions(each);
+    }
     for (const { name, lifecycle } of groups) {
       const [tenant, deployment] = [deployments.get(name)!, deployments.get(lifecycle.machines ?? '')];
       if (deployment === undefined) continue;
@@ -37,6 +39,28 @@ export class Control implements ControlPlane, DeploymentPort {
       ...all.filter(({ machines }) => machines),
     ])
       each.begin();
+  }
+
+  private measureVersions({ name: group, versions }: Deployed): void {
+    const { measures, nodes } = this.world;
+    const names = [FIRST_VERSION, ...versions.map(({ name }) => name)];
+    const keys = new Map(names.map((name) => [name, measuresOfVersion(name)]));
+    const record = (node: NodeId, time: Duration): void => {
+      const { latency, errors, availability } = keys.get(nodes[node]!.version)!;
+      measures.note(group, latency, time);
+      measures.note(group, errors, time === Infinity);
+      if (measures.has(group, availability)) measures.note(group, availability, time < Infinity);
+    };
+    const listeners = this.listenersOf(group);
+    listeners.add((node, _, status, latency) => record(node, isSuccess(status) ? latency : Infinity));
+    listeners.onLost = (node) => record(node, Infinity);
+  }
+
+  private listenersOf(name: string): ResponseListeners {
+    const listeners =
+      this.listeners.get(name) ?? put(this.listeners, name, new ResponseListeners(this.world.kernel));
+    this.world.groups.get(name)!.responses = listeners;
+    return listeners;
   }
 
   records(): readonly DeploymentRecord[] {
@@ -61,6 +85,10 @@ export class Control implements ControlPlane, DeploymentPort {
     this.tell({ kind: 'endpoints', group: group.name } as Message);
   }
 
+  desiredChanged({ name }: Group): void {
+    this.tell({ kind: 'desired', group: name } as Message);
+  }
+
   private tell(message: Message): void {
     const { world } = this;
     for (const group of world.groups.values())
@@ -74,6 +102,10 @@ export class Control implements ControlPlane, DeploymentPort {
 
   now(): Instant {
     return this.world.kernel.now;
+  }
+
+  endsAt(): Instant {
+    return this.world.measures.timing!.duration;
   }
 
   nodesOf(group: string): readonly NodeId[] {
@@ -99,6 +131,26 @@ export class Control implements ControlPlane, DeploymentPort {
 
   isUp(node: NodeId): boolean {
     return this.world.nodes[node]!.mode === 'up';
+  }
+
+  versionOf(node: NodeId): string {
+    return this.world.nodes[node]!.version;
+  }
+
+  incarnationOf(node: NodeId): number {
+    return this.world.nodes[node]!.incarnation;
+  }
+
+  outcomes() {
+    if (this.totals !== undefined) return { ...this.totals };
+    const totals = { ended: 0, failed: 0 };
+    this.totals = totals;
+    for (const name of [...this.world.groups.keys()].filter((each) => this.isClients(each)))
+      this.listenersOf(name).add((_node, _operation, status) => {
+        totals.ended++;
+        if (!isSuccess(status)) totals.failed++;
+      });
+    return { ...totals };
   }
 
   requests(node: NodeId): number {
@@ -135,11 +187,8 @@ export class Control implements ControlPlane, DeploymentPort {
     return () => node.incarnation === incarnation;
   }
 
-  onResponse(name: string, listener: ResponseListener): void {
-    const listeners =
-      this.listeners.get(name) ?? put(this.listeners, name, new ResponseListeners(this.world.kernel));
-    listeners.add(listener, this.lifeOfCaller());
-    this.world.groups.get(name)!.responses = listeners;
+  onResponse(group: string, listener: ResponseListener): void {
+    this.listenersOf(group).add(listener, this.lifeOfCaller());
   }
 
   onMeasure(group: string, measure: string, listener: (value: number) => void): void {
@@ -147,37 +196,5 @@ export class Control implements ControlPlane, DeploymentPort {
     const { measures } = this.world;
     measures.taps ??= new Map();
     pushTo(measures.taps, `${group}.${measure}`, (value: number) => isAlive() && listener(value));
-  }
-}
-
-class ResponseListeners implements Responses {
-  private listeners: { readonly listener: ResponseListener; readonly isAlive: () => boolean }[] = [];
-  /** The arrival times of the requests that each node has not yet responded to, by their ids. */
-  private readonly open = new Map<NodeId, Map<number, Instant>>();
-
-  constructor(private readonly clock: { readonly now: Instant }) {}
-
-  add(listener: ResponseListener, isAlive: () => boolean): void {
-    this.listeners = [...this.listeners.filter((each) => each.isAlive()), { listener, isAlive }];
-  }
-
-  received(node: NodeId, { id }: Request): void {
-    (this.open.get(node) ?? put(this.open, node, new Map<number, Instant>())).set(id, this.clock.now);
-  }
-
-  responded(node: NodeId, { id, f, name }: Request, status: Reply['status']): void {
-    const open = this.open.get(node);
-    const arrivedAt = open?.get(id) ?? this.clock.now;
-    open?.delete(id);
-    this.ended(node, name ?? f, status, this.clock.now - arrivedAt);
-  }
-
-  ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void {
-    for (const { listener, isAlive } of this.listeners)
-      if (isAlive()) listener(node, operation, status, latency);
-  }
-
-  crashed(node: NodeId): void {
-    this.open.delete(node);
   }
 }

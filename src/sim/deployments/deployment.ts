@@ -5,8 +5,8 @@
  * creation to its end, and a node without one is down. Memory therefore does not grow as instances come and go, and no
  * node of another group is affected.
  */
-import { type Duration, MILLISECOND } from '../../kernel/time.js';
-import type { Deployment, Phase } from '../../model/control-plane.js';
+import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Deployment, FIRST_VERSION, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
 import { REFUSED } from '../calls/engine.js';
 import { compileDraw } from '../world/draw.js';
@@ -16,6 +16,7 @@ import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
 import { inOrderOfRemoval, Pod } from './pod.js';
 import { SizeRecorder } from './sizes.js';
+import { type DeployedVersion, Versions } from './versions.js';
 
 export interface DeploymentPort {
   readonly world: World;
@@ -23,6 +24,15 @@ export interface DeploymentPort {
   /** Tells the models that want to know. */
   phaseChanged(node: Node): void;
   listingChanged(group: Group): void;
+  desiredChanged(group: Group): void;
+}
+
+/** A group as the scenario describes it. */
+export interface Deployed {
+  readonly name: string;
+  readonly count: number;
+  readonly lifecycle: Lifecycle;
+  readonly versions: readonly DeployedVersion[];
 }
 
 /** The machines of a deployment. */
@@ -36,6 +46,9 @@ const WARM_UP_STEPS = 10;
 /** The interval at which a draining node checks whether it is idle. */
 const DRAIN_CHECK = 100 * MILLISECOND;
 
+/** The first back-off of Kubernetes for a container that has crashed. */
+const RESTART_DELAY = 10 * SECOND;
+
 const REFUSAL: FailBy = {
   error: REFUSED,
   failure: { kind: 'refused' },
@@ -45,6 +58,8 @@ const REFUSAL: FailBy = {
 };
 
 export class GroupDeployment implements Deployment, GroupChanges {
+  desired: number;
+  version = FIRST_VERSION;
   machines: Machines | undefined;
   /** For machines, the deployments that run on them. */
   readonly tenants: GroupDeployment[] = [];
@@ -54,14 +69,20 @@ export class GroupDeployment implements Deployment, GroupChanges {
   private readonly pods = new Map<NodeId, Pod>();
   private readonly delays: Readonly<Record<'provision' | 'start' | 'ready', () => Duration>>;
   private readonly world: World;
+  private readonly lifecycle: Lifecycle;
+  private readonly versions: Versions;
+  private replicaSets: ReadonlyMap<string, number> | undefined;
+  private routed: string | undefined;
 
   constructor(
     private readonly port: DeploymentPort,
     readonly group: Group,
-    private readonly lifecycle: Lifecycle,
-    public desired: number,
+    { count, lifecycle, versions }: Deployed,
   ) {
     const { world } = port;
+    this.desired = count;
+    this.lifecycle = lifecycle;
+    this.versions = new Versions(port, group, versions);
     const draw = (key: keyof typeof this.delays) =>
       compileDraw(lifecycle[key]).bind(() => world.stream(`lifecycle/${group.name}/${key}`));
     this.world = world;
@@ -76,7 +97,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     for (const id of this.group.members.slice(0, this.desired)) {
       const pod = new Pod(id, -Infinity, this.lifecycle, this.world.kernel);
       if (!this.place(pod)) break;
-      Object.assign(pod, { phase: 'ready', startedAt: -Infinity, readyAt: -Infinity });
+      Object.assign(pod, { phase: 'ready', isEndpoint: true, startedAt: -Infinity, readyAt: -Infinity });
       Object.assign(this.nodeOf(pod), { exists: true, isListed: true });
       this.pods.set(id, pod);
     }
@@ -99,12 +120,42 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   scale(desired: number): void {
+    if (desired !== this.desired) this.port.desiredChanged(this.group);
     this.desired = desired;
+    const { replicaSets } = this;
     const live = this.live();
-    if (live.length > desired)
-      for (const pod of live.sort(inOrderOfRemoval).slice(0, live.length - desired)) this.terminate(pod);
-    for (let count = live.length; count < desired && this.create(); ) count++;
+    if (replicaSets === undefined) this.resize(live, desired, this.version);
+    else
+      for (const name of new Set([...live.map(({ version }) => version), ...replicaSets.keys()]))
+        this.resize(live.filter(({ version }) => version === name), replicaSets.get(name) ?? 0, name);
     this.recordSizes();
+  }
+
+  private resize(pods: Pod[], size: number, version: string): void {
+    if (pods.length > size)
+      for (const pod of pods.sort(inOrderOfRemoval).slice(0, pods.length - size)) this.terminate(pod);
+    for (let count = pods.length; count < size && this.create(version); ) count++;
+  }
+
+  setReplicaSets(sizes: ReadonlyMap<string, number> | undefined): void {
+    this.replicaSets = sizes;
+    this.scale(this.desired);
+  }
+
+  route(version: string | undefined): void {
+    this.routed = version;
+    for (const pod of this.pods.values()) this.publish(pod);
+  }
+
+  reconfigure(id: NodeId, version: string): void {
+    const [pod, node] = [this.pods.get(id), this.world.nodes[id]!];
+    if (pod === undefined || pod.version === version) return;
+    pod.version = version;
+    this.versions.end(node);
+    this.versions.assign(node, version);
+    if (node.mode === 'down') return;
+    if (pod.phase === 'ready' && !this.versions.canBeReady(node)) this.enter(pod, 'unready');
+    this.started(node);
   }
 
   remove(node: NodeId): void {
@@ -129,20 +180,23 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   private enter(pod: Pod, phase: Phase): void {
-    const { world, port, group } = this;
-    const node = this.nodeOf(pod);
-    const isReady = phase === 'ready';
-    if (isReady !== (pod.phase === 'ready')) {
-      pod.changedAt = world.kernel.now;
-      port.after(this.lifecycle.discovery, () => {
-        node.isListed = isReady;
-        port.listingChanged(group);
-        if (!this.pods.has(node.id)) this.scale(this.desired);
-      });
-    }
+    if ((phase === 'ready') !== (pod.phase === 'ready')) pod.changedAt = this.world.kernel.now;
     pod.phase = phase;
+    this.publish(pod);
     this.recordSizes();
-    port.phaseChanged(node);
+    this.port.phaseChanged(this.nodeOf(pod));
+  }
+
+  private publish(pod: Pod): void {
+    const node = this.nodeOf(pod);
+    const isEndpoint = pod.phase === 'ready' && pod.version === (this.routed ?? pod.version);
+    if (isEndpoint === pod.isEndpoint) return;
+    pod.isEndpoint = isEndpoint;
+    this.port.after(this.lifecycle.discovery, () => {
+      node.isListed = isEndpoint;
+      this.port.listingChanged(this.group);
+      if (!this.pods.has(node.id)) this.scale(this.desired);
+    });
   }
 
   private recordSizes(): void {
@@ -158,11 +212,13 @@ export class GroupDeployment implements Deployment, GroupChanges {
   // ---- starting
 
   /** Returns false if every node is occupied, or is still known to callers. */
-  private create(): boolean {
+  private create(version: string): boolean {
     const { nodes, kernel } = this.world;
     const id = this.group.members.find((each) => !this.pods.has(each) && !nodes[each]!.isListed);
     if (id === undefined) return false;
     const pod = new Pod(id, kernel.now, this.lifecycle, kernel);
+    pod.version = version;
+    this.versions.assign(nodes[id]!, version);
     this.pods.set(id, pod);
     this.created++;
     if (this.place(pod)) this.provision(pod);
@@ -205,8 +261,13 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
   started(node: Node): void {
     const pod = this.pods.get(node.id)!;
+    this.versions.begin(node, () => {
+      crash(this.world, node, 0);
+      this.later(pod, RESTART_DELAY, () => node.mode === 'down' && start(this.world, node));
+    });
     if (pod.phase !== 'unready') return;
     this.later(pod, this.delays.ready(), () => {
+      if (!this.versions.canBeReady(node)) return;
       if (pod.readyAt === Infinity) pod.readyAt = this.world.kernel.now;
       this.enter(pod, 'ready');
       this.warmUp(pod, 0);
@@ -233,6 +294,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   /** The pods of a machine that has crashed are lost, and are replaced at once. */
   crashed(node: Node): void {
     const pod = this.pods.get(node.id);
+    this.versions.end(node);
     if (pod === undefined || pod.phase === 'terminating') return;
     pod.epoch++;
     this.enter(pod, 'unready');

@@ -1,12 +1,15 @@
 /** One instance of a group that changes size. */
 import type { Instant } from '../../kernel/time.js';
-import type { Instance, Phase } from '../../model/control-plane.js';
+import { FIRST_VERSION, type Instance, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
 import type { FailBy, SlowBy } from '../world/node.js';
 import type { Lifecycle } from './lifecycle.js';
 
 export class Pod implements Instance {
   phase: Phase = 'pending';
+  version = FIRST_VERSION;
+  /** Whether callers are to use it. They learn this after a delay. */
+  isEndpoint = false;
   startedAt: Instant = Infinity;
   changedAt: Instant;
   /** When it first became ready. */

@@ -7,6 +7,8 @@
 import { objectList } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Distribution, isZero, quantile } from '../../language/distributions/index.js';
+import { FIRST_VERSION } from '../../model/control-plane.js';
+import type { MeasuresSpec } from '../../model/params.js';
 import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
@@ -26,6 +28,8 @@ export interface GroupOptions {
   /** Creates the parameters of one node. Called after the nodes of all groups have their ids. */
   readonly params?: (node: NodeId, name: string) => unknown;
   readonly prepared?: Group['prepared'];
+  /** Measures in addition to those of the model. */
+  readonly measures?: MeasuresSpec | undefined;
   /** The measures of the model that an expectation bounds. */
   readonly bounded?: readonly string[];
   /** The model's `sometimes` conditions for these parameters. */
@@ -82,6 +86,7 @@ export function addNodes(world: ContextPort, group: Group, options: GroupOptions
       mode: hasModel ? 'down' : 'up',
       exists: true,
       isListed: true,
+      version: FIRST_VERSION,
       requests: 0,
       plain: !hasModel,
       incarnation: 0,

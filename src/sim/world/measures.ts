@@ -47,6 +47,10 @@ export class MeasureRegistry {
       if (measures[key]!.elapsed) this.warmUp.elapsed.add(each);
   }
 
+  has(group: string, key: string): boolean {
+    return this.groups.get(group)!.has(key);
+  }
+
   /** Reports each value of a measure that counts. A duration is reported with the instant at which it began. */
   listen(group: string, key: string, listener: (at: Instant, value: number) => void): void {
     this.listeners ??= new Map();

@@ -95,6 +95,7 @@ export interface Node {
   exists: boolean;
   /** Whether callers send requests to the node. It follows the node's readiness after a delay. */
   isListed: boolean;
+  version: string;
   /** The number of requests that it has received. */
   requests: number;
   /** Whether messages can be handled directly: the node is up, not delayed, and fails no requests. */

@@ -46,10 +46,10 @@ export function watchedBy(
 /** Declares the measures of a new group; creates its model's monitor, if there is one, and the counts of its rules. */
 export function monitored(
   { nodes, measures }: Pick<WorldCore, 'nodes' | 'measures'>,
-  { name: group, model, params, bounded = [] }: GroupOptions,
+  { name: group, model, params, bounded = [], measures: more }: GroupOptions,
   members: readonly NodeId[],
 ): Pick<Group, 'monitor' | 'checked'> {
-  measures.declare(group, model?.measures ?? {});
+  measures.declare(group, { ...model?.measures, ...more });
   if (model?.monitor === undefined) return { monitor: undefined, checked: {} };
   const watched = watchedBy(model, {
     members,

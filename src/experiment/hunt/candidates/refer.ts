@@ -28,8 +28,18 @@ export const isNamed = (scenario: Scenario, group: string): boolean =>
 
 /** Replaces each group that `group` calls by the result of `other`. A result of `undefined` removes the callee. */
 export function rerouted(group: NodeGroup, other: (name: string) => string | undefined): NodeGroup {
+  const calls = Object.entries(group.calls).flatMap(([name, policy]) => {
+    const callee = other(name);
+    return callee === undefined ? [] : [[callee, withFallback(policy, other)] as const];
+  });
+  const versions = group.versions?.map((each) => ({ ...each, params: reroutedParams(each.params, other) }));
+  const params = reroutedParams(group.params, other);
+  return { ...group, params, calls: Object.fromEntries(calls), ...(versions && { versions }) };
+}
+
+function reroutedParams(given: NodeGroup['params'], other: (name: string) => string | undefined) {
   const all = (names: readonly string[]) => [...new Set(names.flatMap((name) => other(name) ?? []))];
-  const params = Object.entries(group.params).map(([key, setting]): [string, ParamSetting] => {
+  const params = Object.entries(given).map(([key, setting]): [string, ParamSetting] => {
     if (typeof setting !== 'object') return [key, setting];
     if ('nodes' in setting) return [key, { nodes: all(setting.nodes) }];
     if ('routes' in setting) {
@@ -43,11 +53,7 @@ export function rerouted(group: NodeGroup, other: (name: string) => string | und
     const steps = setting.steps.map((each) => ({ ...each, steps: withCallees(each.steps, other) }));
     return [key, { steps }];
   });
-  const calls = Object.entries(group.calls).flatMap(([name, policy]) => {
-    const callee = other(name);
-    return callee === undefined ? [] : [[callee, withFallback(policy, other)] as const];
-  });
-  return { ...group, params: Object.fromEntries(params), calls: Object.fromEntries(calls) };
+  return Object.fromEntries(params);
 }
 
 function withFallback<P extends Partial<Policy>>(policy: P, other: (name: string) => string | undefined): P {

@@ -5,6 +5,7 @@ import { expandSuffix } from '../../../language/large-number.js';
 import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
 import { isNull, join, type ParseContext, plain, quoted, received } from '../../../language/section.js';
 import { didYouMean, oneOf } from '../../../language/suggest.js';
+import { FIRST_VERSION } from '../../../model/control-plane.js';
 import { enqueues } from '../../../model/extensions.js';
 import type { Given, ScopeGroup, StructuredSpec } from '../../../model/structured.js';
 import type { Groups } from '../../../sim/declared-groups.js';
@@ -136,11 +137,18 @@ class Value implements Given {
     const group = groups.get(name) ?? this.failChoice('a group', name, [...groups.keys()]);
     const { kind, model } = group;
     const resources = group.resources?.() ?? [];
+    const { versions = [FIRST_VERSION], initialCount: count = group.count ?? 1 } = group;
     // The errors of the other group are reported there.
     if (kind === 'nodes' && model === undefined) throw REPORTED;
     named.add(name);
     const isQueue = enqueues.of(model) === true;
-    return { name, kind, resources, gauges: model?.gauges ?? {}, measures: model?.measures ?? {}, isQueue };
+    const params = () => {
+      const read = group.params?.();
+      if (read === undefined) throw REPORTED;
+      return read;
+    };
+    const declared = { model: model?.name, gauges: model?.gauges ?? {}, measures: model?.measures ?? {} };
+    return { name, kind, count, resources, versions, params, isQueue, ...declared };
   }
 
   param(name: string): Given {
