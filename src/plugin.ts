@@ -10,6 +10,7 @@
 
 export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';
 export type { Explainer } from './analysis/check/explainer.js';
+export { WHOLE_SYSTEM } from './analysis/cost.js';
 export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
 export type { Chart, Span, Spec } from './analysis/results/chart.js';
 export type { ReportData, Row } from './analysis/results/result.js';

@@ -106,7 +106,9 @@ function remedyOf(data: ReportData): Remark[] {
       'Follow the steps that lead to the violation in the report. After you change the design, replay this run',
     );
   if (currencyOf(failedBound(data)?.metric?.unit ?? '') !== undefined)
-    return next('Find the cheapest design that meets the other bounds: run foretell size with several --vary');
+    return next(
+      'Find the cheapest design that meets the other bounds: run foretell size with several --vary',
+    );
   if (followsFailures(data)) return next(HANDLE_FAULT);
   const retries = firstOf(timeline, ['retries']);
   const full = firstOf(timeline, ['full']);

@@ -3,8 +3,8 @@
 import type { Json } from '../kernel/json.js';
 import type { Distribution } from '../language/distributions/index.js';
 import { FIRST_VERSION } from '../model/control-plane.js';
-import type { Defects } from '../sim/deployments/defects.js';
 import type { Policy } from '../model/policy.js';
+import type { Defects } from '../sim/deployments/defects.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
 import type { OperationSteps } from '../sim/steps/index.js';
 import type { Price } from './price.js';

@@ -55,7 +55,10 @@ function groupsOf(
   return new Map<string, Group>([
     ...nodes.map((group): [string, Group] => {
       const { name, count, model } = group;
-      return [name, { ...none, name, kind: 'nodes', count, model: models.get(model), versions: versionsOf(group) }];
+      return [
+        name,
+        { ...none, name, kind: 'nodes', count, model: models.get(model), versions: versionsOf(group) },
+      ];
     }),
     ...clients.map(({ operations, ...group }): [string, Group] => [
       group.name,

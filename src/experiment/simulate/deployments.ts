@@ -3,12 +3,12 @@ import type { StationAudit, StationMetrics } from '../../analysis/metrics/statio
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import type { ParamSpec } from '../../model/params.js';
-import type { Deployed } from '../../sim/deployments/deployment.js';
-import type { World } from '../../sim/world/world.js';
-import { compileParams } from './params.js';
 import { slotsOf } from '../../scenario/resized.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
+import type { Deployed } from '../../sim/deployments/deployment.js';
+import type { World } from '../../sim/world/world.js';
+import { compileParams } from './params.js';
 
 /** The number of nodes in the world for each group that changes size. */
 export const slotsIn = cached((nodes: Scenario['nodes'], models: Models) =>

@@ -102,7 +102,8 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
     const names = namesOf(groups);
     return { keyword: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
   }
-  if (group.kind === 'nodes') return ofVersion(read, group) ?? ofModel(read, group) ?? ofStation(read as Bound, group, known);
+  if (group.kind === 'nodes')
+    return ofVersion(read, group) ?? ofModel(read, group) ?? ofStation(read as Bound, group, known);
   if (read.kind === 'measured')
     return {
       keyword: read.measure,
@@ -149,7 +150,12 @@ function ofVersion(read: Bound | Measured, { name, versions }: Group): Measured 
   const keys = measuresOfVersion(part);
   return isOfMeasure(metric)
     ? { ...common, metric, measure: keys.latency, unit: 'duration' }
-    : { ...common, metric: { kind: 'mean' }, measure: metric.kind === 'errors' ? keys.errors : keys.availability, unit: 'ratio' };
+    : {
+        ...common,
+        metric: { kind: 'mean' },
+        measure: metric.kind === 'errors' ? keys.errors : keys.availability,
+        unit: 'ratio',
+      };
 }
 
 /** The measures of a group's model, by name. */

@@ -212,9 +212,9 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
 
 /** The steps of a service, by operation; empty for other models. */
 const stepsOf = ({ params, versions = [] }: NodeGroup): readonly OperationSteps[] =>
-  [params, ...versions.map((each) => each.params)].flatMap(Object.values<ParamSetting>).flatMap((setting) =>
-    typeof setting === 'object' && 'steps' in setting ? setting.steps : [],
-  );
+  [params, ...versions.map((each) => each.params)]
+    .flatMap(Object.values<ParamSetting>)
+    .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []));
 
 function readPart<F extends AllFields['clock'] | AllFields['disk']>(
   context: ScenarioContext,

@@ -87,7 +87,9 @@ function readOverrides(
   if (node === undefined) return {};
   const model = groups.get(base.name)!.model!;
   const own = entriesOf(context, node, path, `parameters of ${model.name}`);
-  const kept = entriesIn(base.section.node('params')).filter(({ key }) => own.every((each) => each.key !== key));
+  const kept = entriesIn(base.section.node('params')).filter(({ key }) =>
+    own.every((each) => each.key !== key),
+  );
   const merged: Node = { kind: 'map', entries: [...kept, ...own], offset: node.offset };
   const all = readParams(context, merged, path, model, groups, base.name, node.offset);
   if (all === undefined) return undefined;
@@ -109,6 +111,10 @@ function whyFixed(model: AnyModel, base: Base, key: string, changed: Base['param
   if (resourcesWith(changed) !== resourcesWith(base.params))
     return `all versions of ${base.name} have the same resources; use slowdown for a version with less capacity`;
   const calleesWith = (params: Base['params']) => calleesOf({ name: base.name, params, calls: {} }, model);
-  const added = [...(calleesWith(changed) ?? [])].find((each) => calleesWith(base.params)?.has(each) === false);
-  return added && `a version can call only the groups that ${FIRST_VERSION} calls, and ${added} is not among them`;
+  const added = [...(calleesWith(changed) ?? [])].find(
+    (each) => calleesWith(base.params)?.has(each) === false,
+  );
+  return (
+    added && `a version can call only the groups that ${FIRST_VERSION} calls, and ${added} is not among them`
+  );
 }

@@ -54,7 +54,15 @@ export const versionFields = (outside: Outside) => ({
 });
 
 /** Returns the keys that differ from their defaults, as a scenario file writes them. */
-export const printDefects = ({ errors, slowdown, after, rampUp, above, crashAfter, neverReady }: Defects) => ({
+export const printDefects = ({
+  errors,
+  slowdown,
+  after,
+  rampUp,
+  above,
+  crashAfter,
+  neverReady,
+}: Defects) => ({
   errors: errors === 0 ? undefined : notation('ratio', errors),
   slowdown: slowdown === 1 ? undefined : slowdown,
   after: after === 0 ? undefined : durationNotation(after),

@@ -127,7 +127,11 @@ export class GroupDeployment implements Deployment, GroupChanges {
     if (replicaSets === undefined) this.resize(live, desired, this.version);
     else
       for (const name of new Set([...live.map(({ version }) => version), ...replicaSets.keys()]))
-        this.resize(live.filter(({ version }) => version === name), replicaSets.get(name) ?? 0, name);
+        this.resize(
+          live.filter(({ version }) => version === name),
+          replicaSets.get(name) ?? 0,
+          name,
+        );
     this.recordSizes();
   }
 

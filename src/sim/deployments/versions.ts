@@ -73,7 +73,10 @@ export class Versions {
     if (defects === undefined) return;
     const failure = { kind: 'error' } as const;
     const draw = this.stream(node, 'errors');
-    const symptoms = { failing: { error: 'internal error', failure, share: 0, draw, affected: 0 }, slowBy: undefined };
+    const symptoms = {
+      failing: { error: 'internal error', failure, share: 0, draw, affected: 0 },
+      slowBy: undefined,
+    };
     this.running.set(node.id, symptoms);
     const later = (delay: Duration, run: () => void) =>
       this.port.after(delay, () => this.running.get(node.id) === symptoms && run());

@@ -1,0 +1,112 @@
+/** Monitoring that scrapes counters and histograms, evaluates alerts and answers queries. See docs/how-to/alerts.md. */
+import type { Context, Instant, Model, Request } from '../../src/model/index.js';
+import { alertEvents, dashboard } from './channels.js';
+import { type Alert, bucketsOf, checkParams, MONITORING, params } from './monitoring/params.js';
+import type { Query } from './monitoring/query.js';
+import { Scraper } from './monitoring/scraper.js';
+
+interface State {
+  readonly scrapers: ReadonlyMap<string, Scraper>;
+  /** For each alert whose condition holds, the first evaluation at which it did. */
+  readonly active: Map<string, Instant>;
+  readonly firing: Set<string>;
+  scrapeAt: Instant;
+  evaluateAt: Instant;
+}
+
+interface Monitoring {
+  params: typeof params;
+  state: State;
+  messages: Request | { readonly kind: 'wake' };
+}
+
+type Ctx = Context<Monitoring>;
+
+/** A dashboard averages over this many scrapes, as Grafana does by default. */
+const DASHBOARD_SCRAPES = 4;
+
+export const monitoring: Model<Monitoring> = {
+  name: MONITORING,
+  about:
+    'Scrapes counters and histograms as Prometheus does, and pages on thresholds and burn rates. It sees only what the nodes export.',
+  source:
+    'measurements of Prometheus 2.42; Beyer et al., The Site Reliability Workbook, 2018, chapter 5 (Alerting on SLOs)',
+  leavesOut:
+    'the delays and grouping of Alertmanager, scrapes that the network delays or loses, different scrape times for each target, data that survives a crash',
+  operations: {
+    query: 'returns the value of a metric for the gate of a rollout',
+    alerts: 'returns the names of the alerts that are firing',
+  },
+  countMax: 1,
+  params,
+  checkParams,
+  callees: [],
+  init(_durable, ctx) {
+    const { targets, buckets, initialised, scrapeInterval, evaluationInterval, evaluationOffset } =
+      ctx.params;
+    const control = ctx.controlPlane();
+    const scrapers = new Map(
+      targets!.map((group) => [group, new Scraper(control, group, bucketsOf(buckets), initialised)]),
+    );
+    const state: State = {
+      ...{ scrapers, active: new Map(), firing: new Set() },
+      scrapeAt: nextOnGrid(control.now(), scrapeInterval, 0),
+      evaluateAt: nextOnGrid(control.now(), evaluationInterval, evaluationOffset),
+    };
+    sleep(state, ctx);
+    return state;
+  },
+  on: {
+    wake(state, _, ctx) {
+      const { scrapeInterval, evaluationInterval, evaluationOffset } = ctx.params;
+      const now = ctx.controlPlane().now();
+      if (now >= state.scrapeAt) {
+        for (const scraper of state.scrapers.values()) scraper.scrape(now);
+        state.scrapeAt = nextOnGrid(now + 1, scrapeInterval, 0);
+      }
+      if (now >= state.evaluateAt) {
+        for (const alert of ctx.params.alerts ?? []) evaluate(state, alert, now, ctx);
+        showDashboard(state, now, ctx);
+        state.evaluateAt = nextOnGrid(now + 1, evaluationInterval, evaluationOffset);
+      }
+      sleep(state, ctx);
+    },
+    request({ scrapers, firing }, request, ctx) {
+      if (request.f === 'alerts') return ctx.ok(request, [...firing]);
+      const query = request.value as Query | null | undefined;
+      const scraper = scrapers.get(query?.group ?? '');
+      if (scraper === undefined) return ctx.fail(request, 'not a query about a target');
+      ctx.ok(request, scraper.query(query!, ctx.controlPlane().now()) ?? null);
+    },
+  },
+};
+
+const nextOnGrid = (from: Instant, step: number, offset: number): Instant =>
+  offset + Math.max(0, Math.ceil((from - offset) / step)) * step;
+
+const sleep = ({ scrapeAt, evaluateAt }: State, ctx: Ctx): void =>
+  ctx.setTimer({ kind: 'wake' }, Math.min(scrapeAt, evaluateAt) - ctx.controlPlane().now());
+
+/** A query without a result does not meet the condition, and so ends an alert that is firing. */
+function evaluate({ scrapers, active, firing }: State, alert: Alert, now: Instant, ctx: Ctx): void {
+  const { name, queries, sign, threshold, pending } = alert;
+  const holds = queries.every(
+    (query) => sign * ((scrapers.get(query.group)!.query(query, now) ?? threshold) - threshold) > 0,
+  );
+  if (holds) active.set(name, active.get(name) ?? now);
+  else active.delete(name);
+  const isFiring = holds && now - active.get(name)! >= pending;
+  if (isFiring === firing.has(name)) return;
+  if (isFiring) firing.add(name);
+  else firing.delete(name);
+  if (isFiring) ctx.count('pages');
+  ctx.emit(alertEvents, { alert: name, isFiring });
+}
+
+function showDashboard({ scrapers }: State, now: Instant, ctx: Ctx): void {
+  const window = DASHBOARD_SCRAPES * ctx.params.scrapeInterval;
+  for (const [of, scraper] of scrapers) {
+    const panel = (metric: Query['metric']) => scraper.query({ metric, version: null, window }, now);
+    ctx.emit(dashboard, { of, rate: panel('rate'), errors: panel('errors'), p99: panel({ quantile: 0.99 }) });
+  }
+}

@@ -1,0 +1,126 @@
+/** The parameters of monitoring, including its alerts. */
+import {
+  type Duration,
+  duration,
+  durations,
+  flag,
+  type Given,
+  MILLISECOND,
+  type ParamsOf,
+  ratio,
+  structured,
+} from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { rule } from '../../kit/rule.js';
+import { checkWindow, durationOf, type Query, readMetric, readThreshold } from './query.js';
+
+export const MONITORING = 'releases/monitoring';
+
+const DEFAULTS = { scrapeInterval: '15s', slo: '99.9%', window: '5min' } as const;
+const BUCKETS = [5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000].map((ms) => ms * MILLISECOND);
+
+export const bucketsOf = (stated: readonly Duration[]) => (stated.length === 0 ? BUCKETS : stated);
+
+/** An alert fires when all of its queries have been beyond the threshold for the time `pending`. */
+export interface Alert {
+  readonly name: string;
+  readonly queries: readonly Query[];
+  readonly sign: 1 | -1;
+  readonly threshold: number;
+  readonly pending: Duration;
+}
+
+const CONDITION = /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w-]+))?\s*\)\s*([<>])\s*([^\s=]\S*)$/;
+const EXAMPLES =
+  'a condition such as burn-rate(api) > 14.4, errors(api) > 1%, p99(api) > 500ms or up(api) < 1';
+
+function readAlert([name, given]: readonly [string, Given]): Alert {
+  given.fields(['when', 'window', 'for']);
+  const [when, window, pending] = [given.get('when'), given.get('window'), given.get('for')];
+  const text = when.json === undefined ? when.fail(EXAMPLES) : when.text().trim();
+  const [, word = '', group = '', version = null, sign, limit = ''] =
+    CONDITION.exec(text) ?? when.fail(EXAMPLES);
+  const named = readMetric(when, word, ['burn-rate', 'errors', 'rate', 'up', 'mean']);
+  const metric = named === 'burn-rate' ? 'errors' : named;
+  const targets = readTargets(given.param('targets'));
+  if (!targets.includes(group)) when.failChoice('a group among the targets', group, targets);
+  const { versions } = when.group(group);
+  if (version !== null && !versions.includes(version))
+    when.failChoice(`a version of ${group}`, version, versions);
+  const buckets = given
+    .param('buckets')
+    .items()
+    .map((each) => each.quantity('duration'));
+  const threshold =
+    named === 'burn-rate'
+      ? readBurnRate(when.with(limit))
+      : readThreshold(when.with(limit), metric, bucketsOf(buckets.sort((a, b) => a - b)));
+  if (sign === '<' ? threshold === 0 : metric === 'errors' && threshold >= 1)
+    when.fail(
+      'a condition that can be true',
+      sign === '<' ? undefined : 'no more than 100% of requests can fail',
+    );
+  if (metric === 'up' && window.json !== undefined)
+    window.fail('no window, because up is read at the last scrape');
+  const queries = (window.items().length === 0 ? [window.with(DEFAULTS.window)] : window.items()).map(
+    (each) => {
+      const length = each.quantity('duration');
+      if (metric !== 'up')
+        checkWindow(each, length, durationOf(given, 'scrapeInterval', DEFAULTS.scrapeInterval));
+      return { metric, group, version, window: length };
+    },
+  );
+  return {
+    ...{ name, queries, threshold, sign: sign === '>' ? 1 : -1 },
+    pending: pending.json === undefined ? 0 : pending.quantity('duration'),
+  };
+}
+
+/** Returns the share of errors that spends the error budget at this rate. */
+function readBurnRate(given: Given): number {
+  const slo = given.param('slo');
+  const budget = 1 - (slo.json === undefined ? slo.with(DEFAULTS.slo) : slo).quantity('ratio');
+  return typeof given.json === 'number'
+    ? Number((given.json * budget).toPrecision(12))
+    : given.fail('a number such as 14.4');
+}
+
+const readTargets = (given: Given) =>
+  given.json === undefined
+    ? given.fail('the groups to scrape, such as [api]')
+    : [...new Set(given.items().map((each) => each.group(each.text()).name))];
+
+export const sloParam = (more: string) =>
+  ratio(DEFAULTS.slo, `The share of requests that must succeed. ${more}`);
+
+export const params = {
+  like: shared.like(['prometheus@2.42'], 'prometheus@2.42'),
+  targets: structured(
+    'The groups to scrape. A node counts the responses that it sends, and a client the outcomes that it sees',
+    readTargets,
+  ),
+  alerts: structured(
+    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min',
+    (given) => given.fields().map(readAlert),
+  ),
+  slo: sloParam('At a burn rate of 1, the rest fail'),
+  scrapeInterval: duration(DEFAULTS.scrapeInterval, 'The time between two scrapes. The first is at time 0'),
+  evaluationInterval: duration('15s', 'The time between two evaluations of the alerts'),
+  evaluationOffset: duration('5s', 'The time of the first evaluation'),
+  buckets: durations(
+    'The upper bounds of the latency histogram. The default is that of the Prometheus clients, from 5ms to 10s',
+  ),
+  initialised: flag(
+    true,
+    'Whether a node exports its error counter from its start. Otherwise the series appears with the first error',
+  ),
+};
+
+export type Params = ParamsOf<typeof params>;
+
+export const checkParams = (p: Params) => [
+  rule(p.targets === undefined || p.targets.length === 0, 'targets', 'the groups to scrape, such as [api]'),
+  rule(p.scrapeInterval === 0, 'scrapeInterval', 'a duration above 0'),
+  rule(p.evaluationInterval === 0, 'evaluationInterval', 'a duration above 0'),
+  rule(p.slo === 1, 'slo', 'less than 100%, which leaves no error budget'),
+];

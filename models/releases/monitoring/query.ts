@@ -1,0 +1,52 @@
+/** The metrics that alerts and gates can read, and how their conditions are written. */
+import { type Duration, type Given, SECOND } from '../../../src/model/index.js';
+
+/** How long samples are kept, and therefore the longest window. */
+export const RETENTION = 72 * 3600 * SECOND;
+
+/** `errors` is a share of the responses, `rate` is per second, `up` is a number of nodes, and latencies are in ns. */
+export type Metric = 'errors' | 'rate' | 'up' | 'mean' | { readonly quantile: number };
+
+export type Query = {
+  readonly metric: Metric;
+  readonly group: string;
+  /** `null` for all versions. */
+  readonly version: string | null;
+  readonly window: Duration;
+};
+
+const QUANTILE = /^p\d\d(\.\d+)?$/;
+
+/** Reads one of the `plain` names, or a percentile. */
+export function readMetric<Name extends string>(given: Given, name: string, plain: readonly Name[]) {
+  if (QUANTILE.test(name)) return { quantile: Number(`${name.slice(1)}e-2`) };
+  const known = plain.find((each) => each === name);
+  return known ?? given.failChoice('a metric that is scraped', name, [...plain, 'p50', 'p95', 'p99']);
+}
+
+/** Reads the threshold of a metric, and fails if the metric can never exceed it. */
+export function readThreshold(given: Given, metric: Metric, buckets: readonly Duration[]): number {
+  if (metric === 'up') return given.count();
+  const value = given.quantity(metric === 'errors' ? 'ratio' : metric === 'rate' ? 'rate' : 'duration');
+  if (typeof metric === 'object' && value >= buckets.at(-1)!)
+    given.fail(
+      'a threshold below the bound of the last bucket',
+      'a percentile is never reported as higher than that bound; add larger buckets',
+    );
+  return value;
+}
+
+/** Fails unless the window always has the two samples that a rate needs. */
+export function checkWindow(given: Given, window: Duration, scrapeInterval: Duration): void {
+  if (window < 2 * scrapeInterval || window > RETENTION)
+    given.fail(
+      `a duration from ${(2 * scrapeInterval) / SECOND}s to 72h`,
+      'a rate needs two samples, so its window must be at least twice the scrapeInterval',
+    );
+}
+
+/** The value of another parameter of the kind `duration`. */
+export function durationOf(given: Given, name: string, byDefault: string): Duration {
+  const param = given.param(name);
+  return (param.json === undefined ? param.with(byDefault) : param).quantity('duration');
+}

@@ -1,0 +1,123 @@
+/** The counters that the nodes of one group export, the series that scraping them produces, and queries on those. */
+import {
+  type ControlPlane,
+  type Duration,
+  type Instant,
+  isSuccess,
+  type NodeId,
+  SECOND,
+} from '../../../src/model/index.js';
+import { type Query, RETENTION } from './query.js';
+import { histogramQuantile, Series } from './series.js';
+
+/** The positions of the counters. The buckets follow them, and the last bucket has no upper bound. */
+const [SUCCESSES, ERRORS, LATENCY_SUM, BUCKETS] = [0, 1, 2, 3];
+
+/** The counters of one process by version. Here each bucket counts only its own values. */
+interface Exporter {
+  readonly incarnation: number;
+  readonly counters: Map<string, Float64Array>;
+}
+
+/** The series with one set of labels. A restart keeps the labels, but a new instance or version has new ones. */
+interface Labelled {
+  readonly version: string;
+  readonly series: readonly Series[];
+  scrapedAt: Instant;
+}
+
+const PRUNING_INTERVAL = 3600 * SECOND;
+
+export class Scraper {
+  private readonly exporters = new Map<NodeId, Exporter>();
+  private readonly stored = new Map<string, Labelled>();
+  /** The versions of the nodes that responded to the last scrape. */
+  private up: readonly string[] = [];
+  private prunedAt: Instant = 0;
+
+  constructor(
+    private readonly control: ControlPlane,
+    private readonly group: string,
+    private readonly bounds: readonly Duration[],
+    private readonly isInitialised: boolean,
+  ) {
+    control.onResponse(group, (node, _operation, status, latency) => {
+      const counters = this.countersOf(node);
+      let bucket = 0;
+      while (bucket < bounds.length && latency > bounds[bucket]!) bucket++;
+      counters[isSuccess(status) ? SUCCESSES : ERRORS]!++;
+      counters[LATENCY_SUM]! += latency;
+      counters[BUCKETS + bucket]!++;
+    });
+  }
+
+  private countersOf(node: NodeId): Float64Array {
+    const [incarnation, version] = [this.control.incarnationOf(node), this.control.versionOf(node)];
+    let exporter = this.exporters.get(node);
+    if (exporter?.incarnation !== incarnation) {
+      exporter = { incarnation, counters: new Map() };
+      this.exporters.set(node, exporter);
+    }
+    let counters = exporter.counters.get(version);
+    if (counters === undefined) {
+      counters = new Float64Array(BUCKETS + this.bounds.length + 1);
+      exporter.counters.set(version, counters);
+    }
+    return counters;
+  }
+
+  scrape(now: Instant): void {
+    const { control, group } = this;
+    const instances = control.deployment(group)?.instances() ?? [];
+    const created = new Map(instances.map(({ node, createdAt }) => [node, createdAt]));
+    const up = control.nodesOf(group).filter((node) => control.isUp(node));
+    this.up = up.map((node) => control.versionOf(node));
+    for (const node of up) {
+      this.countersOf(node);
+      for (const [version, counters] of this.exporters.get(node)!.counters)
+        this.store(`${node} ${created.get(node)} ${version}`, version, counters, now);
+    }
+    if (now - this.prunedAt >= PRUNING_INTERVAL) this.prune(now);
+  }
+
+  private store(labels: string, version: string, counters: Float64Array, now: Instant): void {
+    const stored = this.stored.get(labels) ?? {
+      ...{ version, scrapedAt: now },
+      series: Array.from(counters, () => new Series()),
+    };
+    this.stored.set(labels, stored);
+    stored.scrapedAt = now;
+    let cumulative = 0;
+    for (const [i, value] of counters.entries()) {
+      if (i >= BUCKETS) cumulative += value;
+      if (i !== ERRORS || value > 0 || this.isInitialised)
+        stored.series[i]!.add(now, i >= BUCKETS ? cumulative : value);
+    }
+  }
+
+  private prune(now: Instant): void {
+    this.prunedAt = now;
+    for (const [labels, { series, scrapedAt }] of this.stored)
+      if (scrapedAt < now - RETENTION) this.stored.delete(labels);
+      else for (const each of series) each.dropBefore(now - RETENTION);
+  }
+
+  /** Returns `undefined` if there is no data. An error series that does not exist counts as no errors. */
+  query({ metric, version, window }: Omit<Query, 'group'>, now: Instant): number | undefined {
+    if (metric === 'up') return this.up.filter((each) => each === (version ?? each)).length;
+    const selected = [...this.stored.values()].filter(
+      (each) => each.version === (version ?? each.version) && each.scrapedAt >= now - window,
+    );
+    if (selected.every(({ series }) => series[SUCCESSES]!.increase(now, window) === undefined))
+      return undefined;
+    const sumOf = (counter: number) =>
+      selected.reduce((sum, { series }) => sum + (series[counter]!.increase(now, window) ?? 0), 0);
+    if (typeof metric === 'object') {
+      const counts = [...this.bounds, Infinity].map((_, i) => sumOf(BUCKETS + i));
+      return histogramQuantile(metric.quantile, this.bounds, counts);
+    }
+    const total = metric === 'mean' ? sumOf(BUCKETS + this.bounds.length) : sumOf(SUCCESSES) + sumOf(ERRORS);
+    if (metric === 'rate') return (total * SECOND) / window;
+    return total === 0 ? undefined : sumOf(metric === 'mean' ? LATENCY_SUM : ERRORS) / total;
+  }
+}

@@ -1,0 +1,144 @@
+/** Expectations about alerts: `pages within 5min` and `no-pages`. */
+import { formatCount, formatDuration, formatInstant } from '../../../src/analysis/toolkit.js';
+import type { Duration, Instant } from '../../../src/model/index.js';
+import {
+  andThen,
+  didYouMean,
+  type Evaluation,
+  type Evidence,
+  type ExpectationData,
+  type ExpectationKeyword,
+  evaluation,
+  eventsOf,
+  type NodeGroup,
+  nothingChecked,
+  ok,
+  oneOf,
+  quantityOf,
+  readExpression,
+  readWithin,
+  WHOLE_SYSTEM,
+} from '../../../src/plugin.js';
+import { alertEvents, releaseEvents } from '../channels.js';
+import { type Alert, MONITORING } from '../monitoring/params.js';
+
+interface OfAlerts extends ExpectationData {
+  /** A monitoring group, or `WHOLE_SYSTEM` for all of them. */
+  readonly group: string;
+  /** One of its alerts, or `undefined` for any. */
+  readonly alert: string | undefined;
+}
+
+interface Pages extends OfAlerts {
+  readonly within: Duration;
+  readonly from: Instant | undefined;
+}
+
+const SHARED = {
+  groups: 'nodes',
+  isGroupOptional: true,
+  groupOf: ({ group }: OfAlerts) => group,
+  misuse({ alert }, { name, model, params }) {
+    if (model !== undefined && model.name !== MONITORING)
+      return { keyword: name, expected: `a group of the model ${MONITORING}`, hint: undefined };
+    const read = params?.();
+    const names = ((read?.alerts ?? []) as readonly Alert[]).map((each) => each.name);
+    if (read === undefined || (alert === undefined ? names.length > 0 : names.includes(alert)))
+      return undefined;
+    const expected = `an alert of ${name}: ${names.length === 0 ? 'it has none' : oneOf(names)}`;
+    return { keyword: alert ?? name, expected, hint: alert && didYouMean(alert, names) };
+  },
+  isPerformance: true,
+} satisfies Partial<ExpectationKeyword<OfAlerts>>;
+
+/** The times at which the selected alerts began to fire, or `undefined` if the scenario has no such alert. */
+function pagesIn({ group, alert }: OfAlerts, { record, scenario }: Evidence) {
+  const isSelected = (name: string) => group === WHOLE_SYSTEM || name === group;
+  const hasAlerts = ({ params: { alerts } }: NodeGroup) =>
+    typeof alerts === 'object' && 'value' in alerts && (alerts.value as readonly Alert[] | undefined)?.length;
+  if (!scenario.nodes?.some((each) => each.model === MONITORING && isSelected(each.name) && hasAlerts(each)))
+    return undefined;
+  return eventsOf(record, alertEvents).flatMap(({ at, group: source, event }) =>
+    event.isFiring && isSelected(source) && event.alert === (alert ?? event.alert)
+      ? { at, alert: event.alert }
+      : [],
+  );
+}
+
+const NO_ALERTS = 'the scenario has no monitoring with alerts';
+
+export const pages: ExpectationKeyword<Pages> = {
+  ...SHARED,
+  name: 'pages',
+  about:
+    'An alert begins to fire within this time after the first fault or release has begun. The clause `of 30min` gives another time to count from. `pages(prom)` selects one monitoring group, and `pages(prom.fast-burn)` one alert. Hunts ignore this expectation.',
+  example: 'pages within 5min',
+  read: ({ rest, text, of: group, part: alert }) =>
+    andThen(readWithin(rest, 'pages within 5min'), (within) => {
+      const read = (from: Instant | undefined) => ok({ kind: 'pages', text, group, alert, within, from });
+      if (rest.peek().text !== 'of') return read(undefined);
+      rest.next();
+      return andThen(readExpression(rest, 0), (time) => andThen(quantityOf(time, 'duration'), read));
+    }),
+  evaluate: evaluatePages,
+  metric: ({ text, within }) => ({
+    name: `time to page${/\(.*\)/.exec(text)?.[0] ?? ''}`,
+    ...{ unit: 'duration', comparison: '<=', bound: within, isMaximum: true, chart: 'dashboard' },
+  }),
+  summary: 'the longest',
+  needs: [alertEvents, releaseEvents],
+};
+
+function evaluatePages(expectation: Pages, evidence: Evidence): Evaluation {
+  const { record, scenario } = evidence;
+  const all = pagesIn(expectation, evidence);
+  if (all === undefined) return nothingChecked(NO_ALERTS);
+  const causes = [
+    ...record.faults.flatMap(({ from, notReached }) => (notReached ? [] : from)),
+    ...eventsOf(record, releaseEvents).map(({ at }) => at),
+  ];
+  const { within, from = Math.min(...causes) } = expectation;
+  if (from === Infinity)
+    return nothingChecked(
+      'there is no fault or release; give the time to count from, as in pages within 5min of 1h',
+    );
+  const first = all.find(({ at }) => at >= from);
+  const early = all.findLast(({ at }) => at < from);
+  const before =
+    early === undefined ? '' : `; ${early.alert} had paged before, at ${formatInstant(early.at)}`;
+  const watched = scenario.duration - from;
+  if (first === undefined) {
+    const reason = `no page in the ${formatDuration(Math.max(0, watched))} from ${formatInstant(from)} to the end of the run${before}`;
+    return watched < within
+      ? evaluation('inconclusive', reason, 0, { reason, idle: 'too short' })
+      : evaluation('fail', reason, 1, { value: Infinity, reason });
+  }
+  const value = first.at - from;
+  const observed = `${first.alert} paged after ${formatDuration(value)}, at ${formatInstant(first.at)}${before}`;
+  return value <= within
+    ? evaluation('pass', observed, 1, { value })
+    : evaluation('fail', observed, 1, { value, reason: observed, at: first.at });
+}
+
+export const noPages: ExpectationKeyword<OfAlerts> = {
+  ...SHARED,
+  name: 'no-pages',
+  about:
+    'No alert begins to fire after the warm-up. It selects monitoring groups and alerts as `pages` does. Hunts ignore this expectation.',
+  example: 'no-pages(prom)',
+  read: ({ text, of: group, part: alert }) => ok({ kind: 'no-pages', text, group, alert }),
+  evaluate(expectation, evidence) {
+    const all = pagesIn(expectation, evidence)?.filter(({ at }) => at >= evidence.scenario.warmUp);
+    if (all === undefined) return nothingChecked(NO_ALERTS);
+    const [first] = all;
+    if (first === undefined) return evaluation('pass', 'no page', 1, { value: 0 });
+    const reason = `${formatCount(all.length, 'page')}; ${first.alert} was the first, at ${formatInstant(first.at)}`;
+    return evaluation('fail', reason, 1, { value: all.length, reason, at: first.at });
+  },
+  metric: ({ text }) => ({
+    name: text.replace('no-', ''),
+    ...{ unit: 'count', comparison: '<=', bound: 0, isMaximum: true, chart: 'dashboard' },
+  }),
+  summary: 'one run',
+  needs: [alertEvents],
+};

@@ -1,0 +1,105 @@
+/** A controller that releases new versions of a group. See docs/how-to/rollouts.md. */
+import { FIRST_VERSION, type Model, resizes, SECOND } from '../../src/model/index.js';
+import { versionCounts } from './channels.js';
+import { appliesWhen, checkParams, params } from './rollout/params.js';
+import { advance, begin, check, measure } from './rollout/release.js';
+import { type Ctx, type Durable, measures, type Rollout, type State } from './rollout/state.js';
+import { deliver, liveIn } from './rollout/strategies.js';
+
+const FIRST_RELEASE = [60 * SECOND];
+/** While a release is in progress, the controller looks at the group at least this often. */
+const POLL = SECOND;
+
+export const rollout: Model<Rollout> = {
+  name: 'releases/rollout',
+  about:
+    'Releases a version of a group as a rolling update, a recreation, blue/green, a canary or a configuration. A gate can roll it back.',
+  source:
+    'measurements of the Deployment controller of Kubernetes 1.34.3; Beyer et al., The Site Reliability Workbook, 2018, chapter 16 (Canarying Releases)',
+  leavesOut:
+    'traffic weights that differ from the share of the nodes, StatefulSets, disruption budgets, deletion costs, the request limit of the Kubernetes controllers',
+  operations: {},
+  countMax: 1,
+  params,
+  appliesWhen,
+  checkParams,
+  measures,
+  traits: [
+    resizes((_, groupOf) => {
+      const group = groupOf('group');
+      return group === undefined ? undefined : { group, max: 1 };
+    }),
+  ],
+  init(kept, ctx) {
+    const control = ctx.controlPlane();
+    const durable = (kept as Durable | undefined) ?? { stable: FIRST_VERSION, begun: 0, sets: [] };
+    control.outcomes();
+    ctx.setTimer({ kind: 'wake' }, 0);
+    if (control.now() < control.endsAt()) ctx.setTimer({ kind: 'end' }, control.endsAt() - 1 - control.now());
+    return {
+      durable,
+      group: ctx.groupName(ctx.params.group[0]!),
+      sent: new Map(),
+      isChecking: false,
+      reported: '',
+    };
+  },
+  on: {
+    wake: (state, _, ctx) => reconcile(state, ctx),
+    instance: (state, { group }, ctx) => wakeFor(group, state, ctx),
+    desired: (state, { group }, ctx) => wakeFor(group, state, ctx),
+    deliver(state, delivery, ctx) {
+      deliver(state, delivery, ctx);
+      reconcile(state, ctx);
+    },
+    *check(state, _, ctx) {
+      yield* check(state, state.durable.release!, ctx);
+      state.isChecking = false;
+      reconcile(state, ctx);
+    },
+    end({ durable }, _, ctx) {
+      if (durable.release !== undefined) measure(durable.release, ctx);
+    },
+    request: (_state, request, ctx) => ctx.fail(request, 'a rollout serves no requests'),
+  },
+};
+
+/** Changes at the same instant are handled together. */
+function wakeFor(group: string, state: State, ctx: Ctx): void {
+  if (group === state.group) ctx.setTimer({ kind: 'wake' }, 0);
+}
+
+function reconcile(state: State, ctx: Ctx): void {
+  const { durable } = state;
+  const { version, at = FIRST_RELEASE, minReady } = ctx.params;
+  const control = ctx.controlPlane();
+  const now = control.now();
+  const dueAt = () => ((at[durable.begun] ?? Infinity) < control.endsAt() ? at[durable.begun]! : Infinity);
+  while (now >= dueAt()) {
+    if (durable.release !== undefined) measure(durable.release, ctx);
+    begin(state, version![durable.begun++]!, ctx);
+  }
+  const { release } = durable;
+  const times = [dueAt()];
+  if (release !== undefined && release.endedAt === undefined) {
+    times.push(advance(state, release, ctx), now + POLL);
+    for (const { changedAt } of control.deployment(state.group)!.instances())
+      times.push(changedAt + minReady);
+  }
+  const next = Math.min(...times.filter((time) => time > now));
+  if (next < Infinity) ctx.setTimer({ kind: 'wake' }, next - now);
+  ctx.persist(durable);
+  reportCounts(state, ctx);
+}
+
+function reportCounts(state: State, ctx: Ctx): void {
+  const counts: Record<string, { all: number; ready: number }> = {};
+  for (const { version, phase } of liveIn(ctx.controlPlane().deployment(state.group)!)) {
+    counts[version] ??= { all: 0, ready: 0 };
+    counts[version].all++;
+    if (phase === 'ready') counts[version].ready++;
+  }
+  const reported = JSON.stringify(counts);
+  if (reported !== state.reported) ctx.emit(versionCounts, { of: state.group, counts });
+  state.reported = reported;
+}

@@ -1,0 +1,122 @@
+/** The gate of a rollout: conditions on the new version, which it checks by querying the monitoring. */
+import { formatDuration, formatRatio } from '../../../src/analysis/toolkit.js';
+import type { Call, Callee, CallResult, Duration, Given } from '../../../src/model/index.js';
+import { bucketsOf, MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
+import { checkWindow, type Metric, readMetric, readThreshold } from '../monitoring/query.js';
+
+/** The metric must be below `factor` × baseline + `margin`. With a factor of 0, the margin is a fixed threshold. */
+export type Condition =
+  | 'no alerts'
+  | {
+      readonly name: string;
+      readonly metric: Metric;
+      readonly factor: number;
+      readonly margin: number;
+      readonly isInclusive: boolean;
+    };
+
+const COMPARISON = /^([\w.]+)\s*(<=?)\s*(.+)$/;
+const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+))?$/;
+const EXAMPLES =
+  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5% or no alerts';
+
+/** What the conditions depend on. `window` is the parameter that sets the length of their window. */
+export interface GateScope {
+  readonly group: string;
+  readonly hasBaseline: boolean;
+  readonly window: { readonly given: Given; readonly length: Duration };
+}
+
+export function readGate(given: Given, { group, hasBaseline, window }: GateScope): readonly Condition[] {
+  const named = given.param('monitoring');
+  const expected = `a group of the model ${MONITORING}, which the gate reads`;
+  const source = named.json === undefined ? named.fail(expected) : named.group(named.text());
+  if (source.model !== MONITORING) named.fail(expected);
+  const { targets, alerts = [], buckets, scrapeInterval } = source.params() as MonitoringParams;
+  return given.items().map((each): Condition => {
+    const text = each.text().trim();
+    if (text === 'no alerts')
+      return alerts.length > 0
+        ? text
+        : each.fail('a condition that can fail', `${source.name} has no alerts`);
+    const [, name = '', sign, limit = ''] = COMPARISON.exec(text) ?? each.fail(EXAMPLES);
+    const metric = readMetric(each, name, ['errors', 'mean']);
+    if (!targets!.includes(group))
+      named.fail(`monitoring that scrapes ${group}`, `add ${group} to the targets of ${source.name}`);
+    checkWindow(window.given, window.length, scrapeInterval);
+    const [isRelative, factor = isRelative ? '1' : '0', added = isRelative ? undefined : limit] =
+      RELATIVE.exec(limit) ?? [];
+    if (!isRelative && limit.includes('baseline')) each.fail(EXAMPLES);
+    if (isRelative && !hasBaseline)
+      each.fail('a fixed threshold', 'only a canary or a configuration with steps runs beside a baseline');
+    const margin = added === undefined ? 0 : readThreshold(each.with(added), metric, bucketsOf(buckets));
+    const isInclusive = sign === '<=' || isRelative !== undefined;
+    if (!isInclusive && margin === 0) each.fail('a condition that can be true', `write ${name} <= ${limit}`);
+    if (isInclusive && metric === 'errors' && margin === 1) each.fail('a condition that can fail');
+    return { name, metric, factor: Number(factor), margin, isInclusive };
+  });
+}
+
+export interface Check {
+  readonly group: string;
+  readonly version: string;
+  readonly baseline: string;
+  readonly window: Duration;
+  /** Whether the baseline still serves requests. */
+  readonly hasBaseline: boolean;
+}
+
+const applicable = (conditions: readonly Condition[], { hasBaseline }: Check) =>
+  conditions.filter((each) => each === 'no alerts' || each.factor === 0 || hasBaseline);
+
+/** Returns two calls for each condition that compares with the baseline, and one for any other. */
+export const queriesOf = (conditions: readonly Condition[], check: Check, to: Callee): Call[] =>
+  applicable(conditions, check).flatMap((each): Call[] => {
+    if (each === 'no alerts') return [{ to, request: { f: 'alerts' } }];
+    const { group, window } = check;
+    return [check.version, ...(each.factor > 0 ? [check.baseline] : [])].map((version) => ({
+      to,
+      request: { f: 'query', value: { metric: each.metric, group, version, window } },
+    }));
+  });
+
+export interface Decision {
+  readonly verdict: 'passes' | 'fails' | 'no data';
+  readonly detail: string;
+}
+
+/** `results` are those of the calls from `queriesOf`. */
+export function decide(
+  conditions: readonly Condition[],
+  check: Check,
+  results: readonly CallResult[],
+): Decision {
+  const values = results.map((result) => (result.ok ? result.value : null));
+  const decisions = applicable(conditions, check).map((each): Decision => {
+    if (each === 'no alerts') {
+      const firing = values.shift() as string[] | null;
+      if (firing === null) return { verdict: 'no data', detail: '' };
+      return firing.length === 0
+        ? { verdict: 'passes', detail: 'no alert is firing' }
+        : { verdict: 'fails', detail: `${firing.join(', ')} firing` };
+    }
+    const { name, metric, factor, margin, isInclusive } = each;
+    const [value, baseline] = [values.shift(), factor > 0 ? values.shift() : 0];
+    if (typeof value !== 'number' || typeof baseline !== 'number') return { verdict: 'no data', detail: '' };
+    // Extrapolation leaves rounding errors, which must not decide when a value equals its limit.
+    const [rounded, limit] = [value, factor * baseline + margin].map((x) => Number(x.toPrecision(12)));
+    const format = metric === 'errors' ? formatRatio : formatDuration;
+    return {
+      verdict: rounded! < limit! || (isInclusive && rounded === limit) ? 'passes' : 'fails',
+      detail: `${name} ${format(value)}${factor > 0 ? `, baseline ${format(baseline)}` : ''}, limit ${format(limit!)}`,
+    };
+  });
+  const having = (verdict: Decision['verdict']) => decisions.filter((each) => each.verdict === verdict);
+  const verdict = having('fails').length > 0 ? 'fails' : having('no data').length > 0 ? 'no data' : 'passes';
+  return {
+    verdict,
+    detail: having(verdict)
+      .map(({ detail }) => detail)
+      .join('; '),
+  };
+}

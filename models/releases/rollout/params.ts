@@ -1,0 +1,202 @@
+/** The parameters of a rollout. */
+import {
+  choice,
+  delay,
+  duration,
+  FIRST_VERSION,
+  type Given,
+  type NamedGroup,
+  nodes,
+  orNone,
+  type ParamsOf,
+  structured,
+} from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { rule } from '../../kit/rule.js';
+import { sloParam } from '../monitoring/params.js';
+import { durationOf } from '../monitoring/query.js';
+import { readGate } from './gate.js';
+import { type Amount, partOf } from './replica-sets.js';
+
+export const KUBERNETES = 'kubernetes@1.34';
+const BAKE = '5min';
+
+/** The default of `maxSurge` and `maxUnavailable`. */
+export const QUARTER: Amount = { value: 0.25, isShare: true };
+
+function groupOf(given: Given) {
+  const named = given.param('group');
+  return named.json === undefined
+    ? named.fail('the name of the group to release to')
+    : named.group(named.text());
+}
+
+function readVersions(given: Given): readonly string[] {
+  const { name, versions } = groupOf(given);
+  if (versions.length === 1)
+    given.fail(`a version of ${name}, but it has none`, `add versions: { v2: { errors: 1% } } to ${name}`);
+  let running = FIRST_VERSION;
+  return given.items().map((each) => {
+    const version = each.text();
+    if (!versions.includes(version)) each.failChoice(`a version of ${name}`, version, versions);
+    if (version === running) each.fail(`another version than ${running}, which precedes it`);
+    running = version;
+    return version;
+  });
+}
+
+const readAmount = (given: Given): Amount =>
+  given.text().endsWith('%')
+    ? { value: given.quantity('ratio'), isShare: true }
+    : { value: given.count(), isShare: false };
+
+function readSteps(given: Given): readonly number[] {
+  const { name, count } = groupOf(given);
+  let before = 0;
+  return given.items().map((each) => {
+    const share = each.quantity('ratio');
+    if (share <= before || share === 1)
+      each.fail(
+        'a share above that of the step before it, and below 100%',
+        'the last step, to 100%, is implied',
+      );
+    if (count > 0 && partOf(share, count) < 1)
+      each.fail(
+        `a share that amounts to at least one of the ${count} nodes of ${name}`,
+        'traffic is divided by nodes; for a smaller share, use more and smaller nodes',
+      );
+    before = share;
+    return share;
+  });
+}
+
+function readConditions(given: Given) {
+  const isRepeated = (given.param('interval').json ?? 'none') !== 'none';
+  const name = isRepeated ? 'interval' : 'bake';
+  const window = { given: given.param(name), length: durationOf(given, name, BAKE) };
+  const hasBaseline = given.param('steps').items().length > 0;
+  return readGate(given, { group: groupOf(given).name, hasBaseline, window });
+}
+
+const AMOUNT = 'as a number or as a share of the desired size';
+
+export const params = {
+  like: shared.like(['none', KUBERNETES], 'none', 'Kubernetes does not roll back a rollout that has stalled'),
+  group: nodes('The node group to release to'),
+  version: structured(
+    'The version to release, from the `versions` of the group. A list gives several releases, each of which replaces the one before it',
+    readVersions,
+  ),
+  at: structured('The time of the release, or a list with the time of each. The default is 1min', (given) =>
+    given.items().map((each) => each.quantity('duration')),
+  ),
+  strategy: choice(
+    ['rolling', 'recreate', 'blue-green', 'canary', 'config'],
+    'rolling',
+    'How the version is released. `config` changes running nodes without a restart, as a configuration or a feature flag does',
+  ),
+  maxSurge: structured(
+    `The nodes that a rolling update may add, ${AMOUNT}. A share is rounded up, and the default is 25%`,
+    readAmount,
+  ),
+  maxUnavailable: structured(
+    `The nodes that may be unavailable during a rolling update, ${AMOUNT}. A share is rounded down, and the default is 25%`,
+    readAmount,
+  ),
+  minReady: duration('0s', 'The time for which a new node must be ready before it counts as available'),
+  steps: structured(
+    'The shares of the nodes that get the version first, such as `[10%, 50%]`. Each is rounded down to whole nodes',
+    readSteps,
+  ),
+  bake: duration(
+    BAKE,
+    'The time for which each step runs. Without steps, it is the time after the rollout for which the gate watches, and for which blue-green keeps the old nodes',
+  ),
+  gate: structured(
+    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`. If one is false, the release is rolled back',
+    readConditions,
+  ),
+  monitoring: nodes('The monitoring that the gate queries'),
+  interval: orNone(
+    duration(
+      'none',
+      'The time between two checks of the gate, each of which covers that time. With `none`, the gate checks once, over the whole bake time',
+    ),
+    Infinity,
+  ),
+  propagation: delay('uniform(1s, 30s)', 'The time that a configuration takes to reach a node'),
+  progressDeadline: duration(
+    '10min',
+    'A release has stalled if no further node becomes available for this long, or if the gate has no data for this long',
+  ),
+  slo: sloParam('The rest are the error budget of 30 days'),
+};
+
+export type Params = ParamsOf<typeof params>;
+
+const REPLACING = ['rolling', 'recreate', 'blue-green', 'canary'];
+
+export const appliesWhen = { propagation: { strategy: ['config'] }, minReady: { strategy: REPLACING } };
+
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const [group, ...more] = groupsOf('group');
+  const { strategy, version = [], at = [0], steps = [], gate = [] } = p;
+  const isRolling = strategy === 'rolling' || strategy === 'canary';
+  const onlyFor = (applies: boolean, name: 'maxSurge' | 'maxUnavailable' | 'steps', where: string) =>
+    rule(
+      !applies && p[name] !== undefined,
+      name,
+      `no value, because it applies only to ${where}`,
+      'strategy',
+    );
+  const bakes = gate.length + steps.length > 0 || strategy === 'blue-green';
+  return [
+    rule(group === undefined || more.length > 0 || group.isOwn, 'group', 'the name of one other node group'),
+    rule(version.length === 0, 'version', 'the version to release, such as v2'),
+    rule(
+      version.length > 0 && at.length !== version.length,
+      'at',
+      `one time for each version (${version.length} in total)`,
+    ),
+    rule(
+      at.some((time, i) => time <= (at[i - 1] ?? -1)),
+      'at',
+      'times in ascending order',
+    ),
+    rule(
+      p.like === KUBERNETES && strategy !== 'rolling' && strategy !== 'recreate',
+      'strategy',
+      'rolling or recreate, because a Deployment has no other strategies',
+    ),
+    rule(
+      strategy === 'canary' && steps.length === 0,
+      'steps',
+      'the shares of the canary, such as [10%, 50%]',
+    ),
+    onlyFor(isRolling, 'maxSurge', 'rolling and canary'),
+    onlyFor(isRolling, 'maxUnavailable', 'rolling and canary'),
+    onlyFor(strategy === 'canary' || strategy === 'config', 'steps', 'canary and config'),
+    rule(
+      !bakes && p.bake !== 300e9,
+      'bake',
+      'no value, because there are no steps and no gate',
+      'strategy',
+      'steps',
+      'gate',
+    ),
+    rule(gate.length === 0 && p.interval < Infinity, 'interval', 'none, because there is no gate', 'gate'),
+    rule(
+      gate.length === 0 && p.monitoring.length > 0,
+      'monitoring',
+      'no value, because there is no gate',
+      'gate',
+    ),
+    rule(
+      p.interval < Infinity && (p.interval > p.bake || p.interval === 0),
+      'interval',
+      'a duration above 0 and at most bake',
+    ),
+    rule(p.progressDeadline <= p.minReady, 'progressDeadline', 'a duration above minReady'),
+    rule(p.slo === 1, 'slo', 'less than 100%, which leaves no error budget'),
+  ];
+}

@@ -1,0 +1,152 @@
+/** The course of a release: its steps, the checks of its gate, its rollback, and its measures. */
+import { formatRatio } from '../../../src/analysis/toolkit.js';
+import { type Instant, type Process, SECOND } from '../../../src/model/index.js';
+import { type ReleaseEvent, releaseEvents } from '../channels.js';
+import { decide, queriesOf } from './gate.js';
+import { KUBERNETES } from './params.js';
+import type { Ctx, Release, State } from './state.js';
+import { liveIn, pursue } from './strategies.js';
+
+/** A gate without data tries again after this time. */
+const RETRY = 15 * SECOND;
+const BUDGET_PERIOD = 30 * 24 * 3600 * SECOND;
+
+const report = ({ group, durable }: State, ctx: Ctx, what: ReleaseEvent['what'], detail = ''): void =>
+  ctx.emit(releaseEvents, { of: group, version: durable.release!.version, what, detail });
+
+export function begin(state: State, version: string, ctx: Ctx): void {
+  const { durable, group } = state;
+  const control = ctx.controlPlane();
+  const now = control.now();
+  if (durable.sets.length === 0)
+    durable.sets = [{ version: durable.stable, size: control.deployment(group)!.desired }];
+  if (ctx.params.strategy === 'blue-green' && durable.sets.length === 1)
+    control.deployment(group)!.route(durable.stable);
+  durable.release = {
+    ...{ version, previous: durable.stable, beganAt: now, failedBefore: control.outcomes().failed },
+    // A release of the stable version undoes the release before it, and needs no steps.
+    step: version === durable.stable ? Infinity : 0,
+    ...{ checkAt: now + ctx.params.interval, available: 0, progressAt: now },
+  };
+  report(state, ctx, 'begins');
+}
+
+const shareOf = ({ step, abortedAt }: Release, { params }: Ctx) =>
+  abortedAt === undefined ? (params.steps?.[step] ?? 1) : 1;
+
+/** The step to all nodes bakes only if it is the only step, and if something can end the release in that time. */
+const bakes = (release: Release, ctx: Ctx): boolean =>
+  release.abortedAt === undefined &&
+  (shareOf(release, ctx) < 1 ||
+    (release.step === 0 && (ctx.params.gate !== undefined || ctx.params.strategy === 'blue-green')));
+
+/** Moves the release on as far as it can go now. Returns when it has to be looked at next. */
+export function advance(state: State, release: Release, ctx: Ctx): Instant {
+  const { bake, interval, gate = [], progressDeadline, like } = ctx.params;
+  const now = ctx.controlPlane().now();
+  const version = release.abortedAt === undefined ? release.version : release.previous;
+  const share = shareOf(release, ctx);
+  const { available, isReached } = pursue(state, { version, baseline: release.previous, share }, ctx);
+  if (available > release.available) Object.assign(release, { available, progressAt: now });
+  if (release.abortedAt !== undefined) {
+    if (release.withdrawnAt === undefined && !isServing(state, release.version, ctx))
+      release.withdrawnAt = now;
+    if (isReached && release.withdrawnAt !== undefined) finish(state, version, 'is rolled back', ctx);
+    return Infinity;
+  }
+  if (isReached && !bakes(release, ctx)) {
+    finish(state, version, 'is complete', ctx);
+    return Infinity;
+  }
+  if (isReached && release.bakeBeganAt === undefined) {
+    Object.assign(release, { bakeBeganAt: now, checkAt: now + Math.min(interval, bake) });
+    report(state, ctx, 'bakes', formatRatio(share));
+  }
+  const bakeEndsAt = (release.bakeBeganAt ?? Infinity) + bake;
+  if (gate.length === 0 && now >= bakeEndsAt && isReached) return nextStep(state, release, ctx);
+  const waitsSince = release.bakeBeganAt === undefined ? release.progressAt : bakeEndsAt;
+  if (now >= waitsSince + progressDeadline && release.hasStalled !== true) {
+    release.hasStalled = true;
+    report(state, ctx, 'stalls');
+    if (like !== KUBERNETES) return abort(state, release, ctx);
+  }
+  if (gate.length > 0 && now >= release.checkAt && !state.isChecking) {
+    state.isChecking = true;
+    ctx.after(0, { kind: 'check' });
+  }
+  return Math.min(...[release.checkAt, bakeEndsAt].filter((time) => time > now));
+}
+
+function isServing({ group }: State, version: string, ctx: Ctx): boolean {
+  const control = ctx.controlPlane();
+  return control.nodesOf(group).some((node) => control.isListed(node) && control.versionOf(node) === version);
+}
+
+function nextStep(state: State, release: Release, ctx: Ctx): Instant {
+  const now = ctx.controlPlane().now();
+  Object.assign(release, { bakeBeganAt: undefined, checkAt: now + ctx.params.interval, progressAt: now });
+  release.step++;
+  return advance(state, release, ctx);
+}
+
+function abort(state: State, release: Release, ctx: Ctx): Instant {
+  release.abortedAt = ctx.controlPlane().now();
+  return advance(state, release, ctx);
+}
+
+function finish(state: State, version: string, what: ReleaseEvent['what'], ctx: Ctx): void {
+  const { durable, group } = state;
+  const control = ctx.controlPlane();
+  const deployment = control.deployment(group)!;
+  if (ctx.params.strategy !== 'config') deployment.setReplicaSets(new Map([[version, deployment.desired]]));
+  deployment.version = version;
+  deployment.setReplicaSets(undefined);
+  deployment.route(undefined);
+  Object.assign(durable, { stable: version, sets: [], limits: undefined });
+  durable.release!.endedAt = control.now();
+  report(state, ctx, what);
+}
+
+/** Queries the monitoring, and then rolls back, goes on to the next step, or schedules the next check. */
+export function* check(state: State, release: Release, ctx: Ctx): Process {
+  const { gate = [], interval, bake, monitoring } = ctx.params;
+  const { version, previous: baseline, step, bakeBeganAt } = release;
+  const now = ctx.controlPlane().now();
+  const bakeEndsAt = (bakeBeganAt ?? Infinity) + bake;
+  const window = interval < Infinity ? interval : now - bakeBeganAt!;
+  const scope = { group: state.group, version, baseline, window, hasBaseline: shareOf(release, ctx) < 1 };
+  const calls = queriesOf(gate, scope, monitoring);
+  const { verdict, detail } = decide(gate, scope, calls.length === 0 ? [] : yield* ctx.callAll(calls));
+  const isObsolete = (release.abortedAt ?? release.endedAt) !== undefined || release.step !== step;
+  if (isObsolete || state.durable.release !== release) return;
+  const isLast = now >= bakeEndsAt;
+  release.checkAt = isLast ? now + RETRY : Math.min(now + interval, bakeEndsAt);
+  if (verdict === 'fails') {
+    report(state, ctx, verdict, detail);
+    abort(state, release, ctx);
+  } else if (verdict === 'passes' && isLast && isHealthy(state, version, ctx)) {
+    report(state, ctx, verdict, detail);
+    nextStep(state, release, ctx);
+  }
+}
+
+const isHealthy = ({ group }: State, version: string, ctx: Ctx): boolean =>
+  liveIn(ctx.controlPlane().deployment(group)!).every(
+    (each) => each.version !== version || each.phase === 'ready',
+  );
+
+/** Records the measures of a release, when the next one begins or the run ends. What has not happened takes forever. */
+export function measure(release: Release, ctx: Ctx): void {
+  const { beganAt, abortedAt, withdrawnAt = Infinity, endedAt = Infinity } = release;
+  const control = ctx.controlPlane();
+  const { ended, failed } = control.outcomes();
+  const budget = ((1 - ctx.params.slo) * ended * BUDGET_PERIOD) / control.now();
+  ctx.measure('rolled-back', abortedAt !== undefined);
+  ctx.measure('stalled', release.hasStalled === true);
+  if (ended > 0) ctx.measure('failed-requests', failed - release.failedBefore);
+  if (ended > 0) ctx.measure('budget-spent', (failed - release.failedBefore) / budget);
+  if (abortedAt !== undefined || ctx.params.gate !== undefined)
+    ctx.measure('time-to-detect', (abortedAt ?? Infinity) - beganAt);
+  if (abortedAt !== undefined) ctx.measure('time-to-roll-back', withdrawnAt - abortedAt);
+  ctx.measure('duration', abortedAt === undefined ? endedAt - beganAt : Infinity);
+}

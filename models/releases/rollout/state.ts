@@ -1,0 +1,90 @@
+/** The state of a rollout controller. It is durable, as the status of a Deployment is. */
+import {
+  type Context,
+  count,
+  type DesiredChanged,
+  duration,
+  type InstanceChanged,
+  type Instant,
+  type NodeId,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
+import type { params } from './params.js';
+import type { Limits, ReplicaSet } from './replica-sets.js';
+
+export interface Release {
+  readonly version: string;
+  /** The last version whose release was completed. */
+  readonly previous: string;
+  readonly beganAt: Instant;
+  /** The operations of clients that had failed when it began. */
+  readonly failedBefore: number;
+  /** The index in `steps`. After the last of them, the version goes to all nodes. */
+  step: number;
+  bakeBeganAt?: Instant | undefined;
+  /** When the gate is next checked. */
+  checkAt: Instant;
+  /** The most nodes that have been available, and when progress was last made. */
+  available: number;
+  progressAt: Instant;
+  hasStalled?: true;
+  /** When the rollback began, and when the version had stopped serving requests. */
+  abortedAt?: Instant;
+  withdrawnAt?: Instant;
+  /** When the release or its rollback was finished. */
+  endedAt?: Instant;
+}
+
+export interface Durable {
+  stable: string;
+  /** The number of releases that have begun, and the last of them. */
+  begun: number;
+  release?: Release;
+  sets: ReplicaSet[];
+  /** The limits for which the sets were sized. */
+  limits?: Limits;
+}
+
+export interface State {
+  readonly durable: Durable;
+  readonly group: string;
+  /** The configurations that are on their way to nodes. */
+  readonly sent: Map<NodeId, Delivery>;
+  isChecking: boolean;
+  /** The counts that were last reported, as JSON. */
+  reported: string;
+}
+
+export type Delivery = {
+  readonly kind: 'deliver';
+  readonly node: NodeId;
+  readonly createdAt: Instant;
+  readonly version: string;
+};
+
+export const measures = {
+  'rolled-back': share('releases rolled back'),
+  stalled: share('releases that stalled'),
+  'failed-requests': count('failed requests per release'),
+  'budget-spent': share('error budget spent per release'),
+  'time-to-detect': duration('time to detect'),
+  'time-to-roll-back': duration('time to roll back'),
+  duration: duration('duration of the rollout'),
+};
+
+export interface Rollout {
+  params: typeof params;
+  state: State;
+  messages:
+    | Request
+    | InstanceChanged
+    | DesiredChanged
+    | Delivery
+    | { readonly kind: 'wake' }
+    | { readonly kind: 'check' }
+    | { readonly kind: 'end' };
+  measures: keyof typeof measures;
+}
+
+export type Ctx = Context<Rollout>;
