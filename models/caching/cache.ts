@@ -64,6 +64,7 @@ export const cache: Model<Server> = {
     'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
     'that differ by key; bounded loads (the partitioner "bounded" behaves like "ring" in this model)',
   params,
+  follows: ['upstream'],
   callees: ['named', 'peers'],
   appliesWhen: { ...appliesWhen, warmFor: { hitRatio: 'none' } },
   checkParams: (p, groupsOf) => [

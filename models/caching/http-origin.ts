@@ -5,7 +5,7 @@
  * request in ms, so that the history shows which fetch produced each response.
  */
 
-import { count, defineModel, list, MILLISECOND } from '../../src/model/index.js';
+import { count, defineModel, list, MILLISECOND, scalable } from '../../src/model/index.js';
 import { serverParams, shared } from '../kit/params.js';
 import { headersOf, injectedResponse } from './api.js';
 import { relayedOf, responseOf, withStatus } from './http-proxy/response.js';
@@ -35,6 +35,8 @@ export const httpOrigin = defineModel({
     },
   ],
   resources: ({ threads, queueLimit }) => ({ workers: { servers: threads, queueLimit } }),
+  follows: ['upstream'],
+  traits: [scalable(true)],
   callees: ['named'],
   init: () => null,
   on: {

@@ -25,6 +25,7 @@ export const httpProxy: Model<HttpProxy> = {
     'the proxy, health checks, disk caches that survive a restart; in Traffic Server, races between threads and the caching of a 301 or 410 without cache headers; ' +
     'in Squid and Varnish, repeating a fetch when a reused connection breaks',
   params,
+  follows: ['upstream'],
   callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
   traits: plainRatioTraits,

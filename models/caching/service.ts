@@ -1,5 +1,5 @@
 /** A service with an in-process cache. All calls to `upstream` go through the cache. See docs/how-to/caches.md. */
-import type { Model } from '../../src/model/index.js';
+import { type Model, scalable } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 import { common, handlers, requestThrough, serveInvalidate } from './cache/node.js';
@@ -21,8 +21,15 @@ export const cachingService: Model<CachingService> = {
   leavesOut: 'the time that a cache lookup takes; garbage collection; value sizes that differ by key',
   params,
   callees: ['named', 'peers'],
+  follows: ['upstream'],
+  traits: [...common.traits!, scalable(true)],
   appliesWhen,
-  checkParams: (p, groupsOf) => [
+  checkParams: (p, groupsOf, changesSize) => [
+    rule(
+      changesSize && p.writePolicy === 'behind',
+      'writePolicy',
+      'around or through, because a node that is removed would lose the writes that it has not flushed',
+    ),
     ...checkService(p),
     ...checkPatterns(p, groupsOf),
     rule(

@@ -38,6 +38,7 @@ export const database: Model<Database> = {
   countMax: 100,
   params,
   primary: 'default',
+  follows: ['upstream'],
   callees: ['named'],
   appliesWhen: {
     ...CAPACITY_APPLIES,

@@ -4,7 +4,7 @@
  * The handler is a generator. If the profile call fails, the request fails. If only the recommendations call fails, the
  * response is degraded.
  */
-import { defineModel, delay, nodes } from '../../src/model/index.js';
+import { defineModel, delay, nodes, scalable } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
 export const frontend = defineModel({
@@ -19,6 +19,8 @@ export const frontend = defineModel({
     timeout: shared.timeout('50ms'),
     render: delay('exponential(1ms)', 'Time to assemble the response'),
   },
+  follows: ['profiles', 'recommendations'],
+  traits: [scalable(true)],
   init: () => ({}),
   on: {
     *request(_state, request, ctx) {

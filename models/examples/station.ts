@@ -3,7 +3,7 @@
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */
-import type { Model, Request } from '../../src/model/index.js';
+import { type Model, type Request, scalable } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
 const params = {
@@ -30,6 +30,7 @@ export const station: Model<Station> = {
   source: 'Kleinrock, Queueing Systems, volume 1, chapter 3 (1975)',
   leavesOut: 'Priorities, queue timeouts, and failures of individual servers.',
   params,
+  traits: [scalable(true)],
   resources: ({ servers, queueLimit }) => ({ servers: { servers, queueLimit } }),
   queue: {
     kind: 'station',

@@ -96,8 +96,8 @@ export const withCapacityParams = <T extends ModelTypes>(store: Store<T>): Model
     // The store's own parameters come first, and its defaults take precedence.
     params: { ...store.params, ...capacityParams, ...store.params },
     appliesWhen: { ...CAPACITY_APPLIES, ...store.appliesWhen },
-    checkParams: (params, groupsOf) => [
-      ...(store.checkParams?.(params, groupsOf) ?? []),
+    checkParams: (params, ...rest) => [
+      ...(store.checkParams?.(params, ...rest) ?? []),
       !('cores' in store.params) && coresProblem(params as unknown as Params),
     ],
     resources: (params) => ({

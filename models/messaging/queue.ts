@@ -22,7 +22,7 @@ import {
 } from './queue/channels.js';
 import { journalSynced } from './queue/journal.js';
 import { forgetEffects } from './queue/ledger.js';
-import { measures, monitor } from './queue/measures.js';
+import { gauges, measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { appliesWhen, checkParams, params } from './queue/params.js';
@@ -30,7 +30,7 @@ import { checkPeers, onStatus, peerCrashed } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
 import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
-import { announce } from './queue/role.js';
+import { announce, reviewChannels } from './queue/role.js';
 import { subscriptionsOf } from './queue/subscriptions.js';
 import { assumes, sometimes } from './queue/testing.js';
 import type { Broker, State } from './queue/types.js';
@@ -47,11 +47,13 @@ export const queue: Model<Broker> = {
     'consumer priorities, replay of acknowledged messages, clean shutdowns; the guide lists the differences from each real broker',
   countMax: 1000,
   params,
+  follows: ['consumers', 'subscribers'],
   callees: [],
   like: PROGRAMS,
   appliesWhen,
   checkParams,
   measures,
+  gauges,
   monitor,
   sometimes,
   assumes,
@@ -87,5 +89,6 @@ export const queue: Model<Broker> = {
     resend: (state, _timer, ctx) => onResend(state, ctx),
     'watch-peers': (state, _timer, ctx) => checkPeers(state, ctx),
     'watch-consumers': (state, _timer, ctx) => checkConsumers(state, ctx),
+    endpoints: reviewChannels,
   },
 };

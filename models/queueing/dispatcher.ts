@@ -4,7 +4,7 @@
  * Responses pass through the dispatcher, so it knows how many requests are outstanding at each server. All balancing is
  * done by `ctx.forward`, which any model can use.
  */
-import { choice, defineModel, type Policy } from '../../src/model/index.js';
+import { choice, defineModel, type Policy, scalable } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
 const params = {
@@ -41,6 +41,8 @@ export const dispatcher = defineModel({
     'Server weights, load from other dispatchers, and health checks. The dispatcher itself takes no time.' +
     ' A cancellation is lost if it overtakes its request; `order: fifo` on the links prevents that.',
   params,
+  follows: ['upstream'],
+  traits: [scalable(true)],
   callees: ['named'],
   appliesWhen: { choices: { balance: ['power-of-d', 'redundant'] }, cancel: { balance: ['redundant'] } },
   checkParams: ({ upstream, balance, choices }) => [

@@ -14,6 +14,7 @@ import {
   type NodeId,
   orNone,
   type Policy,
+  scalable,
   shuffleFront,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
@@ -74,6 +75,7 @@ export const forkJoin = defineModel({
     'time to combine them. A cancellation is lost if it overtakes its request; `order: fifo` on the links' +
     ' prevents that.',
   params,
+  traits: [scalable(true)],
   callees: ['named'],
   checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }) => [
     rule(

@@ -7,7 +7,7 @@
  * Use `queueing/source` for requests that need no response. To model a finite population, use a client group with
  * `arrivals: closed(think=…)`. To model a closed queueing network, also set the parameter `next`.
  */
-import type { Model, NodeId, Route } from '../../src/model/index.js';
+import { type Model, type NodeId, type Route, scalable } from '../../src/model/index.js';
 import { checkOverload, overloadOf } from '../kit/overload.js';
 import { arrive, featuresOf, serve } from './station/admission.js';
 import { params } from './station/params.js';
@@ -27,6 +27,7 @@ export const station: Model<Station> = {
     'balk or time out do not return. A request that has moved on to the next station cannot be cancelled.' +
     ' For a finite population, use clients with `arrivals: closed(think=…)`.',
   params,
+  traits: [scalable(true)],
   callees: [],
   appliesWhen: {
     balkLength: { balking: ['at-length'] },

@@ -37,6 +37,7 @@ export const autoscaler: Model<Autoscaler> = {
   countMax: 1,
   params,
   checkParams,
+  follows: ['group'],
   callees: [],
   traits: [
     resizes((given, groupOf) => {

@@ -14,6 +14,7 @@ import {
   type Process,
   type Request,
   SECOND,
+  scalable,
   share,
 } from '../../src/model/index.js';
 import { createLimiter, type Decision, type Key, type Limiter } from '../kit/limiters.js';
@@ -49,6 +50,8 @@ export const gateway: Model<Gateway> = {
     'the CPU time of the gateway, eviction of keys, requests of different cost, background exchange of counters between nodes; ' +
     'X-Forwarded-For (behind a proxy, the proxy counts as the client and the tenant)',
   params,
+  follows: ['upstream'],
+  traits: [scalable(true)],
   callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen: { storeTimeout: { limiterStore: 'named' } },

@@ -4,10 +4,11 @@
  * A forwarded request keeps its id, session tokens and deadline, so a store behind the balancer keeps its guarantees.
  * The balancer's nodes share no state, like nginx workers without a `zone`. See docs/how-to/load-balancers.md.
  */
-import { type Model, OWN_QUEUE, type Process, type Request } from '../../src/model/index.js';
+import { type Model, OWN_QUEUE, type Process, type Request, scalable } from '../../src/model/index.js';
 import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
-import { checkForever, startChecks } from './load-balancer/checks.js';
+import { checkWhileListed, startChecks } from './load-balancer/checks.js';
+import { follow } from './load-balancer/endpoints.js';
 import { measures } from './load-balancer/imbalance.js';
 import {
   appliesWhen,
@@ -38,6 +39,8 @@ export const loadBalancer: Model<LoadBalancer> = {
     'nginx and HAProxy (keys spread and move in the same way, but a given key may map to a different server); cookies that survive ' +
     'a restart of the balancer or are shared between its nodes; servers that close idle connections',
   params,
+  follows: ['upstream', 'local', 'backup'],
+  traits: [scalable(true)],
   callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen,
@@ -68,10 +71,11 @@ export const loadBalancer: Model<LoadBalancer> = {
       return proxy(state, job, ctx);
     },
     'queue-timeout': (state, { place }, ctx) => expire(state, place, ctx),
-    check: (state, { server }, ctx) => checkForever(state, state.servers.get(server)!, ctx),
-    'ejection-over': (state, { server }, ctx) => endEjection(state, state.servers.get(server)!, ctx),
-    'slow-start': (state, { server }, ctx) => rampUp(state, state.servers.get(server)!, ctx),
+    check: (state, { server }, ctx) => checkWhileListed(state, state.known.get(server)!, ctx),
+    'ejection-over': (state, { server }, ctx) => endEjection(state, state.known.get(server)!, ctx),
+    'slow-start': (state, { server }, ctx) => rampUp(state, state.known.get(server)!, ctx),
     idle: (state, { client }, ctx) => closeIfIdle(state, client, ctx),
+    endpoints: (state, _message, ctx) => follow(state, ctx),
   },
 };
 

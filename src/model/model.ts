@@ -146,6 +146,8 @@ export interface NamedGroup {
   /** The number of nodes, or `undefined` if the count in the scenario file is invalid. */
   readonly count: number | undefined;
   readonly isOwn: boolean;
+  /** Whether it changes size during a run. `count` is then the number of nodes that it may have. */
+  readonly changesSize?: true | undefined;
   /** Whether its model has the trait `enqueues`. */
   readonly isQueue: boolean;
   /** The operations that its model declares or that the scenario defines steps for. `undefined` if it accepts any. */
@@ -235,17 +237,23 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /**
    * Checks constraints between parameters. Returns one entry per constraint: a problem, or `false` if it is met. A
    * problem may list `causes`, the parameters that leave `param` without effect. If an experiment varies one of those
-   * parameters, `param` is reset to its default and no error is reported.
+   * parameters, `param` is reset to its default and no error is reported. `changesSize` refers to the model's own group.
    */
   readonly checkParams?: (
     params: ParamsOf<P>,
     groupsOf: (param: string) => readonly NamedGroup[],
+    changesSize: boolean,
   ) => readonly (false | ParamProblem<keyof P & string>)[];
   /**
    * The groups that the model calls. `named` stands for the groups named in its parameters and steps, and `peers` for its
    * own group. A policy under `calls` for any other group is an error. If omitted, the model may call any group.
    */
   readonly callees?: readonly ('named' | 'peers')[];
+  /**
+   * The parameters that may name a group that changes size. Such a parameter also lists nodes that do not exist at
+   * present. The model must pass the whole list to its calls, or consult `ControlPlane.isListed`.
+   */
+  readonly follows?: readonly (keyof NoInfer<P> & string)[];
   /** The metrics that `ctx.measure` or the monitor records. Tables show them in this order. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
   /** Values that `ControlPlane.gauge` reads from a node's state, such as the age of the oldest message in ns. */

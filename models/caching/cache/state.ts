@@ -96,11 +96,20 @@ const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): St
   );
 
 /** The placement without a partitioner, in which any node can cache any key. */
-const unsharded = ({ members, self }: Ctx): Placement => ({
-  holders: () => members,
-  replicas: () => [self],
+const unsharded = (ctx: Ctx): Placement => ({
+  holders: () => runningMembers(ctx),
+  replicas: () => [ctx.self],
   warmFor: 0,
 });
+
+/** In a group that changes size, the nodes that have started. Those that callers do not know yet may hold entries too. */
+function runningMembers(ctx: Ctx): readonly NodeId[] {
+  const instances = ctx.controlPlane().deployment(ctx.groupName(ctx.self))?.instances();
+  return (
+    instances?.flatMap(({ node, phase }) => (phase === 'pending' || phase === 'starting' ? [] : node)) ??
+    ctx.members
+  );
+}
 
 /** The name of a key's entry. Unversioned keys use version 0. */
 export const nameOf = (key: Json = null, version = 0): Json =>

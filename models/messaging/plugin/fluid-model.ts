@@ -66,6 +66,7 @@ export function fluidOf(
       fateOf(each) !== 'dead',
   );
   if (!isPlain(broker) || !isConserved || !faults.every(stopsConsumers)) return undefined;
+  if (consumers.some(({ lifecycle }) => lifecycle !== undefined)) return undefined;
   if (network.loss > 0 || network.links.length > 0 || network.bandwidth !== Infinity) return undefined;
   const changes = [
     ...clients.flatMap(({ from, until }) => [from, until]),

@@ -1,5 +1,6 @@
 /** Connections to consumers: the assignment of consumers to broker nodes, heartbeats, renewals and responses. */
 import type { NodeId } from '../../../src/model/index.js';
+import { phaseOf } from '../../kit/changing.js';
 import { onDeadLetterReply } from './dead-letters.js';
 import { BEATS, isAlive } from './link.js';
 import type { Channel, Command } from './machine/commands.js';
@@ -29,7 +30,9 @@ export function updateChannels(state: State, ctx: Ctx): void {
   const outdated = [...changed].filter(
     (node) => !isSameChannel(queue.consumers.get(node)?.channel, channelOf(state, node, ctx)),
   );
+  const current = [...changed].filter((node) => queue.consumers.has(node) && !outdated.includes(node));
   changed.clear();
+  for (const node of current) updateCredit(state, node, ctx);
   const consumers = outdated.filter((node) => queue.consumers.has(node));
   if (consumers.length > 0) propose(state, { kind: 'leave', consumers }, ctx);
   // A consumer that leaves here rejoins in a later call, after the `leave` command has been applied.
@@ -40,13 +43,24 @@ export function updateChannels(state: State, ctx: Ctx): void {
   }
 }
 
+/** A consumer that is no longer listed gets no new messages, but keeps its channel to finish those that it has. */
+function updateCredit(state: State, consumer: NodeId, ctx: Ctx): void {
+  const hasCredit = state.queue.consumers.get(consumer)?.credit !== 0;
+  const isListed = ctx.controlPlane().isListed(consumer);
+  if (hasCredit && !isListed) propose(state, { kind: 'credit', consumer, credit: 0 }, ctx);
+  else if (!hasCredit && isListed && !ctx.params.pull && phaseOf(consumer, ctx) === 'ready')
+    propose(state, { kind: 'credit', consumer, credit: Infinity }, ctx);
+}
+
 /**
  * Returns the channel that a consumer should use. With `connectTo: any`, the n-th consumer connects to the n-th
  * broker node. If that node is considered dead, the consumer connects to the leader.
  */
-function channelOf(state: State, node: NodeId, { params, members, self }: Ctx): Channel | undefined {
+function channelOf(state: State, node: NodeId, ctx: Ctx): Channel | undefined {
+  const { params, members, self } = ctx;
   const link = state.consumers.get(node)!;
-  if (!isAlive(link)) return undefined;
+  if (!isAlive(link) || !(state.queue.consumers.has(node) || ctx.controlPlane().isListed(node)))
+    return undefined;
   const { incarnation } = link;
   const home = members[state.queue.setup.seats.get(node)!.number % members.length]!;
   const peer = params.connectTo === 'any' ? state.peers.get(home) : undefined;
@@ -92,6 +106,9 @@ export function onReply(state: State, reply: Of<'reply'>, ctx: Ctx): void {
     return;
   }
   state.outstanding.delete(receipt.tag);
+  // A consumer that has begun to shut down would refuse every redelivery until the broker learns of its removal.
+  if (reply.code === 'refused' && phaseOf(receipt.consumer, ctx) === 'terminating')
+    submit(state, { kind: 'credit', consumer: receipt.consumer, credit: 0 }, ctx);
   const verdict = status === 'ok' ? 'ack' : status === 'no' ? 'reject' : ctx.params.onFailure;
   const command: Command = { kind: 'settle', receipt, verdict };
   if (state.log !== undefined) state.unsettled.set(receipt.tag, command);

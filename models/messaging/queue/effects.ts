@@ -17,6 +17,7 @@ export const FULL = 'the queue is full';
 export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): readonly Effect[] {
   const effects = apply(state.queue, command, at);
   if (command.kind === 'tick') state.tickAt = Infinity;
+  if (command.kind === 'credit') state.changed.add(command.consumer);
   if (command.kind === 'settle' && state.unsettled.size > 0) state.unsettled.delete(command.receipt.tag);
   for (const effect of effects) {
     state.applied.push(effect);

@@ -4,6 +4,7 @@ import {
   duration,
   elapsed,
   type Instant,
+  type Model,
   type Monitor,
   type MonitoredGroup,
   type NodeId,
@@ -11,7 +12,7 @@ import {
 } from '../../../src/model/index.js';
 import { balancesOf, Ledger, messagesIn } from './ledger.js';
 import type { StoredMessage } from './machine/commands.js';
-import { lengthOf, type Queue } from './machine/state.js';
+import { lengthOf, type Queue, type Subscription } from './machine/state.js';
 import type { Broker, State } from './types.js';
 
 export const measures = {
@@ -20,6 +21,22 @@ export const measures = {
   length: count('length of the longest subscription after a publish'),
   redelivered: share('deliveries flagged as redelivered'),
 };
+
+/** The values on which an autoscaler can scale. With several subscriptions, the largest value counts. */
+export const gauges: NonNullable<Model<Broker>['gauges']> = {
+  lag: {
+    kind: 'duration',
+    read: (state, ctx) =>
+      largestOf(state, ({ items }) => {
+        const [oldest] = items.values();
+        return oldest === undefined ? 0 : Math.max(0, ctx.wallClock() - oldest.message.publishedAt);
+      }),
+  },
+  backlog: { kind: 'count', read: (state) => largestOf(state, ({ items }) => items.size) },
+};
+
+const largestOf = ({ role, queue }: State, of: (subscription: Subscription) => number) =>
+  role === 'leader' ? Math.max(...queue.subscriptions.map(of)) : undefined;
 
 type Recorder = Pick<MonitoredGroup<Broker>, 'measure'>;
 

@@ -16,21 +16,28 @@ interface Slots {
    * The number of slots of the first subscription that has a limit. The usage of other subscriptions is scaled to it.
    */
   readonly capacity: number;
+  /** Whether consumers come and go. The capacity is then that of one consumer, and the usage is their mean. */
+  readonly changesSize: boolean;
 }
 
 /** Creates the meters. A queue without consumers only stores messages, so it gets no meters. */
 export function openMeters(
   { params, seats, subscriptions }: Setup,
   meterOf: (spec: MeterSpec) => Meter,
+  changesSize: boolean,
 ): QueueMeters | undefined {
   if (seats.size === 0) return undefined;
   const queue = meterOf({ name: 'queue' });
   const bySubscription = Array.from({ length: subscriptions }, () => 0);
-  for (const { subscription, prefetch } of seats.values()) bySubscription[subscription]! += prefetch;
+  for (const { subscription, prefetch } of seats.values())
+    bySubscription[subscription] = prefetch + (changesSize ? 0 : bySubscription[subscription]!);
   for (const [i, slots] of bySubscription.entries()) bySubscription[i] = Math.min(slots, params.maxUnacked);
   const capacity = bySubscription.find((slots) => slots < Infinity);
   if (params.ack === 'auto' || capacity === undefined) return { queue, slots: undefined };
-  return { queue, slots: { meter: meterOf({ name: 'prefetch slots', capacity }), bySubscription, capacity } };
+  return {
+    queue,
+    slots: { meter: meterOf({ name: 'prefetch slots', capacity }), bySubscription, capacity, changesSize },
+  };
 }
 
 /** Counts the effects of one command. Each subscription has its own copy of a message. */
@@ -57,8 +64,15 @@ export function reportLengths({ queue, slots }: QueueMeters, state: Queue | unde
     waiting += ready.length + blocked;
     if (slots === undefined) continue;
     let taken = 0;
-    for (const { outstanding } of consumers) taken += outstanding.size;
-    fullest = Math.max(fullest, taken / slots.bySubscription[index]!);
+    let present = 0;
+    for (const { outstanding, prefetch } of consumers) {
+      taken += outstanding.size;
+      present += prefetch;
+    }
+    const limit = slots.changesSize
+      ? Math.min(present, state!.setup.params.maxUnacked)
+      : slots.bySubscription[index]!;
+    if (taken > 0) fullest = Math.max(fullest, taken / limit);
   }
   queue.queued(waiting);
   slots?.meter.inUse(fullest * slots.capacity);

@@ -1,6 +1,7 @@
 /** Starts a broker node, and performs the work that is due after each event. */
 
 import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
+import { changesSize } from '../../kit/changing.js';
 import { noWrites } from '../../kit/group-commit.js';
 import { checkConsumers, updateChannels } from './channels.js';
 import { resendDeadLetters } from './dead-letters.js';
@@ -25,7 +26,7 @@ export function start(ctx: Ctx): State {
     new Map(nodes.map((node) => [node, { incarnation, silent: 0, status: undefined }]));
   const state: State = {
     queue: emptyQueue(setup),
-    meters: openMeters(setup, (spec) => ctx.meter(spec)),
+    meters: openMeters(setup, (spec) => ctx.meter(spec), changesSize(setup.seats.keys(), ctx)),
     epoch: 0,
     role: 'follower',
     term: 0,

@@ -10,6 +10,7 @@ import {
   duration,
   durations,
   flag,
+  type NamedGroup,
   nodes,
   operationNames,
   orNone,
@@ -232,10 +233,7 @@ export type Params = ParamsOf<typeof params>;
 const NEEDS_ACK = 'the default value, because this parameter has an effect only with ack: manual';
 
 /** Checks combinations of parameters. At this stage, a list of nodes holds one entry per group, not one per node. */
-export function checkParams(
-  p: Params,
-  groupsOf: (param: string) => readonly { name: string; isOwn: boolean }[],
-) {
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const groups = p.consumers.length + p.subscribers.length;
   const times = [
     'visibilityTimeout',
@@ -265,6 +263,11 @@ export function checkParams(
       'copyPer',
       'the value group, because the queue has no subscribers',
       'subscribers',
+    ),
+    rule(
+      p.copyPer === 'node' && groupsOf('subscribers').some(({ changesSize }) => changesSize),
+      'copyPer',
+      'the value group, because a group of subscribers changes size, and subscriptions cannot come and go',
     ),
     rule(
       p.renewEvery < Infinity && p.renewEvery >= p.visibilityTimeout,

@@ -3,6 +3,7 @@
 import type {
   ConnectionEvent,
   Context,
+  EndpointsChanged,
   Fifo,
   Instant,
   NodeId,
@@ -133,6 +134,7 @@ export type QueueMessage =
   | Publish
   | Reply
   | ConnectionEvent
+  | EndpointsChanged
   | LogMessage
   | Status
   /** A command that a follower forwards to the leader. */

@@ -86,8 +86,17 @@ export type Params = ParamsOf<typeof params>;
 export const holds = ({ algorithm }: Params): boolean =>
   algorithm === 'leaky-bucket' || algorithm === 'limit-req';
 
-export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+export function checkParams(
+  p: Params,
+  groupsOf: (param: string) => readonly NamedGroup[],
+  changesSize: boolean,
+) {
   return [
+    rule(
+      changesSize && p.divide,
+      'divide',
+      'false, because the number of gateways changes during the run (set limiterStore to share one limit)',
+    ),
     rule(p.upstream.length === 0, 'upstream', 'at least one node group'),
     ...(['period', 'storeTimeout', 'timeout'] as const).map((time) =>
       rule(p[time] === 0, time, 'a time above 0'),

@@ -49,8 +49,8 @@ function setWeights(state: State, weights: Json, ctx: Ctx): void {
   }
 }
 
-function serverNamed({ servers }: State, name: string): Server {
-  const server = [...servers.values()].find((each) => each.name === name);
+function serverNamed({ known }: State, name: string): Server {
+  const server = [...known.values()].find((each) => each.name === name);
   if (server === undefined) throw new Error(`${name} is not a server of this balancer`);
   return server;
 }

@@ -4,7 +4,7 @@
  * With `check: request`, a health check is an ordinary request. It waits in the server's queue, and the server runs all
  * steps of the operation, including calls to other services.
  */
-import { CONNECT, type Process } from '../../../src/model/index.js';
+import { CONNECT, type Duration, type Process } from '../../../src/model/index.js';
 import { HAPROXY } from './params.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
@@ -15,8 +15,14 @@ export function startChecks({ servers }: State, ctx: Ctx): void {
   if (check === 'none') return;
   for (const [i, server] of [...servers.values()].entries()) {
     presumeHealthy(server, ctx);
-    ctx.after(Math.floor((i * checkInterval) / servers.size), { kind: 'check', server: server.id });
+    startChecking(server, Math.floor((i * checkInterval) / servers.size), ctx);
   }
+}
+
+export function startChecking(server: Server, delay: Duration, ctx: Ctx): void {
+  if (ctx.params.check === 'none' || server.isChecked) return;
+  server.isChecked = true;
+  ctx.after(delay, { kind: 'check', server: server.id });
 }
 
 /**
@@ -28,10 +34,10 @@ export function presumeHealthy(server: Server, { params }: Ctx): void {
   server.streak = params.like === HAPROXY ? params.fall - 1 : 0;
 }
 
-export function* checkForever(state: State, server: Server, ctx: Ctx): Process {
+export function* checkWhileListed(state: State, server: Server, ctx: Ctx): Process {
   const { check, checkOperation, checkInterval, rise, fall } = ctx.params;
   const request = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? 'health', key: 'health' };
-  for (; ; yield* ctx.sleep(checkInterval)) {
+  for (; server.listed; yield* ctx.sleep(checkInterval)) {
     if (server.admin === 'disabled') continue;
     const result = yield* ctx.call(server.id, request, state.policies.check);
     server.streak = result.ok === server.passing ? 0 : server.streak + 1;
@@ -41,4 +47,5 @@ export function* checkForever(state: State, server: Server, ctx: Ctx): Process {
     if (!result.ok) state.checkError = String(result.error);
     update(state, server, ctx);
   }
+  server.isChecked = false;
 }

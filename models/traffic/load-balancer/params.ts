@@ -257,6 +257,13 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'one weight for each group in upstream, or one weight for each server',
     ),
     rule(
+      p.weights.length > 0 &&
+        ['upstream', 'backup'].flatMap(groupsOf).some(({ changesSize }) => changesSize) &&
+        (p.upstream.length === 1 || p.weights.length !== p.upstream.length),
+      'weights',
+      'no weights, or one for each of several groups in upstream, because the number of servers changes during the run',
+    ),
+    rule(
       p.weights.some((weight) => weight > WEIGHT_MAX),
       'weights',
       `weights of at most ${WEIGHT_MAX}`,

@@ -67,7 +67,7 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
   const failure = unsent ?? failureOf(result);
   const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
   if (result.ok || result.status === 'no' || !mayHaveHappened) job.result = result;
-  state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
+  if (server.listed) state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
   if (failure === undefined || failure === 'error') {
     if (connections === 'keep-alive') server.idleConnections++;
     if (per === 'cookie') bind(state, request.from, server, ctx);

@@ -20,6 +20,7 @@ export function retryOf(
 ): Retry | undefined {
   if (tried.length >= params.attempts || !isRetried(failure, request.f, params, kinds)) return undefined;
   const pause = failure === 'refused' ? Math.min(SECOND, params.connectTimeout) : 0;
+  if (!server.listed) return { moves: true, pause: 0 };
   if (!params.redispatch) return { moves: false, pause };
   if (params.like !== HAPROXY)
     return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;

@@ -11,14 +11,24 @@ const STEPS = 32;
 
 /** Applies a change of the server's health, administrative state or nominal weight. */
 export function update(state: State, server: Server, ctx: Ctx): void {
-  const { like, slowStart, panicBelow, redispatch } = ctx.params;
+  rebalance(state, reviewHealth(server, ctx) ? [server] : [], ctx);
+}
+
+/** Decides whether the server is up. Returns true, and begins its slow start, if it was down before. */
+export function reviewHealth(server: Server, ctx: Ctx): boolean {
   const wasUp = server.up;
-  server.up = server.passing && !server.ejected && server.admin !== 'disabled';
+  server.up = server.listed && server.passing && !server.ejected && server.admin !== 'disabled';
   const returns = server.up && !wasUp;
-  if (returns && slowStart > 0) {
+  if (returns && ctx.params.slowStart > 0) {
     if (server.warming === undefined) ctx.after(0, { kind: 'slow-start', server: server.id });
     server.warming = 0;
   }
+  return returns;
+}
+
+/** Recomputes all weights, and gives waiting requests to the servers. `returned` are those that have just come up. */
+export function rebalance(state: State, returned: readonly Server[], ctx: Ctx): void {
+  const { like, panicBelow, redispatch } = ctx.params;
   const all = [...state.servers.values()];
   const enabled = all.filter(({ admin }) => admin === 'enabled');
   state.panic = enabled.filter(({ up }) => up).length / enabled.length < panicBelow;
@@ -27,7 +37,7 @@ export function update(state: State, server: Server, ctx: Ctx): void {
   for (const each of all) {
     if (redispatch && !keepsClients(state, each)) redistribute(state, each.queue, ctx);
     // In HAProxy a backup that takes over, or a server that stops draining, does not take requests from the queue.
-    if (like !== HAPROXY || (each === server && returns)) fillSlots(state, each, ctx);
+    if (like !== HAPROXY || returned.includes(each)) fillSlots(state, each, ctx);
   }
 }
 
@@ -62,6 +72,7 @@ export function shareOut({ levels }: State, ctx: Ctx): void {
 }
 
 function reweigh(state: State, server: Server, ctx: Ctx): void {
+  if (!server.listed) return;
   const { like, slowStart, maxConnections } = ctx.params;
   const { weight: before, warming } = server;
   const steps = like === HAPROXY ? SCALE : STEPS;

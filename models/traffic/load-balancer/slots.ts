@@ -1,15 +1,15 @@
 /** Tracks the load of each server, and completes requests. */
-import type { Ctx, Job, Server, State } from './types.js';
+import type { Ctx, Job, Server, Slots, State } from './types.js';
 
 export const isFull = ({ active, limit }: Server): boolean => active >= limit;
 
 /** Whether clients that are bound to the server can still reach it. A draining server keeps its bound clients. */
-export const keepsClients = ({ panic }: State, { up, admin }: Server): boolean =>
-  up || (panic && admin !== 'disabled');
+export const keepsClients = ({ panic }: State, { up, admin, listed }: Server): boolean =>
+  up || (panic && listed && admin !== 'disabled');
 
 export function addLoad({ levels }: State, server: Server, by: number): void {
   server.load += by;
-  levels[server.level]!.picker.loadChanged?.(server);
+  if (server.listed) levels[server.level]!.picker.loadChanged?.(server);
 }
 
 /** Adds requests to a server's load. With `balancePer: connection`, it does nothing, because the load counts connections. */
@@ -23,14 +23,19 @@ export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void
   addRequests(state, server, 1, ctx);
   const { slots } = state;
   if (slots?.isByServer) job.since = ctx.monotonicClock();
-  else slots?.meter.inUse(++slots.taken);
+  else if (slots !== undefined) addTaken(slots, 1);
+}
+
+export function addTaken(slots: Slots, by: number): void {
+  slots.taken += by;
+  slots.meter.inUse(slots.taken / slots.divisor);
 }
 
 export function reportFreed({ slots }: State, job: Job, server: Server, ctx: Ctx): void {
   if (slots === undefined) return;
   slots.meter.completed();
   if (slots.isByServer) slots.meter.held(ctx.monotonicClock() - job.since, `${ctx.self} ${server.id}`);
-  else slots.meter.inUse(--slots.taken);
+  else addTaken(slots, -1);
 }
 
 export function addWaiting({ slots }: State, by: number): void {

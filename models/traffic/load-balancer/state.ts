@@ -1,7 +1,9 @@
 /** Creates the initial state of a load balancer, in which all servers are healthy. */
 import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
+import { changesSize } from '../../kit/changing.js';
 import { waitsForOne } from './choose.js';
-import { createPicker, groupOf } from './pick.js';
+import { listedOf, resizeSlots, rotationOf } from './endpoints.js';
+import { groupOf } from './pick.js';
 import { createQueue } from './queue.js';
 import { shareOut } from './rotation.js';
 import type { Ctx, Job, Level, Server, Slots, State } from './types.js';
@@ -9,14 +11,15 @@ import type { Ctx, Job, Level, Server, Slots, State } from './types.js';
 export function createState(ctx: Ctx): State {
   const { connectTimeout, timeout, checkTimeout, checkInterval } = ctx.params;
   const weights = weightsOf(ctx);
-  const levels = levelsOf(ctx).map((ids, level): Level => {
-    const servers = ids.map((id, index) => createServer(id, level, index, weights.get(id) ?? 1, ctx));
-    return { servers, picker: createPicker(servers, ctx), usable: 0, share: 0 };
-  });
+  const byLevel = levelsOf(ctx).map((ids, level) =>
+    ids.map((id) => createServer(id, level, weights.get(id) ?? 1, ctx)),
+  );
+  const known = new Map(byLevel.flat().map((server) => [server.id, server]));
   const state: State = {
-    slots: openSlots(ctx),
-    servers: new Map(levels.flatMap(({ servers }) => servers.map((server) => [server.id, server]))),
-    levels,
+    slots: openSlots([...known.keys()], ctx),
+    known,
+    servers: listedOf(known),
+    levels: byLevel.map((servers): Level => ({ ...rotationOf(servers, ctx), usable: 0, share: 0 })),
     queue: createQueue(),
     places: new Map(),
     nextPlace: 0,
@@ -31,19 +34,21 @@ export function createState(ctx: Ctx): State {
     },
   };
   shareOut(state, ctx);
+  resizeSlots(state, ctx);
   return state;
 }
 
-function openSlots(ctx: Ctx): Slots | undefined {
+function openSlots(ids: readonly NodeId[], ctx: Ctx): Slots | undefined {
   const { maxConnections, upstream: servers, backup, balancePer: per } = ctx.params;
   if (maxConnections === Infinity) return undefined;
   const isByServer = waitsForOne(ctx.params) || per !== 'request';
   const regular = Math.max(1, servers.filter((id) => !backup.includes(id)).length);
+  const isPerServer = isByServer || changesSize(ids, ctx);
   const meter = ctx.meter({
     name: 'connection slots',
-    capacity: maxConnections * (isByServer ? 1 : regular),
+    capacity: maxConnections * (isPerServer ? 1 : regular),
   });
-  return { meter, isByServer, taken: 0, waiting: 0 };
+  return { meter, isByServer, divisor: 1, taken: 0, waiting: 0 };
 }
 
 export const createJob = (request: Request, ticket: Ticket | undefined): Job => ({
@@ -83,11 +88,13 @@ function byGroup(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])
   return [...new Set(groups)].map((group) => ids.filter((_, i) => groups[i] === group));
 }
 
-const createServer = (id: NodeId, level: number, index: number, weight: number, ctx: Ctx): Server => ({
+const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Server => ({
   id,
   level,
-  index,
-  weight,
+  index: 0,
+  listed: ctx.controlPlane().isListed(id),
+  isChecked: false,
+  weight: 0,
   load: 0,
   active: 0,
   limit: ctx.params.maxConnections,
@@ -107,6 +114,6 @@ const createServer = (id: NodeId, level: number, index: number, weight: number, 
   returnedAt: 0,
   failedAt: -Infinity,
   checkedAt: -Infinity,
-  up: true,
+  up: ctx.controlPlane().isListed(id),
   warming: undefined,
 });

@@ -3,6 +3,7 @@ import type {
   CallResult,
   Context,
   Duration,
+  EndpointsChanged,
   Fifo,
   Meter,
   NodeId,
@@ -16,6 +17,11 @@ import type { NamedCandidate, RequestPicker } from './pick/picker.js';
 
 export interface Server extends NamedCandidate {
   readonly id: NodeId;
+  index: number;
+  /** Whether the balancer has the server in its list. This is always true in a group of fixed size. */
+  listed: boolean;
+  /** Whether its health checks are running. */
+  isChecked: boolean;
   /** The index of the server's priority level. */
   readonly level: number;
   /** The weight in the scenario. */
@@ -55,8 +61,8 @@ export interface Server extends NamedCandidate {
 
 /** Servers of the same priority. */
 export interface Level {
-  readonly servers: readonly Server[];
-  readonly picker: RequestPicker<Server>;
+  servers: readonly Server[];
+  picker: RequestPicker<Server>;
   /** Number of servers in rotation. */
   usable: number;
   /** This level's share of new requests, from 0 to 1. */
@@ -110,6 +116,8 @@ export interface Slots {
   readonly meter: Meter;
   /** Whether requests wait for a specific server. If so, the busiest server is measured instead of the sum. */
   readonly isByServer: boolean;
+  /** The number of servers among which `taken` is divided for the meter. It is 1 if the meter covers all servers. */
+  divisor: number;
   taken: number;
   waiting: number;
 }
@@ -117,7 +125,9 @@ export interface Slots {
 export interface State {
   /** The state of the resource `connection slots`. Defined only if `maxConnections` is set. */
   readonly slots: Slots | undefined;
-  readonly servers: ReadonlyMap<NodeId, Server>;
+  /** `known` has all nodes of the upstream groups, and `servers` those that are listed. */
+  readonly known: ReadonlyMap<NodeId, Server>;
+  servers: ReadonlyMap<NodeId, Server>;
   readonly levels: readonly Level[];
   readonly queue: Queue;
   readonly places: Map<number, Place>;
@@ -136,6 +146,7 @@ export interface LoadBalancer {
   state: State;
   messages:
     | Request
+    | EndpointsChanged
     | { readonly kind: 'irrevocable'; readonly request: Request }
     | { readonly kind: 'dequeued'; readonly request: Request; readonly place: number }
     | { readonly kind: 'queue-timeout'; readonly place: number }

@@ -142,7 +142,13 @@ export function checkPolicy(
       received: fallback.group,
       hint: didYouMean(fallback.group, known),
     });
-  const model = groups.get(target ?? '')?.model;
+  const { model, changesSize } = groups.get(target ?? '') ?? {};
+  if (balance?.kind === 'weighted' && changesSize)
+    context.report(node('balance')!, join(path, 'balance'), {
+      expected: `a load-balancing policy without a weight for each node, because ${target} changes size`,
+      received: balance.kind,
+      hint: 'use round-robin',
+    });
   if (usesPrimary(balance) && model !== undefined && model.primary === undefined) {
     const withPrimary = known.filter((name) => groups.get(name)?.model?.primary !== undefined);
     context.report(node('balance')!, join(path, 'balance'), {

@@ -146,18 +146,39 @@ export function settingProblems(
   model: AnyModel,
   settings: Settings,
   own: string,
-  groups: readonly (Pick<Group, 'name' | 'count'> & {
+  groups: readonly (Pick<Group, 'name' | 'count' | 'changesSize'> & {
     readonly known?: Omit<NamedGroup, 'name' | 'count' | 'isOwn'>;
   })[],
 ): readonly ParamProblem[] {
   const groupsOf = (param: string) => {
-    const setting = settings[param];
-    const names = typeof setting === 'object' && 'nodes' in setting ? setting.nodes : [];
+    const names = groupsNamedBy(settings[param]);
     return groups
       .filter(({ name }) => names.includes(name))
-      .map(({ name, count, known }) => ({ name, count, isOwn: name === own, isQueue: false, ...known }));
+      .map(({ name, count, changesSize, known }) => ({
+        name,
+        count,
+        changesSize,
+        isOwn: name === own,
+        isQueue: false,
+        ...known,
+      }));
   };
-  return (model.checkParams?.(visible(settings), groupsOf) ?? []).filter((found) => found !== false);
+  const unfollowed = Object.keys(settings).flatMap((param) => {
+    const changing = model.follows?.includes(param)
+      ? undefined
+      : groupsOf(param).find((each) => each.changesSize);
+    const problem = `a group of fixed size, because ${param} of ${model.name} cannot follow the changing size of ${changing?.name} (put a load balancer in front of that group)`;
+    return changing === undefined ? [] : { param, problem };
+  });
+  const changesSize = groups.some((group) => group.name === own && group.changesSize);
+  const found = model.checkParams?.(visible(settings), groupsOf, changesSize) ?? [];
+  return [...unfollowed, ...found.filter((each) => each !== false)];
+}
+
+function groupsNamedBy(setting: ParamSetting | undefined): readonly string[] {
+  if (typeof setting !== 'object') return [];
+  if ('routes' in setting) return setting.routes.map(({ group }) => group);
+  return 'nodes' in setting ? setting.nodes : [];
 }
 
 function defaultOf(

@@ -256,7 +256,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.enter(pod, 'terminating');
     this.evictGuests(pod, false);
     const endIfIdle = (): void => {
-      if (pod.guests.size === 0 && (node.mode === 'down' || isIdle(node))) this.end(pod);
+      if (pod.guests.size === 0 && (node.mode === 'down' || isIdle(node, this.world))) this.end(pod);
       else this.later(pod, DRAIN_CHECK, endIfIdle);
     };
     this.later(pod, gracePeriod, () => this.end(pod));
@@ -288,7 +288,8 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 }
 
-const isIdle = ({ stations = [], processes, mode }: Node): boolean =>
+const isIdle = ({ id, stations = [], processes, mode }: Node, { callers }: World): boolean =>
   mode === 'up' &&
   (processes?.requests ?? 0) === 0 &&
-  stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0);
+  stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
+  !callers.calls.isProxying(id);

@@ -107,7 +107,9 @@ export class NodeMachine implements Machine, Owner {
     if (model !== undefined && model.program === undefined)
       return { kind: 'model', nodes, operations: model.operations && Object.keys(model.operations) };
     const draw = nodes.length === 1 ? 0 : world.stream(`resolver/${this.node.name}`)();
-    return { kind: 'program', node: nodes[Math.floor(draw * nodes.length)]! };
+    // If no node is listed, the first one refuses the connection.
+    const listed = nodes.filter((id) => world.nodes[id]!.isListed);
+    return { kind: 'program', node: listed[Math.floor(draw * listed.length)] ?? nodes[0]! };
   }
 
   connect(node: NodeId, events: SocketEvents): Socket {

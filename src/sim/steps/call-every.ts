@@ -1,4 +1,5 @@
 /** `call every`: calls all nodes of a group concurrently, as a search does with its shards (scatter and gather). */
+import { fail } from '../../language/expression.js';
 import { printCallee, readCallee } from './callee.js';
 import { concurrently } from './concurrently.js';
 import type { RunStep } from './execution.js';
@@ -15,7 +16,13 @@ export const callEvery: StepKeyword<CallEvery> = {
   example: 'call every shards',
   inside: false,
   read({ text, groups }) {
-    const callee = text((args) => readCallee(args, groups));
+    const callee = text((args) => {
+      const read = readCallee(args, groups);
+      if (!read.ok || groups.get(read.value.group)?.changesSize !== true) return read;
+      const { group } = read.value;
+      const hint = `${group} changes size, so its nodes are interchangeable and hold no shards; write call ${args}`;
+      return fail({ offset: 0 }, 'a group of fixed size', group, hint);
+    });
     return callee && { kind: 'call every', ...callee };
   },
   callee: (step) => step,

@@ -1,0 +1,16 @@
+/** Helps models that follow groups that change size. */
+import type { Context, ModelTypes, NodeId } from '../../src/model/index.js';
+
+type Ctx = Pick<Context<ModelTypes>, 'controlPlane' | 'groupName'>;
+
+const deploymentOf = (node: NodeId, ctx: Ctx) => ctx.controlPlane().deployment(ctx.groupName(node));
+
+/** Whether any of the nodes belongs to a group that changes size. */
+export const changesSize = (nodes: Iterable<NodeId>, ctx: Ctx): boolean =>
+  [...nodes].some((node) => deploymentOf(node, ctx) !== undefined);
+
+/** The phase of the instance on the node. It is `undefined` if there is none, or if the group has a fixed size. */
+export const phaseOf = (node: NodeId, ctx: Ctx) =>
+  deploymentOf(node, ctx)
+    ?.instances()
+    .find((each) => each.node === node)?.phase;
