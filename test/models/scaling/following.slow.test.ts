@@ -72,6 +72,7 @@ describe('a load balancer', () => {
     const text = resized(
       { 1: 4 },
       {
+        duration: '26s',
         warmUp: '5s',
         nodes: {
           lb: { model: 'traffic/load-balancer', params: { upstream: 'api', maxConnections: 2 } },
