@@ -20,6 +20,12 @@ const onQueue = (start: string, target: string | number) => ({
   ]),
 });
 
+const released = (lifecycle: object) => {
+  const { nodes, clients } = onCpu({ ...pods(10, lifecycle), versions: { v2: {} } }, [[0, 500]]);
+  const params = { like: 'kubernetes@1.34', group: 'api', version: 'v2', at: '37s' };
+  return { nodes: { ...nodes, deploy: { model: 'releases/rollout', params } }, clients };
+};
+
 const STEP: Load = [
   [0, 100],
   [32, 1000],
@@ -44,6 +50,8 @@ test.each([
   ['sine', onCpu(pods(4, { start: '45s' }, 2), SINE, { interval: '15.25s' })],
   ['queue-average', onQueue('35s', '100 per node')],
   ['queue-value', onQueue('50s', 1000)],
+  ['rollout-warm', released({ start: '10s', warmUp: '60s', warmUpCpu: '150%' })],
+  ['rollout-warm-unready', released({ start: '70s', startCpu: '150%' })],
 ] as const)('%s is within the tolerance', (name, scenario) => {
   const agreement = compared(name, scenario);
   expect(agreement.isWithinTolerance, JSON.stringify(agreement)).toBe(true);

@@ -54,7 +54,8 @@ describe('a load balancer', () => {
 
   test('a new server begins with a slow start', () => {
     const [plain, slow] = [{}, { slowStart: '20s' }].map(
-      (params) => arrivalsIn(balanced(params, {}, { duration: '14s', clients: users('lb', 20, { until: '14s' }) }))[2]!,
+      (params) =>
+        arrivalsIn(balanced(params, {}, { duration: '14s', clients: users('lb', 20, { until: '14s' }) }))[2]!,
     );
     expect(slow).toBeLessThan(plain! / 2);
   });
