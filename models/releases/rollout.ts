@@ -20,6 +20,7 @@ export const rollout: Model<Rollout> = {
     'traffic weights that differ from the share of the nodes, StatefulSets, disruption budgets, deletion costs, the request limit of the Kubernetes controllers',
   operations: {},
   countMax: 1,
+  follows: ['group'],
   params,
   appliesWhen,
   checkParams,

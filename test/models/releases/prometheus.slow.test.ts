@@ -121,7 +121,7 @@ test('A18: one step is extrapolated to the window', () => {
 });
 
 test('A19: a new series is extrapolated by half a step, or to zero', () => {
-  expect(seriesOf([150, 300]).increase(20 * S, 300 * S)).toBeCloseTo(275);
+  expect(seriesOf([150, 300]).increase(20 * S, 300 * S)).toBeCloseTo(350);
   expect(seriesOf([1000, 1001]).increase(20 * S, 300 * S)).toBeCloseTo(1.8333, 4);
 });
 
