@@ -1,6 +1,7 @@
 /** Lists all charts for each kind of result, in the order in which reports show them. */
 
 import type { Chart } from '../../src/analysis/results/chart.js';
+import type { CheapestResult } from '../../src/analysis/results/cheapest.js';
 import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
@@ -8,6 +9,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
 import { expectation } from './bounds.js';
+import { cheapest } from './cheapest.js';
 import { comparison } from './comparison.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
 import { expectationByValue } from './expectation-by-value.js';
@@ -98,6 +100,8 @@ export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison]
 
 export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
 
+export const cheapestCharts: readonly Chart<CheapestResult>[] = [cheapest];
+
 export const limitCharts: readonly Chart<LimitResult>[] = [limit];
 
 export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
@@ -113,6 +117,7 @@ export const chartNames = (families: FamilyCharts): readonly string[] => [
       ...sweepCharts(families),
       ...comparisonCharts,
       ...sizingCharts,
+      ...cheapestCharts,
       ...limitCharts,
       ...huntCharts,
     ].map(({ name }) => name),

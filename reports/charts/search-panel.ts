@@ -13,13 +13,13 @@ import { quantity, short, withUnit } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes, unmeasuredBands } from './unmeasured.js';
 
-const VERDICTS = {
+export const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
   fail: { label: 'fails', color: OKABE_ITO.vermillion, shape: 'cross' },
   inconclusive: { label: 'inconclusive', color: INK.line, shape: 'diamond' },
 };
 /** Values above this multiple of the bound are off the scale, because they would flatten the values near the bound. */
-const SCALE_MAX = 5;
+export const SCALE_MAX = 5;
 
 /** `steps` are the tested values in ascending order, and `metric` is the name of the SLO's metric. */
 export function searchPanel(
@@ -85,7 +85,12 @@ export function searchPanel(
 }
 
 /** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
-function verticalAxis(values: readonly number[], title: string, isNearAll: boolean, height: number): Spec {
+export function verticalAxis(
+  values: readonly number[],
+  title: string,
+  isNearAll: boolean,
+  height: number,
+): Spec {
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
   if (!isNearAll) return axis;
   const gap = highest(values.map((value) => 100 - value)) || 1;

@@ -25,10 +25,14 @@ export const sizing: Chart<Search> = {
 };
 
 /** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. */
-export const sloText = ({ slo, expected = [], surviving }: Search): string =>
+export const sloText = ({
+  slo,
+  expected = [],
+  surviving,
+}: Pick<Search, 'slo' | 'expected' | 'surviving'>): string =>
   `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving)}`;
 
-export const unevaluatedTexts = ({ unevaluated = [] }: Search): readonly string[] =>
+export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated'>): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
 
 /** Suggests how many runs would turn an inconclusive value into a pass or a fail. */
@@ -45,7 +49,7 @@ export function runsNeededTexts(result: Search): readonly string[] {
 }
 
 /** The metric whose values are shown: `p99(users)`. */
-export const metricName = ({ slo, deciding = slo }: Search): string =>
+export const metricName = ({ slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>): string =>
   short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
 
 const survivingText = (faults: Search['surviving']): string =>

@@ -10,6 +10,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import {
   type Choice,
+  cheapestCharts,
   choose,
   chooseCharts,
   chooseSweepCharts,
@@ -24,6 +25,7 @@ import type { Variant } from '../charts/system/text.js';
 import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
+import { cheapestCsv, composeCheapest } from './cheapest-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
 import { writeHtml } from './html-report.js';
@@ -121,6 +123,7 @@ export const renderComparison = reportOf(
   (result) => [result, variantsOfComparison(result)],
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
+export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, cheapestCsv);
 export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
 export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
 /** Each failure has its own report, which the hunt's report links to. */

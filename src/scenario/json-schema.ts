@@ -6,6 +6,7 @@
  */
 
 import * as z from 'zod';
+import { cheapestResult } from '../analysis/results/cheapest.js';
 import { checkResult } from '../analysis/results/check-result.js';
 import {
   modelsResult,
@@ -171,6 +172,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
+  cheapest: cheapestResult,
   capacity: limitResult, // the name `limit` is taken by the call policy key
   hunt: huntResult,
   theory: theoryResult,

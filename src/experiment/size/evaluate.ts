@@ -38,6 +38,8 @@ import { goodputOf, totalOf } from '../goodput.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { trackSteadiness } from '../steadiness.js';
+import type { RunSummary } from '../summary.js';
+import { type Budget, budgetOf } from './budget.js';
 import type { BoundEstimate } from './estimate.js';
 import { excessOf } from './evidence.js';
 import { type Busiest, busiest } from './load.js';
@@ -53,6 +55,8 @@ export interface EvaluatorOptions {
   readonly confidence: number;
   /** Loads of stations, as stated in the scenario; see `steadiness.ts`. */
   readonly loads?: ReadonlyMap<string, StatedQueue>;
+  /** Whether bounds on cost are reported in `budget` and do not affect the verdict, if there are other bounds. */
+  readonly isCostApart?: boolean;
 }
 
 export interface SizeEvaluation extends Busiest {
@@ -65,6 +69,9 @@ export interface SizeEvaluation extends Busiest {
    */
   readonly measured: readonly (number | null)[];
   readonly runs: number;
+  /** The bill of each run. */
+  readonly costs: readonly RunSummary['costs'][];
+  readonly budget?: Budget | undefined;
   /** The merged metrics of these runs. */
   readonly metrics: Metrics;
   /** Why an invariant or an expectation without a metric is violated. */
@@ -115,7 +122,7 @@ export function runsToPass(confidence: number, from: number): number {
  */
 export function createSizeEvaluator(
   scenario: Scenario,
-  { seeds, confidence, loads = new Map() }: EvaluatorOptions,
+  { seeds, confidence, loads = new Map(), isCostApart = false }: EvaluatorOptions,
 ): SizeEvaluator {
   const bounds = scenario.expect.filter((each): each is Bound => each.kind === 'bound');
   const merged = emptyMetrics(scenario);
@@ -127,7 +134,10 @@ export function createSizeEvaluator(
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness = trackSteadiness({ ...scenario, faults }, loads);
   const checks = checkpointsOf(seeds.length);
-  const bounded = scenario.expect.filter(isBounded);
+  const performance = scenario.expect.filter((each) => isBounded(each) && each.kind !== 'cost');
+  const isApart = isCostApart && performance.length > 0;
+  const bounded = isApart ? performance : scenario.expect.filter(isBounded);
+  const costs: RunSummary['costs'][] = [];
   const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
   const broken: string[] = [];
   const families = trackFamilyNotes(scenario);
@@ -252,6 +262,8 @@ export function createSizeEvaluator(
       }),
       measured: seen.map(({ value }) => value),
       runs,
+      costs,
+      budget: isApart ? budgetOf(scenario, costs) : undefined,
       metrics: merged,
       ...busiest(scenario, merged, growing),
       violated,
@@ -275,6 +287,7 @@ export function createSizeEvaluator(
     sections.add(summary.metrics);
     steadiness.add(summary.metrics);
     others.add(summary);
+    costs.push(summary.costs);
     families.add(summary);
     runs += 1;
     tails.add(summary.metrics);

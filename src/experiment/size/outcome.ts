@@ -61,18 +61,26 @@ export function outcomeOf(
   const { unit, scale } = UNITS[metric?.unit ?? 'ratio'];
   const stepOf = (one: Tried | undefined): SizingStep | null =>
     one === undefined ? null : step(one, deciding, scale, describe);
-  const answer = at(found.answer);
+  const smallest = at(found.answer);
+  const overBudget = smallest?.evaluation.budget?.violated;
+  const answer = overBudget === undefined ? smallest : undefined;
+  const { bounds = [], budget } = tried[0]?.evaluation ?? {};
   const { unevaluated = [] } = answer?.evaluation ?? {};
   return {
     unit,
     bound: (metric?.bound ?? 0) / scale,
     ...(metric?.isMaximum && { maximum: true as const }),
-    ...(bound !== undefined && tried[0]!.evaluation.bounds.length > 1 && { deciding: bound.text }),
+    ...(bound !== undefined && (bounds.length > 1 || budget !== undefined) && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
-    nextCheaper: stepOf(at(found.nextCheaper)),
+    nextCheaper: overBudget === undefined ? stepOf(at(found.nextCheaper)) : null,
     steps: tried.map((each) => step(each, deciding, scale, describe)),
     notes: [
+      ...(overBudget === undefined
+        ? []
+        : [
+            `The ${goal} value that meets the other bounds is ${describe(smallest!.number).text}, but there ${overBudget}`,
+          ]),
       ...familyWarnings([answer, at(found.nextCheaper) ?? (answer ? undefined : tried.at(-1))]),
       ...notesOf(goal, answer, tried, describe),
     ],
@@ -90,7 +98,7 @@ export const verdictsOf = (tried: readonly Tried[]) =>
   tried.map(({ number, evaluation: { verdict } }) => ({ number, verdict }));
 
 /** The index of the bound that the next cheaper value violates, or, if no value fails, of the bound that changes most. */
-function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
+export function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
   const failed = tried.filter(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
   const failing =
     nextCheaper ?? failed.find(({ evaluation: evaluated }) => !isGrowing(evaluated)) ?? failed[0];
@@ -125,13 +133,16 @@ function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[
   return changes.indexOf(Math.max(...changes));
 }
 
-function step(
+export function step(
   { number, evaluation: evaluated, duration, requestedDuration }: Tried,
   deciding: number,
   scale: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, bounds, runs, load, bottleneck, violated, caution, longer } = evaluated;
+  const { bounds, runs, load, bottleneck, caution, longer } = evaluated;
+  const overBudget = evaluated.verdict === 'fail' ? undefined : evaluated.budget?.violated;
+  const verdict = overBudget === undefined ? evaluated.verdict : 'fail';
+  const violated = evaluated.violated ?? overBudget;
   const metric = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
@@ -209,7 +220,7 @@ function familyWarnings(deciding: readonly (Tried | undefined)[]): readonly stri
 }
 
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
-function lengthNote(tried: readonly Tried[], describe: Describe): readonly string[] {
+export function lengthNote(tried: readonly Tried[], describe: Describe): readonly string[] {
   const longest = tried.reduce<Tried | undefined>(
     (most, each) => (each.duration > (most?.duration ?? each.requestedDuration) ? each : most),
     undefined,

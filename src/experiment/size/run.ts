@@ -30,6 +30,7 @@ import { createSizeEvaluator, type EvaluatorOptions, runsToPass, type SizeEvalua
 import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
 import { saturationOf } from './saturation.js';
 import { type Goal, type Range, searchSize } from './search.js';
+import { isLoad } from './slo.js';
 
 export interface SizingRequest {
   readonly vary?: string;
@@ -73,7 +74,7 @@ const CUT_OFF =
   'Callers may still send requests to the failed node. To avoid that node, they need a second attempt (attempts: 2) or a health check';
 
 /** Default maximum number of runs per value. */
-const RUNS_MAX = 100;
+export const RUNS_MAX = 100;
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
@@ -92,6 +93,7 @@ export async function runSizing(
     ...effortLimits,
     range: { ...axis.range, precision },
     goal: request.goal,
+    isCostApart: !isLoad(parameter.path),
     goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
     seeds,
     confidence,
@@ -250,15 +252,24 @@ async function isSuspect(
   return false;
 }
 
-/** Evaluates a value, with longer runs if these are too short, or `undefined` if interrupted. */
-async function tryValue(
+function tryValue(
   number: number,
   tried: readonly Tried[],
   options: SizingOptions,
 ): Promise<Tried | undefined> {
-  const { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest } = options;
   const left = valuesLeft(bestSoFar(verdictsOf(tried), options.goal, options.goalByDefault), options.range);
-  const value = { number, tried: tried.length, left: Math.max(0, left - 1) };
+  return evaluateValue({ number, tried: tried.length, left: Math.max(0, left - 1) }, tried, options);
+}
+
+/** Evaluates a value, with longer runs if these are too short. Returns `undefined` if interrupted. */
+export async function evaluateValue(
+  value: { readonly number: number } & Values,
+  tried: readonly Tried[],
+  options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
+): Promise<Tried | undefined> {
+  const { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest } = options;
+  const { isCostApart = false } = options;
+  const { number } = value;
   let scenario = scenarioAt(number);
   const requestedDuration = scenario.duration;
   let longest: Duration | undefined;
@@ -268,7 +279,12 @@ async function tryValue(
     evaluated.longer !== undefined && farthest?.(evaluated, tried) === 1;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
-    const evaluate = createSizeEvaluator(scenario, { seeds, confidence, loads: loadsOf(scenario) });
+    const evaluate = createSizeEvaluator(scenario, {
+      seeds,
+      confidence,
+      loads: loadsOf(scenario),
+      isCostApart,
+    });
     let over = false;
     let runs = 0;
     for await (const outcome of runsOf(scenario, seeds, value)) {
@@ -296,15 +312,23 @@ async function tryValue(
   }
 }
 
-function rerunOf(
+export function rerunOf(
   file: string,
-  { vary, slo, goal, confidence, precision, set = [], surviving = [] }: SizingRequest,
+  {
+    vary = [],
+    slo,
+    goal,
+    confidence,
+    precision,
+    set = [],
+    surviving = [],
+  }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] },
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {
   const args = [
     `foretell size ${quoted(file)}`,
-    ...(vary === undefined ? [] : [`--vary ${quoted(vary)}`]),
+    ...[vary].flat().map((text) => `--vary ${quoted(text)}`),
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),

@@ -20,6 +20,10 @@ export interface Search {
   readonly isAlwaysFaulty: boolean;
 }
 
+/** Whether the value at this path is the load. */
+export const isLoad = (path: string): boolean =>
+  path === 'load' || /^clients\.[^.]+\.(arrivals|count)/.test(path);
+
 export function requiredOf({ expect }: Scenario, search: Search): Required {
   const requested = search.slo?.map((text) => text.trim());
   const others = expect.filter(({ text }) => !requested?.includes(text));
@@ -45,6 +49,7 @@ function whyLeftOut(stated: Expectation, { ofLoad, isAlwaysFaulty }: Search): st
 
 /** Whether an expectation forbids better performance, as a minimum latency or a maximum availability does. */
 function limitsImprovement(expectation: Expectation): boolean {
+  if (expectation.kind === 'cost') return expectation.comparison.startsWith('>');
   if (expectation.kind !== 'bound') return false;
   const { metric, comparison } = expectation;
   if (metric.kind === 'throughput' || metric.kind === 'utilisation') return false;

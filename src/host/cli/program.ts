@@ -98,7 +98,11 @@ runs(program.command('compare'))
 searches(program.command('size'), precisionOption(' (default: 1%; integers are exact)'))
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
-  .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
+  .requiredOption(
+    '--vary <path>',
+    'the value to vary, such as nodes.db.count or nodes.db.count=1..9; repeat it to find the cheapest combination',
+    several('--vary'),
+  )
   .option(
     '--slo <expectation>',
     'the SLO to meet, such as "p99(app) < 200ms"; repeatable (default: the bounds under expect in the file)',

@@ -1,14 +1,14 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
 import { type Axis, axisOf } from '../../experiment/size/axis.js';
 import type { SizingRequest } from '../../experiment/size/run.js';
-import { requiredOf } from '../../experiment/size/slo.js';
+import { isLoad, requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
 import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
-import { type Current, parseVary } from '../../scenario/vary.js';
+import { type Current, parseVary, type Varied } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
 
@@ -19,7 +19,7 @@ export interface SearchOptions extends Omit<SizingRequest, 'slo' | 'unevaluated'
 /** Loads the scenario, and determines the SLO and the other expectations that the search must meet. */
 export async function requirementsOf(source: ScenarioFile, { set, slo, vary, surviving }: SearchOptions) {
   const { scenario } = await source.load(settingsOf(set));
-  const ofLoad = vary === undefined || /^clients\.[^.]+\.(arrivals|count)/.test(vary);
+  const ofLoad = vary === undefined || isLoad(vary);
   return { scenario, ...requiredOf(scenario, { slo, ofLoad, isAlwaysFaulty: surviving !== undefined }) };
 }
 
@@ -65,8 +65,8 @@ function faultOf(text: string): string {
   return `{ at: 0s, ${name}: ${nodes.length === 1 ? nodes[0] : `[${nodes.join(', ')}]`}${options.join('')} }`;
 }
 
-/** Parses `--vary` and determines the range of values to search. Throws {@link UsageError}. */
-export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
+/** Parses `--vary`. Throws {@link UsageError}. */
+export function readVaried(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Varied {
   const read = parseVary(vary, (written) => {
     const loaded = source.loadAgain(fixed);
     const modelOf = (group: string) =>
@@ -80,13 +80,19 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
     return { ...known, text: set ?? source.valueAt(path) ?? known.text };
   });
   if (!read.ok) throw new UsageError(formatInOption('--vary', vary, read.problem));
-  const { whole, open, to } = read.value;
-  const at = (number: number) => [...fixed, ...axisOf(read.value).settingsAt(number)];
+  return read.value;
+}
+
+/** Parses `--vary` and determines the range of values to search. Throws {@link UsageError}. */
+export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
+  const varied = readVaried(source, vary, fixed);
+  const { whole, open, to } = varied;
+  const at = (number: number) => [...fixed, ...axisOf(varied).settingsAt(number)];
   source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
   // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
-  let { from } = read.value;
+  let { from } = varied;
   while (whole && open && !accepts(source, at(from))) from++;
-  return axisOf({ ...read.value, from }, source.loadAgain(fixed).scenario.nodes);
+  return axisOf({ ...varied, from }, source.loadAgain(fixed).scenario.nodes);
 }
 
 /** Returns the default value and the limits of a setting that the file does not specify. */

@@ -1,4 +1,4 @@
-/** `foretell size`: varies one number of a scenario to find the smallest or largest value that meets the SLO. */
+/** `foretell size`: finds the smallest or largest value that meets the SLO, or the cheapest combination of several values. */
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
@@ -12,13 +12,14 @@ import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '..
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 
-export interface SizeOptions extends SearchOptions, OutputOptions, RunnerOptions {
-  readonly vary: string;
+export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
+  readonly vary: readonly [string, ...string[]];
   readonly sensitivity?: boolean;
 }
 
 /** Returns the exit code. */
-export async function size(file: string, options: SizeOptions): Promise<number> {
+export async function size(file: string, { vary: varied, ...others }: SizeOptions): Promise<number> {
+  const options = { ...others, vary: varied[0] };
   const source = openScenario(file);
   const { slo, expected, unevaluated } = await requirementsOf(source, options);
   if (slo.length === 0)
@@ -27,6 +28,8 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
     );
   const request = { ...options, slo, unevaluated };
   const fixed = await fixedOf(source, request, expected);
+  if (varied.length > 1)
+    return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request }, varied, options);
   const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), request };
   const home = homeOf(options.out, file);
   tryFolder(home);

@@ -1,0 +1,139 @@
+/** Draws the chart of `foretell size` with several `--vary`: the SLO's metric against the cost of each tested design. */
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { CheapestResult, TestedDesign } from '../../src/analysis/results/cheapest.js';
+import { highest, metricsUpTo } from './axes.js';
+import { byName, frame, sentences } from './frame.js';
+import { type Box, freePlace } from './free-place.js';
+import { dots, group, metricsIn } from './marks.js';
+import { outlinedTextsAt, pixelOn } from './pixels.js';
+import { SCALE_MAX, VERDICTS, verticalAxis } from './search-panel.js';
+import { metricName, sloText } from './sizing.js';
+import { counted, quantity, short, withUnit } from './text.js';
+import { LABEL_SIZE, textWidth, WIDTH } from './theme.js';
+
+export const cheapest: Chart<CheapestResult> = {
+  name: 'cheapest-design',
+  title: 'Cost against the SLO',
+  question: 'Which design meets the SLO at the lowest cost, and what does more money buy?',
+  howToRead: () =>
+    sentences(
+      'Each mark is a tested design, with the 95 % confidence interval of its metric. The ring marks the answer.',
+      'Designs on the dotted line are off the scale, or are overloaded and have no value.',
+    ),
+  needs: 'tested designs',
+  applies: ({ designs }) => designs.length > 0,
+  finding: cheapestFinding,
+  spec: (result) =>
+    frame(
+      result,
+      {
+        title: cheapestFinding(result),
+        subtitle: [`${result.designs.length} of ${counted(result.grid.designs, 'design')} were tested.`],
+        notes: result.doubts.map((text) => `${text}.`),
+      },
+      panel(result),
+    ),
+};
+
+export function cheapestFinding(result: CheapestResult): string {
+  const { answer, designs, costUnit, interrupted } = result;
+  if (answer === null)
+    return `None of the ${counted(designs.length, 'design')} tested is shown to meet ${sloText(result)}`;
+  return `The cheapest design ${interrupted ? 'so far ' : ''}that meets ${sloText(result)} is ${answer.text}, at ${quantity(answer.cost, costUnit)}`;
+}
+
+const HEIGHT = 300;
+/** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
+const [MARK, RING, TEXT] = [6, 12, 7];
+
+function panel(result: CheapestResult): Spec {
+  const { designs, answer, unit, costUnit } = result;
+  const by = unit === 'ratio' ? 100 : 1;
+  const bound = by * result.bound;
+  const top =
+    SCALE_MAX *
+    highest([bound, ...designs.map((each) => (each.verdict === 'pass' ? by * (each.value ?? 0) : 0))]);
+  const isOnScale = ({ value }: TestedDesign) => value !== null && by * value <= (top || Infinity);
+  const place = (value: number | null) => (value === null ? null : Math.min(top || Infinity, by * value));
+  const rowOf = (each: TestedDesign) => ({
+    ...{ x: each.cost, value: place(each.value), low: place(each.ciLow), high: place(each.ciHigh) },
+    verdict: VERDICTS[each.verdict].label,
+  });
+  const measured = designs.filter(isOnScale).map(rowOf);
+  const values = [...metricsIn(measured), bound];
+  const hasOthers = measured.length < designs.length;
+  const isNearAll = unit === 'ratio' && bound >= 90;
+  const y = verticalAxis(
+    values,
+    withUnit(metricName(result), unit),
+    isNearAll,
+    hasOthers ? HEIGHT / 1.4 : HEIGHT,
+  );
+  // Designs without a place on the scale stand on a line above all others.
+  const [floor, ceiling] = (y.scale as unknown as { domain: [number, number] }).domain;
+  const edge = ceiling - ((ceiling - floor) * RING) / HEIGHT;
+  const others = designs
+    .filter((each) => !isOnScale(each))
+    .map((each) => ({ ...rowOf(each), value: edge, low: null, high: null }));
+  const rows = [...measured, ...others];
+  const x = {
+    ...metricsUpTo(highest(designs.map(({ cost }) => cost)), withUnit('cost', costUnit)),
+    field: 'x',
+  };
+  const kinds = Object.values(VERDICTS).filter(({ label }) => rows.some(({ verdict }) => verdict === label));
+  const names = kinds.map(({ label }) => label);
+  const byVerdict = (channel: 'color' | 'shape') =>
+    byName(
+      'verdict',
+      names,
+      null,
+      kinds.map((kind) => kind[channel]),
+    );
+  const levelOf = (value: number) => HEIGHT - pixelOn(y, value, HEIGHT);
+  const taken: Box[] = [
+    ...[bound, ...(hasOthers ? [edge] : [])].map((value) => ({
+      x: 0,
+      x2: WIDTH,
+      y: levelOf(value) - 1,
+      y2: levelOf(value) + 1,
+    })),
+    ...rows.map(({ x: cost, value, low, high }) => {
+      const [left, half] = [pixelOn(x, cost, WIDTH), cost === answer?.cost ? RING : MARK];
+      return {
+        x: left - half,
+        x2: left + half,
+        y: levelOf(high ?? value!) - half,
+        y2: levelOf(low ?? value!) + half,
+      };
+    }),
+  ];
+  const label = (text: string, left: number, level: number, weight: 'normal' | 'bold' = 'normal') => {
+    const size = { width: textWidth(text, LABEL_SIZE, weight), height: 2 * TEXT };
+    const distance = (box: Box) =>
+      Math.max(0, box.x - left, left - box.x2) + 2 * Math.abs(box.y + TEXT - level);
+    const box = freePlace(size, { width: WIDTH, height: HEIGHT }, taken, [], distance);
+    taken.push(box);
+    return outlinedTextsAt([{ text, x: box.x, y: box.y + TEXT }], { fontWeight: weight });
+  };
+  const chosen = answer !== null && isOnScale(answer) ? [rowOf(answer)] : [];
+  const rule = (value: number, mark: Spec) =>
+    group([{ y: value }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', ...mark } }]);
+  const layer = [
+    ...rule(bound, { style: 'bound' }),
+    ...(hasOthers ? rule(edge, { strokeDash: [1, 3], opacity: 0.5 }) : []),
+    ...dots(
+      rows,
+      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
+      { along: 'y', mark: { size: 90 } },
+    ),
+    ...group(chosen, { x, y: { ...y, field: 'value' } }, [
+      { mark: { type: 'point', style: 'ring', size: 360 } },
+    ]),
+    ...chosen.flatMap((row) =>
+      label(short(answer!.text, 60), pixelOn(x, row.x, WIDTH), levelOf(row.value!), 'bold'),
+    ),
+    ...label(`SLO: ${short(result.deciding, 60)}`, WIDTH, levelOf(bound) - TEXT),
+    ...(hasOthers ? label('overloaded or off the scale', WIDTH, levelOf(edge) + TEXT) : []),
+  ];
+  return { width: WIDTH, height: HEIGHT, layer };
+}

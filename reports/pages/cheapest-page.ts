@@ -1,0 +1,114 @@
+/** Composes the report of `foretell size` with several `--vary`. */
+import { table as csvTable } from '../../src/analysis/csv.js';
+import { type CheapestResult, type TestedDesign, testedDesign } from '../../src/analysis/results/cheapest.js';
+import { columnsOf } from '../../src/analysis/results/definition.js';
+import { cheapestFinding } from '../charts/cheapest.js';
+import { metricName, unevaluatedTexts } from '../charts/sizing.js';
+import { counted, listed, quantity } from '../charts/text.js';
+import { measuredCell, withKey } from './metric-cells.js';
+import { basisOf, command, type ResultPage, remark, sentence } from './overview.js';
+import {
+  chartBlocks,
+  type Drawn,
+  left,
+  note,
+  question,
+  questionText,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { reproduce } from './reproduce.js';
+import { printed } from './terminal.js';
+
+/** The number of designs that the overview shows on each side of the answer. */
+const AROUND = 2;
+const ROWS_MAX = 200;
+
+export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPage {
+  const { answer, designs, doubts, notes = [], traffic, rerun, files } = result;
+  const sorted = designs.toSorted((a, b) => a.cost - b.cost);
+  const at =
+    answer === null ? sorted.length - AROUND - 1 : sorted.findIndex(({ text }) => text === answer.text);
+  const near = sorted.slice(Math.max(0, at - AROUND), at + AROUND + 1);
+  const stop = result.interrupted ? ['interrupted before the search finished'] : [];
+  const warnings = [...stop, ...doubts, ...notes, ...unevaluatedTexts(result)];
+  const overBudget = answer === null ? sorted.find(({ violated }) => violated !== undefined) : undefined;
+  const margin = result.nextCheaper ?? overBudget;
+  const findings = [
+    ...(margin === undefined ? [] : [remark('Margin', marginText(margin, result))]),
+    remark('Search', searchText(result)),
+    ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),
+  ];
+  const settings = answer?.values.map(
+    (value, i) => `--set ${quoted(`${result.parameters[i]!.path}=${value}`)}`,
+  );
+  return {
+    title: result.scenario,
+    overview: {
+      question: questionText(result),
+      answer: sentence(cheapestFinding(result)),
+      warnings: warnings.map(sentence),
+      checks: [],
+      numbers: { table: designTable(near, result), noun: 'design' },
+      findings,
+      steps: settings ? [command('Next', `foretell run ${quoted(result.file)} ${settings.join(' ')}`)] : [],
+      ...{ basis: basisOf(result), rerun, files, charts: drawn.charts },
+    },
+    blocks: [
+      ...question(result),
+      { kind: 'answer', texts: [cheapestFinding(result), ...warnings, ...findings.map(({ text }) => text)] },
+      ...chartBlocks(drawn),
+      ...titled('Tested designs', 'search', [
+        ...withKey(designTable(sorted, result), ROWS_MAX),
+        note(
+          `A verdict requires ${quantity(result.confidence, 'ratio')} confidence. Costs are extrapolated from the measured period.`,
+        ),
+      ]),
+      ...reproduce(result, { rerun, digests: [], files }),
+    ],
+  };
+}
+
+/** Terminal output. */
+export const cheapestSummary = printed(composeCheapest);
+
+const quoted = (text: string): string => (/^[\w./=%@:+-]+$/.test(text) ? text : `'${text}'`);
+
+const marginText = ({ text, cost, verdict, observed }: TestedDesign, { costUnit }: CheapestResult): string =>
+  `${text} costs ${quantity(cost, costUnit)}, but ${verdict === 'fail' ? 'fails' : 'is inconclusive'}: ${observed}`;
+
+function searchText({ designs, grid }: CheapestResult): string {
+  const reasons = [
+    [grid.costMore, 'cannot cost less'],
+    [grid.assumedToFail, 'should fail because a safer design fails'],
+    [grid.assumedToCostMore, 'should cost more than a smaller design that passes'],
+  ] as const;
+  const others = reasons.flatMap(([count, why]) => (count === 0 ? [] : `${count} ${why}`));
+  return `${designs.length} of ${counted(grid.designs, 'design')} were tested${others.length === 0 ? '' : `. Of the others, ${listed(others)}`}`;
+}
+
+function designTable(designs: readonly TestedDesign[], result: CheapestResult) {
+  const { parameters, unit, costUnit, answer } = result;
+  const rows = designs.map((each) => [
+    ...each.values,
+    measuredCell({ value: each.cost, unit: costUnit }),
+    measuredCell({ ...each, unit }),
+    verdictCell(each.verdict, each.text === answer?.text ? { small: '(answer)' } : {}),
+  ]);
+  const metric = right(metricName(result), 10, { interval: '95 % interval' });
+  return table(
+    [...parameters.map(({ label }) => left(label, 10)), right('Cost', 10), metric, left('Verdict', 10)],
+    rows,
+  );
+}
+
+const COLUMNS = columnsOf(testedDesign).filter((key) => key !== 'text');
+
+/** One line per tested design. */
+export const cheapestCsv = ({ parameters, designs }: CheapestResult): string =>
+  csvTable(
+    [...parameters.map(({ path }) => path), ...COLUMNS],
+    designs.map((each) => [...each.values, ...COLUMNS.map((column) => each[column])]),
+  );

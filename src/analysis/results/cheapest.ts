@@ -1,0 +1,40 @@
+/** The result of `foretell size` with several `--vary`: the cheapest design that meets the SLO. */
+import * as z from 'zod';
+import { count, list, number, numberOrNull, record, type TypeOf, text, texts } from './definition.js';
+import { sizingResult, sizingStep } from './sweep.js';
+
+export const testedDesign = record('A design that was tested.', {
+  ...sizingStep.omit({ number: true }).shape,
+  text: text('The design, such as api count = 3, cores = 2.'),
+  values: texts('The value of each parameter, as written.'),
+  cost: number('The mean cost of the whole system, in the unit given by costUnit.'),
+  costLow: numberOrNull('Lower end of the 95 % confidence interval of the cost.'),
+  costHigh: numberOrNull('Upper end of the confidence interval.'),
+});
+
+export const cheapestResult = record('Output of foretell size with several --vary.', {
+  ...sizingResult.omit({ parameter: true, goal: true, maximum: true, steps: true, sensitivity: true }).shape,
+  kind: z.literal('cheapest'),
+  parameters: list('What was varied.', sizingResult.shape.parameter),
+  deciding: text('The bound whose metric is reported for each design.'),
+  costUnit: text('The unit of costs, such as $/month.'),
+  answer: testedDesign
+    .nullable()
+    .describe('The cheapest design that meets the SLO; null if none is shown to.'),
+  nextCheaper: testedDesign
+    .nullable()
+    .describe(
+      'The most expensive of the tested designs that cost less than the answer; null if there is none.',
+    ),
+  designs: list('The tested designs, in the order of the search.', testedDesign),
+  grid: record('The number of designs, and why some were not tested.', {
+    designs: count('Number of valid combinations of the values.'),
+    costMore: count('Number of designs whose fixed costs alone are at least the cost of the answer.'),
+    assumedToFail: count('Number of designs that are less safe than a design that fails.'),
+    assumedToCostMore: count('Number of designs that are larger than a design that passes.'),
+  }),
+  doubts: texts('Reasons why another design may be the cheapest.'),
+});
+
+export type CheapestResult = TypeOf<typeof cheapestResult>;
+export type TestedDesign = TypeOf<typeof testedDesign>;
