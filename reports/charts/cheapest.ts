@@ -27,7 +27,7 @@ export const cheapest: Chart<CheapestResult> = {
     frame(
       result,
       {
-        title: cheapestFinding(result),
+        title: headline(result),
         subtitle: [`${result.designs.length} of ${counted(result.grid.designs, 'design')} were tested.`],
         notes: result.doubts.map((text) => `${text}.`),
       },
@@ -42,12 +42,17 @@ export function cheapestFinding(result: CheapestResult): string {
   return `The cheapest design ${interrupted ? 'so far ' : ''}that meets ${sloText(result)} is ${answer.text}, at ${quantity(answer.cost, costUnit)}`;
 }
 
+const headline = (result: CheapestResult): string =>
+  result.answer === null
+    ? cheapestFinding(result)
+    : `${result.answer.text} is the cheapest design ${result.interrupted ? 'so far' : 'shown to meet the SLO'}: ${quantity(result.answer.cost, result.costUnit)}`;
+
 const HEIGHT = 300;
 /** Half the size of a mark, of the ring around the answer, and of a line of text, in pixels. */
 const [MARK, RING, TEXT] = [6, 12, 7];
 
 function panel(result: CheapestResult): Spec {
-  const { designs, answer, unit, costUnit } = result;
+  const { designs, answer, unit, costUnit, budget = Infinity } = result;
   const by = unit === 'ratio' ? 100 : 1;
   const bound = by * result.bound;
   const top =
@@ -90,7 +95,14 @@ function panel(result: CheapestResult): Spec {
       kinds.map((kind) => kind[channel]),
     );
   const levelOf = (value: number) => HEIGHT - pixelOn(y, value, HEIGHT);
+  const budgets = designs.some(({ cost }) => cost >= budget) ? [{ x: budget }] : [];
   const taken: Box[] = [
+    ...budgets.map(() => ({
+      x: pixelOn(x, budget, WIDTH) - 3,
+      x2: pixelOn(x, budget, WIDTH) + 3,
+      y: 0,
+      y2: HEIGHT,
+    })),
     ...[bound, ...(hasOthers ? [edge] : [])].map((value) => ({
       x: 0,
       x2: WIDTH,
@@ -110,7 +122,7 @@ function panel(result: CheapestResult): Spec {
   const label = (text: string, left: number, level: number, weight: 'normal' | 'bold' = 'normal') => {
     const size = { width: textWidth(text, LABEL_SIZE, weight), height: 2 * TEXT };
     const distance = (box: Box) =>
-      Math.max(0, box.x - left, left - box.x2) + 2 * Math.abs(box.y + TEXT - level);
+      Math.max(0, box.x - left, left - box.x2) + 10 * Math.abs(box.y + TEXT - level);
     const box = freePlace(size, { width: WIDTH, height: HEIGHT }, taken, [], distance);
     taken.push(box);
     return outlinedTextsAt([{ text, x: box.x, y: box.y + TEXT }], { fontWeight: weight });
@@ -120,6 +132,7 @@ function panel(result: CheapestResult): Spec {
     group([{ y: value }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', ...mark } }]);
   const layer = [
     ...rule(bound, { style: 'bound' }),
+    ...group(budgets, { x }, [{ mark: { type: 'rule', style: 'bound' } }]),
     ...(hasOthers ? rule(edge, { strokeDash: [1, 3], opacity: 0.5 }) : []),
     ...dots(
       rows,
@@ -132,7 +145,10 @@ function panel(result: CheapestResult): Spec {
     ...chosen.flatMap((row) =>
       label(short(answer!.text, 60), pixelOn(x, row.x, WIDTH), levelOf(row.value!), 'bold'),
     ),
-    ...label(`SLO: ${short(result.deciding, 60)}`, WIDTH, levelOf(bound) - TEXT),
+    ...label(`SLO: ${short(result.deciding, 60)}`, 0, levelOf(bound) - TEXT),
+    ...budgets.flatMap(() =>
+      label(`budget: ${quantity(budget, costUnit)}`, pixelOn(x, budget, WIDTH) + RING, HEIGHT - RING),
+    ),
     ...(hasOthers ? label('overloaded or off the scale', WIDTH, levelOf(edge) + TEXT) : []),
   ];
   return { width: WIDTH, height: HEIGHT, layer };

@@ -6,7 +6,7 @@ import { cheapestFinding } from '../charts/cheapest.js';
 import { metricName, unevaluatedTexts } from '../charts/sizing.js';
 import { counted, listed, quantity } from '../charts/text.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf, command, type ResultPage, remark, sentence } from './overview.js';
+import { basisOf, type ResultPage, remark, sentence } from './overview.js';
 import {
   chartBlocks,
   type Drawn,
@@ -37,13 +37,10 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const overBudget = answer === null ? sorted.find(({ violated }) => violated !== undefined) : undefined;
   const margin = result.nextCheaper ?? overBudget;
   const findings = [
-    ...(margin === undefined ? [] : [remark('Margin', marginText(margin, result))]),
     remark('Search', searchText(result)),
+    ...(margin === undefined ? [] : [remark('Margin', marginText(margin, result))]),
     ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),
   ];
-  const settings = answer?.values.map(
-    (value, i) => `--set ${quoted(`${result.parameters[i]!.path}=${value}`)}`,
-  );
   return {
     title: result.scenario,
     overview: {
@@ -53,7 +50,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
       checks: [],
       numbers: { table: designTable(near, result), noun: 'design' },
       findings,
-      steps: settings ? [command('Next', `foretell run ${quoted(result.file)} ${settings.join(' ')}`)] : [],
+      steps: [],
       ...{ basis: basisOf(result), rerun, files, charts: drawn.charts },
     },
     blocks: [
@@ -73,8 +70,6 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
 
 /** Terminal output. */
 export const cheapestSummary = printed(composeCheapest);
-
-const quoted = (text: string): string => (/^[\w./=%@:+-]+$/.test(text) ? text : `'${text}'`);
 
 const marginText = ({ text, cost, verdict, observed }: TestedDesign, { costUnit }: CheapestResult): string =>
   `${text} costs ${quantity(cost, costUnit)}, but ${verdict === 'fail' ? 'fails' : 'is inconclusive'}: ${observed}`;

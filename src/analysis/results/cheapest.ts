@@ -18,6 +18,7 @@ export const cheapestResult = record('Output of foretell size with several --var
   parameters: list('What was varied.', sizingResult.shape.parameter),
   deciding: text('The bound whose metric is reported for each design.'),
   costUnit: text('The unit of costs, such as $/month.'),
+  budget: number('The upper bound on the cost of the whole system, if the SLO has one.').exactOptional(),
   answer: testedDesign
     .nullable()
     .describe('The cheapest design that meets the SLO; null if none is shown to.'),

@@ -20,7 +20,11 @@ const WHOLE_MAX = 64;
 const STEPS_MAX = 10;
 
 /** The numbers of a range: all whole numbers, or else both ends and the round numbers between them. */
-export function numbersIn({ from, to, whole }: Axis['range']): readonly number[] {
+export function numbersIn({
+  from,
+  to,
+  whole,
+}: Pick<Axis['range'], 'from' | 'to' | 'whole'>): readonly number[] {
   const [digits, exponent] = ((to - from) / STEPS_MAX).toExponential(6).split('e');
   const round = Number(`${[1, 2, 5, 10].find((each) => each >= Number(digits))}e${exponent}`);
   const step = whole && to - from < WHOLE_MAX ? 1 : round;

@@ -1,5 +1,5 @@
 /** The outcome of a search for the cheapest design: the answer, all tested designs, and the reasons for doubt. */
-import { costUnit, formatCost } from '../../analysis/cost.js';
+import { costUnit, formatCost, WHOLE_SYSTEM } from '../../analysis/cost.js';
 import type { CheapestResult, TestedDesign } from '../../analysis/results/cheapest.js';
 import { meanInterval } from '../../analysis/stats/interval.js';
 import { greatest } from '../../kernel/collect.js';
@@ -51,17 +51,28 @@ export function outcomeOf(searched: Searched) {
     const { number: _, ...rest } = step(trial, deciding, scale, describe);
     const { interval } = estimateCost(trial.costs);
     const ends = { costLow: interval ? Math.max(0, interval.low) : null, costHigh: interval?.high ?? null };
-    return { ...rest, values: valuesOf(axes, trial.design), cost: trial.cost, ...ends };
+    const overBudget = trial.verdict === 'pass' && trial.evaluation.budget?.violated;
+    return {
+      ...rest,
+      ...(overBudget && { violated: overBudget }),
+      values: valuesOf(axes, trial.design),
+      cost: trial.cost,
+      ...ends,
+    };
   };
   const exclusions = designs
     .filter((design) => trials.every((trial) => trial.design !== design))
     .map(search.exclusionOf);
   const count = (reason: Exclusion) => exclusions.filter((each) => each === reason).length;
   const { caution, warnings = [] } = (best ?? trials[0]!).evaluation;
+  const budgets = scenario.expect.flatMap((each) =>
+    each.kind === 'cost' && each.of === WHOLE_SYSTEM && each.comparison.startsWith('<') ? each.bound : [],
+  );
   return {
     parameters: axes.map(({ parameter }) => parameter),
     ...{ deciding: bound.text, unit, bound: metric.bound / scale },
     costUnit: costUnit(currencyIn(scenario.nodes)!),
+    ...(budgets.length > 0 && { budget: Math.min(...budgets) }),
     answer: best === undefined ? null : tested(best),
     nextCheaper: best === undefined || nearest === undefined ? null : tested(nearest),
     designs: trials.map(tested),

@@ -74,13 +74,14 @@ export function outcomeOf(
     goal,
     answer: stepOf(answer),
     nextCheaper: overBudget === undefined ? stepOf(at(found.nextCheaper)) : null,
-    steps: tried.map((each) => step(each, deciding, scale, describe)),
+    steps: tried.map((each) => ({
+      ...step(each, deciding, scale, describe),
+      ...(each === smallest &&
+        overBudget !== undefined && {
+          violated: `at ${describe(each.number).text}, which meets the other bounds, ${overBudget}`,
+        }),
+    })),
     notes: [
-      ...(overBudget === undefined
-        ? []
-        : [
-            `The ${goal} value that meets the other bounds is ${describe(smallest!.number).text}, but there ${overBudget}`,
-          ]),
       ...familyWarnings([answer, at(found.nextCheaper) ?? (answer ? undefined : tried.at(-1))]),
       ...notesOf(goal, answer, tried, describe),
     ],
@@ -142,7 +143,7 @@ export function step(
   const { bounds, runs, load, bottleneck, caution, longer } = evaluated;
   const overBudget = evaluated.verdict === 'fail' ? undefined : evaluated.budget?.violated;
   const verdict = overBudget === undefined ? evaluated.verdict : 'fail';
-  const violated = evaluated.violated ?? overBudget;
+  const { violated } = evaluated;
   const metric = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
@@ -153,7 +154,7 @@ export function step(
     metric.qualifiers.missing === 'growing' ? [metric.observed] : reported.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
-    ...(violated === undefined ? all : [violated]),
+    ...(violated === undefined ? (overBudget === undefined ? all : [overBudget]) : [violated]),
     ...(caution === undefined ? [] : [caution]),
   ];
   return {
@@ -165,7 +166,9 @@ export function step(
     ciHigh: scaled(metric.high),
     // Report no confidence if the runs were too short, because longer runs could give a different result.
     confidenceReached:
-      longer === undefined && violated === undefined ? confidenceReachedOf(verdict, bounds) : null,
+      longer === undefined && (violated ?? overBudget) === undefined
+        ? confidenceReachedOf(verdict, bounds)
+        : null,
     observed: observed.join('; '),
     ...(violated !== undefined && { violated }),
     load,
