@@ -25,7 +25,9 @@ writeFileSync(
 writeFileSync(join(folder, 'free.yaml'), text.replace(/^.*(price:|- cost).*\n/gm, ''));
 writeFileSync(
   join(folder, 'requests.yaml'),
-  text.replace(/price: .*/, () => 'price: { request: $1/million }'),
+  text
+    .replace(/price: .*/, () => 'price: { request: $10/million }')
+    .replace('poisson(200/s)', 'constant(20/s)'),
 );
 
 const run = (...args: string[]) => foretell(...args, '--jobs', '1', '--no-report', '--json');
@@ -66,10 +68,12 @@ test('with one --vary, a budget does not hide the values between too slow and to
 });
 
 test('limit finds the highest load within the budget', () => {
-  const { answer } = limitResult.parse(JSON.parse(run('limit', 'requests.yaml', '--runs', '10').stdout));
-  // $600 a month pay for 228 requests a second. The search has a precision of 3 %, and ten runs resolve about 2 %.
-  expect(answer!.number).toBeLessThanOrEqual(600e6 / (730 * 3600));
-  expect(answer!.number).toBeGreaterThan(0.95 * 228);
+  const { answer } = limitResult.parse(
+    JSON.parse(run('limit', 'requests.yaml', '--slo', 'cost < $600/month', '--set', 'expect=[]').stdout),
+  );
+  // $600 a month pay for 22.8 requests a second. The search has a precision of 3 %.
+  expect(answer!.number).toBeLessThanOrEqual(60e6 / (730 * 3600));
+  expect(answer!.number).toBeGreaterThan(0.97 * 22.8);
 });
 
 test.each([

@@ -2,6 +2,7 @@
 
 import { capital, quantity } from '../../../../reports/charts/text.js';
 import { measuredCell } from '../../../../reports/pages/metric-cells.js';
+import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
 import { groupedBy } from '../../../kernel/collect.js';
@@ -46,7 +47,7 @@ function keptLine(row: Row): HTMLElement {
   return html('small', { class: 'kept' }, `kept: ${text}${interval ? ` (${interval})` : ''}`);
 }
 
-/** Selects the clients' throughput, availability and latency. Without clients, selects the first metrics of any kind. */
+/** Selects the clients' throughput, availability and latency, and the cost. Without clients, selects the first metrics. */
 function mainRows(rows: readonly Row[]): readonly Row[] {
   const whole = rows.filter(
     ({ operation, quantile, missing }) =>
@@ -63,7 +64,8 @@ function mainRows(rows: readonly Row[]): readonly Row[] {
     .slice(0, CLIENTS_MAX)
     .flatMap((client) =>
       OF_CLIENTS.flatMap((name) => whole.filter(({ of, metric }) => of === client && metric === name)),
-    );
+    )
+    .concat(whole.filter(({ of }) => of === WHOLE_SYSTEM));
 }
 
 const titleOf = ({ metric, quantile }: Row): string =>
