@@ -23,6 +23,7 @@ const UNIT_PATTERN: Readonly<Record<ReadKind, string>> = {
   time: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d|w|y)?\\s*$',
   duration: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d)?\\s*$',
   ratio: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(%|ppm)?\\s*$',
+  cpu: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*(%|m)?\\s*$',
   rate: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*([kM]?/s|/ms|/min|/m|/h)?\\s*$',
   size: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*([kKMGT]?B|[KMGT]iB)?\\s*$',
   bandwidth: '^\\s*(unlimited|[0-9.]+(e[+-]?[0-9]+)?\\s*([kKMGT]?B/s|[KMGT]iB/s|[kMG]?bit/s|[kMG]bps)?)\\s*$',

@@ -8,8 +8,11 @@ import { END_OF_TIME } from '../kernel/time.js';
 /** What a quantity measures. Units of the values: ns, ratio 0..1, per second, bytes, bytes per second. */
 export type QuantityKind = 'duration' | 'ratio' | 'rate' | 'size' | 'bandwidth';
 
-/** The kinds of quantity that can be parsed. Unlike a `duration`, a `time` may be fractional and exceed 104 days. */
-export type ReadKind = QuantityKind | 'time';
+/**
+ * The kinds of quantity that can be parsed. Unlike a `duration`, a `time` may be fractional and exceed 104 days. `cpu` is
+ * in cores.
+ */
+export type ReadKind = QuantityKind | 'time' | 'cpu';
 
 /** What is wrong with a text, as the parts of an error message. */
 export interface QuantityProblem {
@@ -121,6 +124,18 @@ const KINDS: Readonly<Record<ReadKind, Kind>> = {
     whole: false,
     max: 1,
     tooLarge: 'a share cannot be more than 100%',
+  },
+  cpu: {
+    expected: 'an amount of CPU such as 1.5, 150% or 1500m',
+    units: new Map([
+      ['', {}],
+      ['%', { ten: -2 }],
+      ['m', { ten: -3 }],
+    ]),
+    suggest: ['%'],
+    whole: false,
+    max: 1000,
+    tooLarge: 'the most is 1000 cores',
   },
   rate: {
     expected: 'a rate such as 500/s or 30/min',

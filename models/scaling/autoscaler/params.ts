@@ -82,9 +82,9 @@ export const params = {
     'Changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
     (given) => given.items().map(readAppointment),
   ),
-  cpuRequest: ratio(
-    '0%',
-    'The CPU that a node requests, where 100% is one core. `cpu` is measured as a share of it. With 0%, it is all cores of the node, or one core if they are unlimited',
+  cpuRequest: structured(
+    'The CPU that a node requests, such as `500m`, `50%` or `2`. `cpu` is measured as a share of it. The default is all cores of the node, or one core if they are unlimited',
+    (given) => given.quantity('cpu') || given.fail('an amount above 0'),
   ),
   interval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),

@@ -82,7 +82,7 @@ const meanOf = ({ byNode }: Sample): number | undefined =>
 /** In cores. */
 function cpuRequest(group: string, params: Params, control: ControlPlane): number {
   const cores = control.usage(control.nodesOf(group)[0]!, 'cores')?.servers ?? Infinity;
-  return params.cpuRequest || (cores === Infinity ? 1 : cores);
+  return params.cpuRequest ?? (cores === Infinity ? 1 : cores);
 }
 
 /** The minimum that the latest appointment of the schedule has set. */

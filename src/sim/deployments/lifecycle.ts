@@ -4,7 +4,7 @@ import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { byDefault, field } from '../../language/field.js';
 import type { Outside } from '../../language/outside.js';
-import { durationNotation, notation } from '../../language/quantity-format.js';
+import { durationNotation } from '../../language/quantity-format.js';
 
 export interface Lifecycle {
   readonly machines: string | undefined;
@@ -37,8 +37,7 @@ const DEFAULTS = {
 const time = (about: string) => field({ is: 'duration', about });
 const cpu = (when: string) =>
   field({
-    is: 'ratio',
-    max: 1000,
+    is: 'cpu',
     about: `The CPU that a node uses ${when}, in addition to that for requests, where 100% is one core. Only autoscalers see it.`,
   });
 
@@ -108,7 +107,7 @@ export function printLifecycle(given: Lifecycle): Readonly<Record<string, string
     ...Object.fromEntries(
       (['startCpu', 'warmUpCpu'] as const).map((key) => [
         key,
-        given[key] === 0 ? '0%' : notation('ratio', given[key]),
+        given[key] === 0 ? '0%' : given[key],
       ]),
     ),
     ...{ slowdown: given.slowdown, machines: given.machines },
