@@ -10,14 +10,17 @@ export const chainBlocks = (chain: Chain = []): Block[] =>
     ? []
     : [
         paragraph(`${CHAIN_TITLE} (the steps marked with * contradict each other):`),
-        table(
-          [right('Step', 9), right('Time', 1), { title: 'Event', align: 'left', weight: 9 }],
-          chain.map(({ time_s, text, isWitness }, i) => [
-            `${isWitness ? '* ' : ''}${i + 1}`,
-            formatStepTime(time_s),
-            text,
-          ]),
-        ),
+        {
+          ...table(
+            [right('Step', 9), right('Time', 1), { title: 'Event', align: 'left', weight: 9 }],
+            chain.map(({ time_s, text, isWitness }, i) => [
+              `${isWitness ? '* ' : ''}${i + 1}`,
+              formatStepTime(time_s),
+              text,
+            ]),
+          ),
+          isWhole: true,
+        },
       ];
 
 /** The `count` most important steps with their numbers, in time order. */

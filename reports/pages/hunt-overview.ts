@@ -1,6 +1,7 @@
 /** The overview of a hunt: what failed and how to replay it, or how much was searched and what was never reached. */
 
 import { formatCount } from '../../src/analysis/format.js';
+import { indirectText } from '../../src/analysis/results/cause.js';
 import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
@@ -66,7 +67,11 @@ function totalText(result: HuntResult): string {
     return `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}.`;
   const [first] = result.inconclusive;
   const isAll = first !== undefined && result.inconclusive.length === result.seeds.done;
-  return isAll ? `No run could be checked: ${stopped(first.why)}` : `${capital(totalsText(result))}.`;
+  if (isAll) return `No run could be checked: ${stopped(first.why)}`;
+  const broken = result.activity.successes?.find(({ count }) => count === 0);
+  return broken === undefined || result.verdict === 'fail'
+    ? `${capital(totalsText(result))}.`
+    : `${broken.operation} never succeeded: ${stopped(broken.error ?? 'no response')} Check the driver and the program first.`;
 }
 
 function failureText(first: FailureGroup, { failures, seeds }: HuntResult): string {
@@ -80,9 +85,13 @@ function explained({ explanation, minimal }: FailureGroup): Remark[] {
   // The steps say more than the rest of these texts.
   const brief = minimal.chain.length > 0 && { linesMax: 3 };
   const needs = [listed(minimal.faults, FAULTS_MAX), ...networkTexts(minimal)].filter((text) => text !== '');
+  const caveat = minimal.indirect ? ` ${indirectText(minimal.faults.length)}` : '';
   return [
     { ...remark('Failure', minimal.explanation), ...brief },
-    remark('Cause', `${stopped(needs.join(', on ') || NEEDS_NOTHING)} ${capital(shrunkText(minimal))}`),
+    remark(
+      'Cause',
+      `${stopped(needs.join(', on ') || NEEDS_NOTHING)}${caveat} ${capital(shrunkText(minimal))}`,
+    ),
     ...(minimal.context === '' ? [] : [{ ...remark('Context', minimal.context), ...brief }]),
   ];
 }

@@ -92,7 +92,8 @@ export function warningsOf(result: HuntResult, isBrief = false): readonly string
   const ended = done < share && result.verdict === 'fail';
   if (ended) return [];
   const short = done < share;
-  const { stuck } = result.activity;
+  // A system in which nothing ever succeeds is broken with or without faults.
+  const stuck = result.activity.progressing === 0 ? 0 : result.activity.stuck;
   return [
     ...(short ? [`only ${formatCount(done)} of ${formatCount(share, 'seed')} were run`] : []),
     ...(stuck >= STUCK_SHARE * done && stuck > 1

@@ -65,6 +65,8 @@ export interface Table {
   readonly kind: 'table';
   readonly columns: readonly Column[];
   readonly rows: readonly (readonly Cell[])[];
+  /** Whether a terminal shows all rows, however many there are. */
+  readonly isWhole?: true;
 }
 
 export interface Column {

@@ -30,12 +30,12 @@ interface Printed {
 
 /** Formats a table as lines of text. `rest` tells the reader where to find the lines that are omitted. */
 export function tableLines(
-  { columns, rows }: Table,
+  { columns, rows, isWhole }: Table,
   width: number,
   paint: Paint,
   rest: string,
 ): readonly string[] {
-  const shown = rows.slice(0, ROWS_MAX);
+  const shown = isWhole ? rows : rows.slice(0, ROWS_MAX);
   if (shown.length === 0) return [];
   const withCells = columns.map((column, i) => ({ column, cells: shown.map((row) => row[i]!) }));
   const all = withCells.filter(({ column }) => column.weight > 0).flatMap(printed);

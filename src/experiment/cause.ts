@@ -7,7 +7,7 @@
 import type { Evaluation } from '../analysis/check/evaluation.js';
 import { linearizableObject } from '../analysis/check/linearizable-object.js';
 import { formatCount } from '../analysis/format.js';
-import type { Cause } from '../analysis/results/cause.js';
+import { type Cause, indirectText } from '../analysis/results/cause.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
 import type { Result } from '../analysis/results/result.js';
 import type { RunRecord } from '../analysis/run-record.js';
@@ -19,11 +19,13 @@ import type { Followed } from '../sim/spans/index.js';
 import type { Tested } from '../sim/spans/timeline/relevance.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
 import { type Findings, ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { subjectOf } from './chain/subject.js';
 import { disturbanceOf } from './disturbance.js';
 import { simulateAndFollow } from './follow.js';
 import { isSystem } from './is-system.js';
 import { reliable, unreliabilityOf } from './network-conditions.js';
 import type { RunOptions } from './run-one.js';
+import { hasPrograms } from './simulate/programs.js';
 import type { Models } from './simulate.js';
 import { summarise } from './summary.js';
 
@@ -111,6 +113,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
     faults: textsOf(removed),
     alternatives: textsOf(alternatives),
     network,
+    ...(isIndirect(setup.scenario, run, indicesOf([...removed, ...alternatives])) && { indirect: true }),
     complete,
     runs: failing.size,
   };
@@ -137,6 +140,22 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
       return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
     },
   };
+}
+
+/**
+ * Whether all of the faults ended before the failing operations began. Any fault shifts the timers and the
+ * `Math.random` of a program, so the failure can disappear with a fault that has no part in the bug.
+ */
+function isIndirect(
+  scenario: Scenario,
+  { record, evaluations }: ShownRun,
+  faults: ReadonlySet<number>,
+): boolean {
+  if (faults.size === 0 || !hasPrograms(scenario)) return false;
+  const { operations = [] } =
+    subjectOf(scenario.expect, evaluations.slice(0, scenario.expect.length), record) ?? {};
+  const end = Math.max(...[...faults].map((i) => record.faults[i]?.to ?? Infinity));
+  return operations.length > 0 && operations.every(({ operation }) => operation.invokedAt > end);
 }
 
 /** The unreliability of the network, if the symptom disappears without it. */
@@ -189,7 +208,7 @@ function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord):
 }
 
 function describe(
-  { seed, faults, alternatives, network, complete, runs }: Omit<Cause, 'text'>,
+  { seed, faults, alternatives, network, indirect, complete, runs }: Omit<Cause, 'text'>,
   symptom: Symptom,
 ): string {
   const named = (texts: readonly string[]) => firstFew(texts, NAMED_MAX);
@@ -210,7 +229,8 @@ function describe(
     : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
   const lead = symptom.kind === 'timeline' ? 'The main symptom in this run is caused by' : 'Cause:';
   const on = network.length === 0 ? '' : `, on a network with ${listed(network)}`;
-  return `${lead} ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
+  const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
+  return `${lead} ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
 }
 
 /** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */

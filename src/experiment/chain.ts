@@ -10,13 +10,13 @@ import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Step } from '../sim/journal/step.js';
 import type { Journal } from '../sim/journal/world.js';
-import type { Logged } from '../sim/programs/machine.js';
 import { ofViolation } from './chain/conflict.js';
 import { describe, type Scene } from './chain/describe.js';
 import { factsOf } from './chain/facts.js';
 import { leavesOf } from './chain/leaves.js';
-import { loggedLines, modelLogger, type ScoredLine } from './chain/logged.js';
+import { loggedLines, type ScoredLine } from './chain/logged.js';
 import { merged } from './chain/merge.js';
+import { type Line, ModelLog } from './chain/model-log.js';
 import { learn, type Nodes } from './chain/node-names.js';
 import { relevanceOf } from './chain/relevance.js';
 import { type Fold, selected } from './chain/select.js';
@@ -41,18 +41,18 @@ export interface ChainJournal extends Journal {
 
 export function journalFor(subject: Subject): ChainJournal {
   const steps: Step[] = [];
-  const logged: Logged[] = [];
+  const logged: Line[] = [];
   let nodes: Nodes = [];
-  const log = (line: Logged) => {
+  const log = (line: Line) => {
     if (line.at <= subject.to && logged.push(line) > JOURNAL_MAX) logged.splice(0, JOURNAL_MAX / 2);
   };
-  const logModel = modelLogger(log);
+  const modelLog = new ModelLog(log);
   return {
     from: subject.from,
     to: subject.to,
     add(step, world) {
       nodes = world.nodes;
-      logModel(step, world);
+      modelLog.add(step, world);
       if (steps.push(step) > JOURNAL_MAX) steps.splice(0, JOURNAL_MAX / 2);
     },
     log(line, world) {
@@ -62,7 +62,8 @@ export function journalFor(subject: Subject): ChainJournal {
     chain(record) {
       if (logged.length === 0) return chainOf(subject, steps, nodes, record);
       const faults = faultLines(record.faults, subject, [...TOLD_ELSEWHERE, 'reset']);
-      const lines = loggedLines(subject, logged, nodes, faults, LOGGED_MAX - faults.length);
+      const all = logged.map((line) => modelLog.attributed(line));
+      const lines = loggedLines(subject, all, nodes, faults, LOGGED_MAX - faults.length);
       const ranked = lines.toSorted((a, b) => b.score - a.score);
       return lines.map((line) => ({ ...line.step, rank: ranked.indexOf(line) }));
     },

@@ -5,6 +5,7 @@
  */
 
 import * as z from 'zod';
+import { indirect } from './cause.js';
 import { chain } from './chain.js';
 import {
   count,
@@ -50,6 +51,7 @@ const minimal = record('The smallest scenario found that still fails in the same
   network: texts(
     'The properties of the network that shrinking could not remove, such as message loss or a random latency.',
   ),
+  indirect,
   chain,
   replay: text('The command that reproduces the failure.'),
   files,

@@ -25,7 +25,7 @@ export interface ProgramHooks {
   drives(from: NodeId, to: NodeId, message: Message): boolean;
   crashed(node: Node): void;
   /** The machine that ran last. */
-  readonly active: { readonly origin: Origin | undefined } | undefined;
+  readonly active: { readonly node: Node; readonly origin: Origin | undefined } | undefined;
   /** Shrinking observes the writes to connections. */
   readonly sockets: { onWrite: ((from: NodeId, to: NodeId, isReset: boolean) => void) | undefined };
   readonly aborted: RunRecord['aborted'];

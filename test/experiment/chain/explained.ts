@@ -1,6 +1,7 @@
 /** Runs a scenario as `foretell run` does, for tests of its explanation. */
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import type { Runnable } from '../../../src/host/testing/run.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { parsed } from '../../support/evaluated.js';
 import { models as builtin } from '../../support/small-scenario.js';
@@ -14,8 +15,9 @@ export function scenarioOf(text: string) {
   return read.scenario;
 }
 
-export function explained(text: string) {
-  const scenario = scenarioOf(text);
+export const explained = (text: string) => explainedRun({ scenario: scenarioOf(text), models });
+
+export function explainedRun({ scenario, models }: Runnable) {
   const experiment = createExperiment(scenario, models, {
     seeds: [scenario.seed],
     version: '0',

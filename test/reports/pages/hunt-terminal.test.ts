@@ -90,3 +90,21 @@ test('a hunt states its progress, and warns only if the system is often stuck', 
   expect(textWith(3)).not.toContain('downMax');
   expect(textWith(290)).toMatch(/stayed stuck after the faults in 29 % of the seeds.*downMax/);
 });
+
+test('a hunt in which nothing succeeds begins with the error, and does not suggest a liveness bug', () => {
+  const successes = [{ operation: 'app.read', count: 0, seed: '1', error: 'HTTP 404' }];
+  const activity = { periods: 1000, progressing: 0, stuck: 290, successes };
+  const text = huntSummary(cleanHunt({ verdict: 'inconclusive', activity }), { ...plain, verbose: false });
+  expect(text.split('\n\n')[0]).toContain('app.read never succeeded: HTTP 404.');
+  expect(text).not.toContain('downMax');
+});
+
+test('--verbose prints a long chain to its end', () => {
+  const [lost] = failingHunt().failures;
+  const chain = Array.from({ length: 50 }, (_, i) => ({
+    ...{ time_s: i, nodes: ['web/1'], text: `web/1 prints: line ${i + 1}`, event: '', effect: '' },
+    ...{ isWitness: i === 49, isFault: false, rank: 49 - i, messages: [] },
+  }));
+  const hunt = failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] });
+  expect(huntSummary(hunt, plain)).toMatch(/\* 50 .* line 50/);
+});

@@ -44,7 +44,10 @@ function explainTwice(value: Json, count: number, succeeded: readonly Operation[
   const key = jsonKey(value);
   const window = succeeded.filter(({ output }) => jsonKey(output) === key);
   const [first, second] = window as [Operation, Operation];
-  const who = `process ${first.process} (event ${first.end}) and process ${second.process} (event ${second.end})`;
+  const who =
+    first.process === second.process
+      ? `twice to process ${first.process} (events ${first.end} and ${second.end})`
+      : `to both process ${first.process} (event ${first.end}) and process ${second.process} (event ${second.end})`;
   const more = count > 2 ? `, ${count} times in all` : '';
-  return { explanation: `${showJson(value)} was issued to both ${who}${more}`, window };
+  return { explanation: `${showJson(value)} was issued ${who}${more}`, window };
 }

@@ -57,7 +57,17 @@ export async function reportFailures(
     const replay = `foretell replay ${quoted(scenario)}`;
     const network = networkConditionsOf(minimised.scenario.network);
     const chain = replayed.report.detail.failure?.chain ?? [];
-    minimals.set(signature, { ...minimised.minimal, network, chain, replay, files });
+    const { cause } = replayed.result;
+    const isIndirect =
+      cause?.indirect && cause.faults.length + cause.alternatives.length === minimised.minimal.faults.length;
+    minimals.set(signature, {
+      ...minimised.minimal,
+      ...(isIndirect && { indirect: true }),
+      network,
+      chain,
+      replay,
+      files,
+    });
   }
   return { minimals, contents };
 }

@@ -73,7 +73,7 @@ const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][]
       ['generate', null, 'b'],
     ],
     ['generate', null, 'a'],
-    'issued to both',
+    'issued twice to process 0 (events 1 and 5)',
   ],
 ];
 

@@ -1,0 +1,81 @@
+/** The chain of a scenario with programs follows operations through models, and its cause claims no more than is known. */
+import { expect, test } from 'vitest';
+import { programFolder } from '../../support/programs.js';
+import { explainedRun } from './explained.js';
+
+const { load } = programFolder({
+  'driver.ts': `export const generate = async ({ url, id }) => {
+    const response = await fetch(url + '/tickets', { method: 'POST', body: JSON.stringify({ id }) });
+    if (!response.ok) throw new Error('HTTP ' + response.status);
+    return response.json();
+  };`,
+  'seven.ts': `export default () => (console.log('issuing'), Response.json(7));`,
+  'api.ts': `export default async (request) => {
+    await fetch('http://jobs/mail?op=publish', { method: 'POST', body: await request.text() });
+    await new Promise((resolve) => setTimeout(resolve, 150));
+    return Response.json(7);
+  };`,
+  'worker.ts': `export default async (request) => {
+    console.log('mailing', (await request.json()).id);
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    return Response.json(null);
+  };`,
+  'counter.ts': `let next = 1;
+    export default () => Response.json(next++);`,
+  // After a later start, the timer fires between the two operations.
+  'restarted.ts': `let next = 1;
+    setTimeout(() => (next = 1), 90);
+    export default () => Response.json(next++);`,
+});
+
+/** Two operations, at 100 ms and at 600 ms, that must not get the same id. */
+const explain = (nodes: string, faults = '') =>
+  explainedRun(
+    load(`
+duration: 1s
+nodes: { ${nodes} }
+clients:
+  app:
+    target: front
+    driver: ./driver.ts
+    schedule: [{ at: 100ms, f: generate, key: 0 }, { at: 600ms, f: generate, key: 0 }]
+faults: [${faults}]
+expect: [unique-ids(app)]`),
+  );
+
+test.each(['traffic/load-balancer', 'caching/cache'])('the steps of a program appear behind %s', (model) => {
+  const { chain, texts } = explain(
+    `front: { model: ${model}, params: { upstream: web } }, web: { code: ./seven.ts }`,
+  );
+  expect(texts.filter((text) => text === 'web/1 prints: issuing')).toHaveLength(2);
+  const [message] = chain.find(({ text }) => text.startsWith('web/1 receives'))!.messages;
+  expect(texts[message!.sentIn - 1]).toMatch(/^front\/1 passes .* to web\/1$/);
+  expect(texts.join()).not.toMatch(/again|delayed/);
+});
+
+const QUEUE = `front: { code: ./api.ts }, worker: { code: ./worker.ts },
+  jobs: { model: messaging/queue, params: { consumers: worker } }`;
+
+test('the steps of a consumer appear behind a queue, and a redelivery is among the most important', () => {
+  const { chain, texts } = explain(QUEUE, '{ at: 110ms, for: 10ms, crash: worker }');
+  expect(texts.filter((text) => text.includes('prints: mailing'))).toHaveLength(3);
+  const repeated = chain.filter(({ text }) => text.endsWith('to worker/1 again'));
+  expect(repeated).toHaveLength(1);
+  expect(repeated[0]!.rank).toBeLessThan(8);
+  expect(explain(QUEUE).texts.join()).not.toContain('again');
+});
+
+test('the marked steps name the process that the checker names', () => {
+  const { chain, report } = explain('front: { code: ./seven.ts }');
+  expect(report.detail.failure!.explanation).toContain('7 was issued twice to process 0 (events 1 and 3)');
+  expect(chain.filter(({ isWitness }) => isWitness).map(({ text }) => text)).toEqual(
+    Array(2).fill('app/1 ends generate(key 0): returns 7 (process 0)'),
+  );
+});
+
+test('a fault that ended before the failing operations began is a qualified cause', () => {
+  const early = explain('front: { code: ./restarted.ts }', '{ at: 10ms, for: 10ms, crash: front }');
+  expect(early.result.cause!.text).toMatch(/^Cause: crash .* may only have changed their timing/);
+  const between = explain('front: { code: ./counter.ts }', '{ at: 300ms, for: 10ms, crash: front }');
+  expect(between.result.cause!.text).toMatch(/^Cause: crash .* \(seed 1\)\.$/);
+});
