@@ -66,6 +66,8 @@ export interface Section<F extends Fields> {
   readonly values: Values<F>;
   /** The node of a field, if present in the file. */
   node(key: keyof F & string): Node | undefined;
+  /** The fields that unknown keys resemble. Such a field is not also reported as missing. */
+  readonly misspelled?: ReadonlySet<string | undefined>;
 }
 
 /**
@@ -95,7 +97,7 @@ export function readFields<F extends Fields>(
     else if (entry !== undefined || !meant.has(key))
       reportIssues(context, result.error.issues, entry?.value, join(path, key), at);
   }
-  return { values: values as Values<F>, node: (key) => byKey.get(key)?.value };
+  return { values: values as Values<F>, node: (key) => byKey.get(key)?.value, misspelled: meant };
 }
 
 /**

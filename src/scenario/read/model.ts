@@ -20,7 +20,7 @@ const isPath = (name: string): boolean => name.startsWith('./') || name.startsWi
 /** Returns the model of a node group. A program has a model too. `at` is the offset of the group's name. */
 export function readModel(
   context: ScenarioContext,
-  { values, node }: NodeSection,
+  { values, node, misspelled }: NodeSection,
   path: string,
   { models, families }: KnownModels,
   at: number,
@@ -32,7 +32,7 @@ export function readModel(
     return undefined;
   }
   if (code !== undefined) return programAt(context, code, join(path, 'code'), models);
-  if (named === undefined) {
+  if (named === undefined && !misspelled?.has('model') && !misspelled?.has('code')) {
     const expected = 'the name of a model, such as consensus/raft';
     context.reportAt(at, join(path, 'model'), { expected, received: 'nothing', hint: undefined });
   }
