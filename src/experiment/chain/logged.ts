@@ -2,6 +2,7 @@
 import { formatDuration } from '../../analysis/format.js';
 import type { ChainStep } from '../../analysis/results/chain.js';
 import { put } from '../../kernel/collect.js';
+import { pow } from '../../kernel/math.js';
 import { type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { Origin } from '../../model/program.js';
 import type { Line } from './model-log.js';
@@ -49,7 +50,7 @@ export function loggedLines(
   const scoreOf = (line: Line, i: number) => {
     const own = Math.max(
       baseScoreOf(line),
-      ends.has(line) ? OF_LATE * ((i + 1) / lines.length) ** 0.1 : -Infinity,
+      ends.has(line) ? OF_LATE * pow((i + 1) / lines.length, 0.1) : -Infinity,
     );
     // Of lines that are otherwise equal, the later ones are closer to the violation.
     return (
