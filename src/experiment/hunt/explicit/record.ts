@@ -42,9 +42,9 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
     steer(world) {
       pin(world, undefined, armed);
       watchAttempts(world, routes);
-      if (world.programs !== undefined)
-        world.programs.sockets.onWrite = (from, to, isReset) =>
-          writes.push({ ...writeOf(world, from, to), until: isReset ? LOST : undefined });
+      const onWrite = (from: number, to: number, isReset: boolean) =>
+        writes.push({ ...writeOf(world, from, to), until: isReset ? LOST : undefined });
+      if (world.programs !== undefined) world.programs.sockets.onWrite = onWrite;
     },
   });
   const names = nodes.map(({ name }) => name);
