@@ -121,8 +121,11 @@ function panel(result: CheapestResult): Spec {
   ];
   const label = (text: string, left: number, level: number, weight: 'normal' | 'bold' = 'normal') => {
     const size = { width: textWidth(text, LABEL_SIZE, weight), height: 2 * TEXT };
+    // The label of the answer stays near its mark, and that of a line stays beside the line.
     const distance = (box: Box) =>
-      Math.max(0, box.x - left, left - box.x2) + 10 * Math.abs(box.y + TEXT - level);
+      Math.max(0, box.x - left, left - box.x2) +
+      (weight === 'bold' ? 1 : 10) * Math.abs(box.y + TEXT - level) +
+      Math.abs((box.x + box.x2) / 2 - left) / 20;
     const box = freePlace(size, { width: WIDTH, height: HEIGHT }, taken, [], distance);
     taken.push(box);
     return outlinedTextsAt([{ text, x: box.x, y: box.y + TEXT }], { fontWeight: weight });

@@ -1,8 +1,8 @@
 /** The prices of a node group: the key `price`. */
 import type { Currency } from '../analysis/cost.js';
 import { field } from '../language/field.js';
-import { type Money, moneyPer } from '../language/money.js';
 import { notation } from '../language/quantity-format.js';
+import { type Money, moneyPer } from './money.js';
 
 export const PRICE_KEYS = ['node', 'core', 'request', 'execution', 'transfer'] as const;
 

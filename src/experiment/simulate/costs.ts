@@ -3,7 +3,7 @@ import { type CostRecord, SECONDS_PER_MONTH } from '../../analysis/cost.js';
 import { resultOf } from '../../analysis/observed.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { SECOND } from '../../kernel/time.js';
-import type { Money } from '../../language/money.js';
+import type { Money } from '../../scenario/money.js';
 import { currencyIn } from '../../scenario/price.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Wanted } from '../../sim/world/family-observers.js';

@@ -13,7 +13,7 @@ import {
 import { formatBeside } from '../../analysis/format.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import { describe, fail, isSign, ok } from '../../language/expression.js';
-import { type Money, moneyPer } from '../../language/money.js';
+import { type Money, moneyPer } from '../money.js';
 import type { NodeGroup } from '../node-group.js';
 import { currencyIn } from '../price.js';
 import { type Compared, holds } from './holds.js';

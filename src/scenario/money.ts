@@ -1,9 +1,9 @@
 /** Parses amounts of money for each unit of something: `$0.096/h`, `€0.20/million`, `£5k/month`. */
 import { CURRENCIES, type Currency, SECONDS_PER_MONTH } from '../analysis/cost.js';
-import { fail, ok } from './expression.js';
-import { expandSuffix } from './large-number.js';
-import type { Read } from './problem.js';
-import { oneOf } from './suggest.js';
+import { fail, ok } from '../language/expression.js';
+import { expandSuffix } from '../language/large-number.js';
+import type { Read } from '../language/problem.js';
+import { oneOf } from '../language/suggest.js';
 
 export interface Money {
   /** As written. */
