@@ -36,9 +36,15 @@ interface Label extends Spec {
   readonly line: number;
 }
 
+/** What a panel over time needs to know about the runs. */
+export interface Timed {
+  readonly detail: Pick<RunDetail, 'faults'>;
+  readonly result: Pick<ReportData['result'], 'seeds'>;
+}
+
 /** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' labels. */
 export function timePanel(
-  { detail, result }: ReportData,
+  { detail, result }: Timed,
   span: Span,
   height: number,
   first: boolean,

@@ -7,6 +7,7 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
+import { autoscaling, comparedAutoscaling, isDrawnIn } from './autoscaling.js';
 import { expectation } from './bounds.js';
 import { comparison } from './comparison.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
@@ -44,6 +45,7 @@ export type FamilyCharts = readonly {
 export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   operations,
   spaceTime,
+  autoscaling,
   ...families.flatMap((family) => family.charts),
   worstWindow,
   latencyOverTime,
@@ -94,7 +96,7 @@ export function chooseSweepCharts(
   return choose(sweepChartsFor(result, families), result, selected, families, [expectationByValue.name]);
 }
 
-export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison];
+export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison, comparedAutoscaling];
 
 export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
 
@@ -147,7 +149,7 @@ export function chooseCharts(
   const lead = proofsOf(data, ordered, selected)
     .filter((chart) => chart.applies(data))
     .slice(0, 1);
-  const cause = !isExplained && lead.length > 0 ? saturationCharts(data, ordered) : [];
+  const cause = !isExplained && lead.length > 0 ? [autoscaling, ...saturationCharts(data, ordered)] : [];
   const isBounded = leadBound(data) !== undefined;
   const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
@@ -185,6 +187,8 @@ function proofsOf(
     if (result.faults.length > 0) return [...chosen, throughput];
     return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
+  const isResized = result.sizes?.some(({ min, peak }) => min < peak) || result.sizeCause !== undefined;
+  if (isResized && isDrawnIn(data, text)) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
   const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
   return [...own, ...others, expectation].filter(

@@ -7,7 +7,7 @@ import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { highest, tidy, timeAxis, unitAxis } from './axes.js';
 import { boundLine, periodsOf } from './bound.js';
-import { timePanel } from './fault-bands.js';
+import { type Timed, timePanel } from './fault-bands.js';
 import { lineLabels, widthBefore } from './line-labels.js';
 import { group } from './marks.js';
 import { brief, seconds } from './text.js';
@@ -34,7 +34,12 @@ export interface Line {
 }
 
 /** `value` replaces the bound if the panel shows the complement of the metric. */
-type PanelBound = BoundedSeries & { readonly value?: number; readonly label?: string };
+interface PanelBound {
+  readonly metric: Pick<BoundedSeries['metric'], 'bound' | 'unit' | 'better'>;
+  readonly series: Pick<BoundedSeries['series'], 'span' | 'during'>;
+  readonly value?: number;
+  readonly label?: string;
+}
 
 export interface Panel {
   /** The title of the vertical axis. */
@@ -82,7 +87,7 @@ export const peakOf = (points: readonly Point[]): Point | undefined =>
 export const atTime = ({ time_s }: Pick<Point, 'time_s'>): string => `at ${seconds(time_s)}`;
 
 /** Stacks the panels from top to bottom. Bounds are named on the right, and so are lines if a panel has several. */
-export function windowPanels(data: ReportData, span: Span, panels: readonly Panel[]): Spec {
+export function windowPanels(data: Timed, span: Span, panels: readonly Panel[]): Spec {
   const named = panels.map(({ lines, isNamed }) => (lines.length > 1 || isNamed ? lines : []));
   const labels = panels.flatMap(({ bounds = [] }) => bounds.map(boundLabel));
   const width = widthBefore([...named.flat().map(({ name }) => name), ...labels]);

@@ -45,6 +45,7 @@ import {
 } from './overview.js';
 import { type Drawn, left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
+import { sizesText } from './size-findings.js';
 
 const METRICS_MAX = 6;
 /** The number of tested values that are shown on each side of the answer. */
@@ -85,6 +86,7 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
     findings: [
       remark('Designs', `A: ${a.name}; B: ${b.name}`),
       ...reasons,
+      ...[a, b].flatMap((side, i) => ifAny('Size', side.sizes && `${'AB'[i]}: ${sizesText(side)}`)),
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
       ...familyFindings(result),

@@ -11,6 +11,7 @@ import { seconds } from '../charts/text.js';
 import { measuredCell } from './metric-cells.js';
 import { command, type Remark, remark } from './overview.js';
 import { sensitivityRemarks } from './sensitivity.js';
+import { shortageOf, sizesText } from './size-findings.js';
 import { clientNames } from './stations.js';
 
 const FAULTS_MAX = 3;
@@ -29,6 +30,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const impact = OF_CLIENTS.map((kind) => firstOf(timeline, [kind])).find((event) => event !== undefined);
   const recovery = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
   const isFailed = verdict === 'fail';
+  const shortage = shortageOf(result);
   const isLater = followsFailures(data);
   // Utilisation and latency do not explain a violation of correctness.
   const isOfLoad = !isFailed || !isViolation(data);
@@ -48,7 +50,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       : text;
   const measured = measuresText(relevantMeasures(data));
   const all: readonly (readonly [string, string | false | undefined])[] = [
-    ['Cause', isFailed && cause?.text],
+    ['Cause', isOfLoad && shortage?.text],
+    // That no fault is the cause needs no mention if the cause is known.
+    ['Cause', isFailed && !(shortage && cause?.faults.length === 0) && cause?.text],
     ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [
@@ -58,10 +62,12 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
+    ['Size', isOfLoad && sizesText(result)],
+    ['Size', isOfLoad && !shortage && result.sizeCause?.text],
     ['Bottleneck', isOfLoad && saturated && !isLater && ofOneRun(since(saturated))],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact))],
     ['Later', isOfLoad && saturated && isLater && ofOneRun(since(saturated))],
-    ['Recovery', isOfLoad && ofOneRun(recovery?.text)],
+    ['Recovery', isOfLoad && !shortage && ofOneRun(recovery?.text)],
     ...(result.notes ?? []).map(({ label = '', text }) => [label, label !== '' && isOfLoad && text] as const),
     ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
     [
@@ -98,6 +104,8 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       'Follow the steps that lead to the violation in the report. After you change the design, replay this run',
     );
+  const shortage = shortageOf(result);
+  if (shortage !== undefined) return next(shortage.next);
   if (followsFailures(data)) return next(HANDLE_FAULT);
   const retries = firstOf(timeline, ['retries']);
   const full = firstOf(timeline, ['full']);
@@ -129,7 +137,8 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       `The nodes of ${uneven.group} are loaded unevenly, so more nodes may not help. Give each node more capacity (${uneven.resource}), or find the highest sustainable load with foretell limit`,
     );
-  if (group !== undefined)
+  // The count of a group that changes size is only its initial size.
+  if (group !== undefined && !result.sizes?.some((each) => each.group === group.name))
     return next(
       `Test whether more capacity at ${group.name} helps: run again with --set nodes.${group.name}.count=${2 * group.count}`,
     );

@@ -78,6 +78,11 @@ export interface DeploymentRecord {
   readonly windows: readonly Sizes[];
   /** The initial desired size, and its first changes. */
   readonly changes: readonly { readonly at: Instant; readonly desired: number }[];
+  /** The initial number of ready instances, and its first changes. */
+  readonly readiness: readonly { readonly at: Instant; readonly ready: number }[];
+  /** The extremes of that number after the warm-up. */
+  readonly readyMin: number;
+  readonly readyMax: number;
   /** The largest number of billed instances, and the mean number that were up, after the warm-up. */
   readonly peak: number;
   readonly meanUp: number;

@@ -15,6 +15,7 @@ import type {
   Row,
   RunDetail,
 } from '../analysis/results/result.js';
+import type { SizeCourse } from '../analysis/results/sizes.js';
 import { isIdle } from '../analysis/run-record.js';
 import { pushTo } from '../kernel/collect.js';
 import { combineDigests } from '../kernel/digest.js';
@@ -44,6 +45,7 @@ import { createTails } from './aggregate/tails.js';
 import { windowSeriesOf, worstRun } from './aggregate/windowed.js';
 import { trackFamilyNotes } from './family-notes.js';
 import type { LostRun } from './run-one.js';
+import { trackSizes } from './sizes.js';
 import { backlogReasons, describeSteadiness } from './steadiness/text.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
@@ -69,6 +71,8 @@ export interface Aggregate {
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
   throughput(): ReportData['throughputOverTime'];
+  /** Returns load, group sizes and service level over time. */
+  sizeCourse(result: Pick<Result, 'expectations'>): SizeCourse;
   /** The merged data of the given datasets, by name. Datasets without data are omitted. */
   datasets(wanted: readonly Dataset[]): Readonly<Record<string, unknown>>;
   /** The run to show in detail. */
@@ -94,6 +98,7 @@ export function createAggregate(
   const runs: Kept[] = [];
   const lost: LostRun[] = [];
   const families = trackFamilyNotes(scenario);
+  const sizes = trackSizes(scenario);
 
   const traffic = describeTraffic(scenario);
   const collected = new Map<string, unknown[]>();
@@ -166,6 +171,7 @@ export function createAggregate(
       rows: [
         ...rows,
         ...peakRows(scenario, merged),
+        ...sizes.rows(),
         ...failureRows(scenario, merged),
         ...outageRows(scenario, runs),
         ...ofMeasures,
@@ -183,6 +189,7 @@ export function createAggregate(
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
       ...(notes.length > 0 && { notes }),
       ...(traffic !== undefined && { traffic }),
+      ...sizes.fields(),
       ...extensionOf(scenario, runs),
       faults: faultsOf(runs),
       files: {},
@@ -204,7 +211,8 @@ export function createAggregate(
       for (const [name, data] of run.collected) pushTo(collected, name, data);
       tails.add(run.metrics);
       shares.add(run.metrics);
-      steadiness.add(run.metrics);
+      steadiness.add(run.metrics, run.deployments);
+      sizes.add(run);
       families.add(run);
       mergeMetrics(merged, run.metrics);
       const own = readMetrics(statistics, run.metrics);
@@ -223,6 +231,7 @@ export function createAggregate(
       runs.push({ ...facts, aborted: run.aborted, statistics: own, counts, endedAt: run.endedAt });
     },
     throughput: () => throughputOverTime(scenario, merged),
+    sizeCourse: (of) => sizes.course(merged, of),
     datasets: (wanted) =>
       Object.fromEntries(
         wanted.flatMap((dataset) => {
@@ -243,6 +252,7 @@ export function createAggregate(
         detail,
         ...chartsOf(scenario, estimates, merged, theory),
         ...(windows.length > 0 && { windows }),
+        ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
         tables: [],
         measures: measured(),
         theories: theory.theories,

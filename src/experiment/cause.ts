@@ -71,7 +71,7 @@ export function createCauseFinder(scenario: Scenario, models: Models, options: R
   };
 }
 
-interface Setup {
+export interface Setup {
   readonly scenario: Scenario;
   readonly models: Models;
   readonly options: RunOptions;
@@ -160,7 +160,12 @@ function neededNetwork(
 }
 
 /** Repeats the run without the `removed` faults. The timeline keeps the baseline period of the original run. */
-function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>, follow: boolean): Findings {
+export function trialOf(
+  setup: Setup,
+  original: RunRecord,
+  removed: ReadonlySet<number>,
+  follow: boolean,
+): Findings {
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
   const { seed, faults } = original;

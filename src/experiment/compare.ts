@@ -7,6 +7,7 @@
  */
 
 import type { Result, Row } from '../analysis/results/result.js';
+import type { SizeCourse } from '../analysis/results/sizes.js';
 import { isRowOf } from '../analysis/results/subject.js';
 import type { ComparedRow } from '../analysis/results/sweep.js';
 import { pairedComparison } from '../analysis/stats/paired.js';
@@ -39,7 +40,12 @@ export interface Comparison {
   /** Precision of both sides' means, if `untilCi` is set. */
   readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
   /** Results of both sides; at least one pair must be complete. */
-  result(): { readonly results: Both<Result>; readonly rows: readonly ComparedRow[] };
+  result(): {
+    readonly results: Both<Result>;
+    readonly rows: readonly ComparedRow[];
+    /** One for each side, if a group of either changes size. */
+    readonly courses: readonly SizeCourse[];
+  };
 }
 
 /** Values by row and seed. */
@@ -87,9 +93,25 @@ export function createComparison(
         Result,
         Result,
       ];
-      return { results, rows: comparedRows(results, perRun, paired) };
+      const names = new Set(results.flatMap(({ sizes = [] }) => sizes.map(({ group }) => group)));
+      const courses = (names.size === 0 ? [] : aggregates).map((own, side) =>
+        withFixedGroups(own.sizeCourse(results[side]!), scenarios[side]!, names),
+      );
+      return { results, rows: comparedRows(results, perRun, paired), courses };
     },
   };
+}
+
+/** Adds the groups that change size only in the other design. */
+function withFixedGroups(course: SizeCourse, { nodes }: Scenario, names: ReadonlySet<string>): SizeCourse {
+  const fixed = nodes
+    .filter(({ name, lifecycle }) => names.has(name) && lifecycle === undefined)
+    .map(({ name, count }) => ({
+      name,
+      desired: course.load.map(() => count),
+      ready: course.load.map(() => count),
+    }));
+  return { ...course, groups: [...course.groups, ...fixed] };
 }
 
 /** All metrics of a single run, as rows. */

@@ -22,6 +22,7 @@ import { focusOf, simulateAndFollow } from './follow.js';
 import { cutShort } from './interrupted.js';
 import type { FinishedRun, RunOptions, RunOutcome } from './run-one.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
+import { sizeCauseOf } from './sizes/cause.js';
 import { metricsOfRun, type RunSummary } from './summary.js';
 import { theoryOf } from './theory.js';
 import { unrepeatable } from './unrepeatable.js';
@@ -153,8 +154,16 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
           ...focusOf(scenario, aggregated.expectations, record),
           tested: explained?.tested(),
         });
+      const sizeCause =
+        findsCause &&
+        sizeCauseOf(
+          { scenario, models, options: { queue, shuffleTies } },
+          { record, evaluations: summary.evaluations },
+          aggregated,
+        );
       const result = {
         ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
+        ...(sizeCause && { sizeCause }),
         ...(system && { system }),
       };
       const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);

@@ -90,7 +90,7 @@ export function trackPrecision(
     add(run) {
       runs += 1;
       tracker.add(run);
-      steadiness.add(run.metrics);
+      steadiness.add(run.metrics, run.deployments);
       if (runs === nextCheckpoint) check();
     },
     get over() {

@@ -13,6 +13,7 @@ import {
   addBacklogs,
   type BacklogSums,
   growsLate,
+  isScalingOut,
   spanForBurst,
   trendOf,
   windowsIn,
@@ -89,6 +90,8 @@ export function trackSteadiness(
   const clientTracker = trackClients(clients, loads);
   const asynchronous = new Map(clients.map((group) => [group.name, behindQueues(scenario, group)]));
   let runs = 0;
+  /** The number of runs at whose end a group was still growing. */
+  let scalingOut = 0;
 
   const demand = clients.reduce(
     (sum, { arrivals, count }) => sum + (arrivals.kind === 'closed' ? count : 0),
@@ -100,7 +103,7 @@ export function trackSteadiness(
     all().filter((station) => clientTracker.waitsFor(client, operation, station));
   const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), demand);
   // Lists the backlogs with the given trend. For a station, its utilisation and configured load are considered too.
-  const withTrend = (trend: 'growing' | 'unclear') =>
+  const measuredWith = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
       const [station, stated] = [stations.get(key), loads.get(sums.group)];
       if (station === undefined) {
@@ -111,6 +114,11 @@ export function trackSteadiness(
       const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
       return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
     });
+  // While nodes are still being added, only a longer run shows whether they catch up with a backlog.
+  const withTrend = (trend: 'growing' | 'unclear') => {
+    if (2 * scalingOut < Math.max(1, runs)) return measuredWith(trend);
+    return trend === 'growing' ? [] : [...measuredWith('growing'), ...measuredWith('unclear')];
+  };
   // Lists backlogs that grow at the end of a run. A late fault may explain this, so the trend counts only as unclear.
   const growingAtEnd = () =>
     finals
@@ -204,8 +212,9 @@ export function trackSteadiness(
   };
   let found: Steadiness | undefined;
   return {
-    add(metrics) {
+    add(metrics, deployments = []) {
       runs += 1;
+      if (deployments.some(isScalingOut)) scalingOut += 1;
       found = undefined;
       for (const { period, sums } of finals) addBacklogs(sums, metrics, period);
       if (undisturbed === undefined) return;

@@ -30,6 +30,7 @@ export interface RunSummary
     | 'measures'
     | 'violations'
     | 'prepared'
+    | 'deployments'
     | 'aborted'
   > {
   readonly metrics: Metrics;
@@ -70,6 +71,7 @@ export function summarise(
     ...facts,
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
+    ...(record.deployments && { deployments: record.deployments }),
     metrics,
     outages,
     collected,

@@ -29,6 +29,7 @@ import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { resource } from './resource.js';
 import { sensitivity } from './sensitivity.js';
+import { type SizeCourse, sizeFields } from './sizes.js';
 import { system } from './system.js';
 import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
@@ -183,6 +184,7 @@ export const result = record('Output of foretell run and foretell replay.', {
     }),
   ),
   cause: cause.exactOptional(),
+  ...sizeFields,
   yearly: yearly.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   system: system.exactOptional(),
@@ -241,6 +243,7 @@ export interface ReportData {
   readonly bounds?: readonly BoundSeries[];
   /** The expectations that bound a metric in every time window. */
   readonly windows?: readonly WindowSeries[];
+  readonly sizeCourse?: SizeCourse;
   /** Tables contributed by model families. */
   readonly tables: readonly DataTable[];
   readonly measures: readonly MeasureRow[];

@@ -5,7 +5,6 @@
  */
 
 import * as z from 'zod';
-
 import {
   count,
   digest,
@@ -26,6 +25,7 @@ import {
 } from './definition.js';
 import { circumstances, evaluated, expectation, familyNotes, row, statistic, steadiness } from './result.js';
 import { sensitivity } from './sensitivity.js';
+import { sizeCourse, sizeFields } from './sizes.js';
 import { system } from './system.js';
 
 const traffic = text('The time of day that was simulated. Present only with daily traffic.').exactOptional();
@@ -153,6 +153,8 @@ const side = record('One of the two designs.', {
   ).exactOptional(),
   digest: digest('Digest of all runs of the design.'),
   notes: familyNotes,
+  sizes: sizeFields.sizes,
+  sizeCourse: sizeCourse.exactOptional(),
   system: system.exactOptional(),
 });
 

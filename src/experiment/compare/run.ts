@@ -59,11 +59,11 @@ export async function compareScenarios(
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)
     runner.report(precisionNote(name, counted.length, untilCi, precision));
-  const { results, rows } = comparison.result();
+  const { results, rows, courses } = comparison.result();
   const short = runner.stopped && done < all;
   const resultOf = (
     { loaded, ...side }: Side,
-    { verdict, reasons, expectations, informational, digest, notes }: Result,
+    { verdict, reasons, expectations, informational, digest, notes, sizes }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'inconclusive']) : verdict,
@@ -75,6 +75,7 @@ export async function compareScenarios(
     }),
     digest,
     ...(notes && { notes }),
+    ...(sizes && { sizes }),
   });
   return {
     kind: 'comparison',
@@ -82,8 +83,8 @@ export async function compareScenarios(
     question: a!.question,
     version,
     seeds: counted,
-    a: { ...resultOf(sides[0], results[0]), ...systems[0] },
-    b: { ...resultOf(sides[1], results[1]), ...systems[1] },
+    a: { ...resultOf(sides[0], results[0]), ...systems[0], ...(courses[0] && { sizeCourse: courses[0] }) },
+    b: { ...resultOf(sides[1], results[1]), ...systems[1], ...(courses[1] && { sizeCourse: courses[1] }) },
     rows,
     ...(short && { notes: [interruptedText(done, all)] }),
     ...trafficOf(...sides.map(({ loaded }) => loaded.scenario)),

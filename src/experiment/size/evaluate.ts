@@ -273,7 +273,7 @@ export function createSizeEvaluator(
     if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
-    steadiness.add(summary.metrics);
+    steadiness.add(summary.metrics, summary.deployments);
     others.add(summary);
     families.add(summary);
     runs += 1;

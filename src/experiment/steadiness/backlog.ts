@@ -1,7 +1,9 @@
 /** Detects whether the backlog of a resource grows, using its queue length in the time windows of all runs. */
+
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
+import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
@@ -97,6 +99,12 @@ const rises = (changes: Changes): boolean =>
  */
 export const growsLate = ({ changes, neverEmptyLate }: BacklogSums): boolean =>
   2 * neverEmptyLate >= changes.runs && rises(changes);
+
+/** Whether nodes are starting at the end of the run, or the group has grown in its last quarter. */
+export function isScalingOut({ windows }: DeploymentRecord): boolean {
+  const [earlier, last] = [windows[Math.floor(0.75 * (windows.length - 1))]!, windows.at(-1)!];
+  return Math.min(last.desired, last.billed) > last.ready || last.ready > earlier.ready;
+}
 
 /** Maximum share of the work that a rate limit may have admitted only because it started with a full burst. */
 const BURST_MAX = 0.005;

@@ -1,5 +1,7 @@
 /** What the examination of steadiness finds, and the tracker that examines the runs. */
+
 import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { DeploymentRecord } from '../../analysis/run-record.js';
 import type { Duration } from '../../kernel/time.js';
 import type { StationSums } from './station.js';
 
@@ -76,7 +78,7 @@ export interface Spans {
 
 export interface SteadinessTracker {
   /** Adds the next run. */
-  add(metrics: Metrics): void;
+  add(metrics: Metrics, deployments?: readonly DeploymentRecord[]): void;
   /** The steadiness of the whole scenario, which is the worst among its parts. */
   readonly steadiness: Steadiness;
   /** Whether a backlog grows so clearly that more runs would not change the result. */

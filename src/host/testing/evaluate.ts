@@ -70,7 +70,7 @@ export function evaluateRuns(runs: readonly Run[], expectation: Expectation): Ev
     );
     tails.add(summary.metrics);
     shares.add(summary.metrics);
-    steadiness.add(summary.metrics);
+    steadiness.add(summary.metrics, summary.deployments);
     mergeMetrics(merged, summary.metrics);
     return { seed: record.seed, evaluation: summary.evaluations[0]! };
   });

@@ -30,6 +30,7 @@ import { ISOLATION_EXPECTATIONS } from './isolation.js';
 import type { Evidence, ExpectationData, ExpectationKeyword, Misuse, Subject } from './keyword.js';
 import { evaluateMeasured, type Measured, metricsIn } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
+import { nodeCount } from './nodes.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
@@ -50,6 +51,7 @@ const BUILT_IN = [
   progress,
   converges,
   recovers,
+  nodeCount,
   inEvery,
 ] as const;
 const EXPECTATION_KEYWORDS: readonly AnyExpectation[] = BUILT_IN;

@@ -30,7 +30,7 @@ export interface Evidence {
     RecoveryEvidence['scenario'];
   readonly record: Pick<
     RunRecord,
-    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults'
+    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'deployments' | 'faults'
   > &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &

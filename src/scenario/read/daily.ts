@@ -41,5 +41,11 @@ export function readClock(
       received: received(warmUpNode!),
       hint: 'mser-5 needs a constant load, and would discard the daily peak as part of the warm-up',
     });
+  else if (warmUp.by.kind === 'mser-5' && [...sketch.groups.values()].some(({ changesSize }) => changesSize))
+    context.report(warmUpNode!, 'warmUp', {
+      expected: 'a duration such as 5s, because a group changes size during the run',
+      received: received(warmUpNode!),
+      hint: 'mser-5 would discard the time that the group takes to grow as part of the warm-up',
+    });
   return clients;
 }

@@ -24,7 +24,15 @@ export class Control implements ControlPlane, DeploymentPort {
   ): void {
     const { deployments, world } = this;
     for (const { name, count, lifecycle } of groups)
-      deployments.set(name, new GroupDeployment(this, world.groups.get(name)!, lifecycle, count));
+      deployments.set(
+        name,
+        new (lifecycle.isFixed ? FixedDeployment : GroupDeployment)(
+          this,
+          world.groups.get(name)!,
+          lifecycle,
+          count,
+        ),
+      );
     for (const { name, lifecycle } of groups) {
       const [tenant, deployment] = [deployments.get(name)!, deployments.get(lifecycle.machines ?? '')];
       if (deployment === undefined) continue;
@@ -148,6 +156,15 @@ export class Control implements ControlPlane, DeploymentPort {
     measures.taps ??= new Map();
     pushTo(measures.taps, `${group}.${measure}`, (value: number) => isAlive() && listener(value));
   }
+}
+
+/** Ignores all requests to change its size, but still replaces the instances that it loses. */
+class FixedDeployment extends GroupDeployment {
+  override scale(): void {
+    super.scale(this.desired);
+  }
+
+  override remove(): void {}
 }
 
 class ResponseListeners implements Responses {

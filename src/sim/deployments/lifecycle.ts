@@ -19,6 +19,8 @@ export interface Lifecycle {
   readonly discovery: Duration;
   readonly preStop: Duration;
   readonly gracePeriod: Duration;
+  /** Set by experiments, never by a file. The group then keeps its initial size. */
+  readonly isFixed?: true;
 }
 
 const DEFAULTS = {

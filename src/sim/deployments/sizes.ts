@@ -15,7 +15,10 @@ export class SizeRecorder {
   private readonly measured = zeros();
   private readonly windows;
   private readonly changes: DeploymentRecord['changes'][number][] = [];
+  private readonly readiness: DeploymentRecord['readiness'][number][] = [];
   private peak = 0;
+  private readyMin = Infinity;
+  private readyMax = 0;
 
   constructor(private readonly timing: Timing) {
     this.windows = Array.from({ length: windowCount(timing) }, zeros);
@@ -27,6 +30,8 @@ export class SizeRecorder {
     const isDuring = now < this.timing.duration;
     if (isDuring && sizes.desired !== this.changes.at(-1)?.desired && this.changes.length < CHANGES_MAX)
       this.changes.push({ at: now, desired: sizes.desired });
+    if (isDuring && sizes.ready !== this.readiness.at(-1)?.ready && this.readiness.length < CHANGES_MAX)
+      this.readiness.push({ at: now, ready: sizes.ready });
     if (isDuring) this.peak = Math.max(now <= this.timing.warmUp ? 0 : this.peak, sizes.billed);
     this.sizes = sizes;
   }
@@ -39,6 +44,10 @@ export class SizeRecorder {
       for (const key of KEYS) {
         this.windows[index]![key] += this.sizes[key] * (until - this.since);
         this.measured[key] += this.sizes[key] * Math.max(0, until - Math.max(warmUp, this.since));
+      }
+      if (until > warmUp) {
+        this.readyMin = Math.min(this.readyMin, this.sizes.ready);
+        this.readyMax = Math.max(this.readyMax, this.sizes.ready);
       }
       this.since = until;
     }
@@ -53,7 +62,8 @@ export class SizeRecorder {
 
   record(group: string, created: number): DeploymentRecord {
     const meanUp = this.meanUp();
-    const { measured, windows, changes, peak } = this;
-    return { group, measured, windows, changes, peak, created, meanUp };
+    const { measured, windows, changes, readiness, readyMax, peak } = this;
+    const readyMin = Math.min(this.readyMin, readyMax);
+    return { group, measured, windows, changes, readiness, readyMin, readyMax, peak, created, meanUp };
   }
 }

@@ -1,0 +1,92 @@
+/** Merges the sizes of the groups that change size over the runs of a scenario. */
+import type { Metrics } from '../analysis/metrics/metrics.js';
+import type { Result, Row } from '../analysis/results/result.js';
+import type { GroupSize, SizeCourse } from '../analysis/results/sizes.js';
+import { mean, meanInterval } from '../analysis/stats/interval.js';
+import { put } from '../kernel/collect.js';
+import { SECOND } from '../kernel/time.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { loadOf, serviceLevelOf } from './sizes/course.js';
+import { type Oscillation, oscillationIn } from './sizes/oscillation.js';
+import type { RunSummary } from './summary.js';
+
+export interface SizeTracker {
+  add(run: Pick<RunSummary, 'deployments' | 'metrics' | 'faults'>): void;
+  fields(): Pick<Result, 'sizes'>;
+  /** The mean number of ready nodes of each group. */
+  rows(): readonly Row[];
+  course(merged: Metrics, result: Pick<Result, 'expectations'>): SizeCourse;
+}
+
+interface Sums {
+  min: number;
+  peak: number;
+  readonly means: number[];
+  readonly oscillations: Oscillation[];
+  /** Time integrals for each window. */
+  readonly desired: number[];
+  readonly ready: number[];
+}
+
+export function trackSizes(scenario: Scenario): SizeTracker {
+  const { duration, warmUp } = scenario;
+  const groups = new Map<string, Sums>();
+  return {
+    add(run) {
+      for (const deployment of run.deployments ?? []) {
+        const { group, measured, windows, readyMin, readyMax } = deployment;
+        const sums =
+          groups.get(group) ??
+          put<string, Sums>(groups, group, {
+            min: Infinity,
+            peak: 0,
+            means: [],
+            oscillations: [],
+            desired: [],
+            ready: [],
+          });
+        sums.min = Math.min(sums.min, readyMin);
+        sums.peak = Math.max(sums.peak, readyMax);
+        sums.means.push(measured.ready / (duration - warmUp));
+        const oscillation = oscillationIn(scenario, deployment, run);
+        if (oscillation !== undefined) sums.oscillations.push(oscillation);
+        for (const [i, window] of windows.entries())
+          for (const key of ['desired', 'ready'] as const) sums[key][i] = (sums[key][i] ?? 0) + window[key];
+      }
+    },
+    fields: () => (groups.size === 0 ? {} : { sizes: Array.from(groups, sizeOf) }),
+    rows: () =>
+      Array.from(groups, ([of, { means }]) => {
+        const interval = meanInterval(means);
+        return {
+          ...{ metric: 'ready nodes', of, operation: 'all', value: mean(means), unit: 'count' },
+          ...{
+            ciLow: interval ? Math.max(0, interval.low) : null,
+            ciHigh: interval?.high ?? null,
+            runs: means.length,
+          },
+        };
+      }),
+    course(merged, { expectations }) {
+      const { step, runs } = merged;
+      const perTime = (sum: number, i: number) => sum / runs / Math.min(step, duration - i * step);
+      const failed = scenario.expect.filter((_, i) => expectations[i]!.verdict === 'fail');
+      return {
+        ...{ step_s: step / SECOND, duration_s: duration / SECOND },
+        load: loadOf(scenario.clients, merged).map((each) => each && (each.count * SECOND) / each.time),
+        groups: Array.from(groups, ([name, { desired, ready }]) => ({
+          name,
+          desired: desired.map(perTime),
+          ready: ready.map(perTime),
+        })),
+        ...serviceLevelOf(scenario, [...failed, ...scenario.expect], merged),
+      };
+    },
+  };
+}
+
+function sizeOf([group, { min, peak, means, oscillations }]: readonly [string, Sums]): GroupSize {
+  const usual = oscillations.toSorted((a, b) => a.period_s - b.period_s)[oscillations.length >> 1];
+  const isUsual = usual !== undefined && 2 * oscillations.length >= means.length;
+  return { group, min, mean: mean(means), peak, ...(isUsual && { oscillation: usual }) };
+}

@@ -1,0 +1,134 @@
+/** Measures load and service level in time windows, for comparison with the size of a group. */
+import { countOf } from '../../analysis/metrics/histogram.js';
+import { type Metrics, windowsOf } from '../../analysis/metrics/metrics.js';
+import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { windowCount } from '../../analysis/metrics/windows.js';
+import type { SizeCourse } from '../../analysis/results/sizes.js';
+import { greatest, joined, sumOf } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Bound } from '../../scenario/expectations/bound.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { UNITS, unitOf } from '../../scenario/expectations/units.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { boundSeriesOf } from '../aggregate/bound-series.js';
+
+type Panel = SizeCourse['metrics'][number];
+/** A bound on a client group. `stated` is the text of its expectation, if the bound applies at all times. */
+type Shown = Bound & { readonly stated: string | undefined };
+
+/** The operations that the clients started in each window, and its measured time over all runs; `null` in the warm-up. */
+export function loadOf(clients: Scenario['clients'], metrics: Metrics) {
+  const { step, duration, warmUp, runs } = metrics;
+  const all = clients.map(({ name }) => windowsOf(metrics, name, undefined));
+  return Array.from({ length: windowCount(metrics) }, (_, i) => {
+    const time = runs * (Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp));
+    return time > 0 ? { time, count: sumOf(all, (each) => (each[i] ? countOf(each[i].latency) : 0)) } : null;
+  });
+}
+
+/**
+ * The latency and the error rate of clients, each with the first of `expectations` that bounds it. If the first bound on
+ * a duration is not about clients, as for the lag of a queue, the longest queue takes the place of the latency.
+ */
+export function serviceLevelOf(
+  { clients }: Scenario,
+  expectations: readonly Expectation[],
+  merged: Metrics,
+): Pick<SizeCourse, 'metrics' | 'missed'> {
+  const bounds = expectations.flatMap((each): Shown[] => {
+    const bound = withoutWindow(each);
+    if (bound.kind !== 'bound' || bound.station !== undefined) return [];
+    const isGoal = bound.comparison.startsWith(bound.metric.kind === 'availability' ? '>' : '<');
+    return [{ ...bound, stated: isGoal && bound.during === 'always' ? each.text : undefined }];
+  });
+  const slow = expectations.find((each) => boundedBy(each)?.unit === 'duration');
+  const ofErrors = bounds.find(({ metric }) => metric.kind === 'availability' || metric.kind === 'errors');
+  const client = ofErrors?.of ?? clients[0]?.name;
+  const latency =
+    slow === undefined
+      ? client === undefined
+        ? undefined
+        : p99Of(client)
+      : bounds.find((each) => unitOf(each) === 'duration' && each.text === withoutWindow(slow).text);
+  const errors = ofErrors ?? (latency && { ...latency, stated: undefined });
+  const metrics = [
+    ...(latency ? [latencyPanel(latency, merged)] : queuePanels(merged)),
+    ...(errors ? [errorPanel(errors, merged)] : []).filter(({ values }) => values.some(Boolean)),
+  ];
+  const missed = metrics.flatMap(({ values, unanswered, bound, step_s }) =>
+    values.flatMap((value, i) =>
+      bound !== undefined && (unanswered.includes(i) || (value ?? 0) > bound)
+        ? {
+            from: Math.round(i * step_s * SECOND),
+            to: Math.min(merged.duration, Math.round((i + 1) * step_s * SECOND)),
+          }
+        : [],
+    ),
+  );
+  const periods = joined(missed.sort((a, b) => a.from - b.from));
+  return { metrics, missed: periods.map(({ from, to }) => ({ from_s: from / SECOND, to_s: to / SECOND })) };
+}
+
+const p99Of = (of: string): Shown => ({
+  ...{ kind: 'bound', text: `p99(${of})`, metric: { kind: 'quantile', quantile: 0.99 }, of },
+  ...{
+    operation: undefined,
+    station: undefined,
+    during: 'always',
+    comparison: '<',
+    bound: 0,
+    stated: undefined,
+  },
+});
+
+/** Puts each point at the index of its window. */
+function byWindow(
+  points: readonly { time_s: number; value: number | null }[],
+  step_s: number,
+  merged: Metrics,
+) {
+  const values = Array<number | null>(Math.ceil(merged.duration / SECOND / step_s)).fill(null);
+  for (const { time_s, value } of points) values[Math.round(time_s / step_s)] = value;
+  return values;
+}
+
+function latencyPanel(shown: Shown, merged: Metrics): Panel {
+  const { step_s, windows } = boundSeriesOf({ expect: [shown] }, merged)[0]!;
+  return {
+    ...{ name: withoutBound(shown.text), unit: 'ms', step_s, values: byWindow(windows, step_s, merged) },
+    unanswered: windows.flatMap(({ time_s, isUnanswered }) =>
+      isUnanswered ? Math.round(time_s / step_s) : [],
+    ),
+    ...(shown.stated && { bound: shown.bound / UNITS.duration.scale, expectation: shown.stated }),
+  };
+}
+
+function errorPanel(shown: Shown, merged: Metrics): Panel {
+  const { errors } = boundSeriesOf({ expect: [shown] }, merged)[0]!;
+  const step_s = merged.step / SECOND;
+  const bound = shown.metric.kind === 'errors' ? shown.bound : 1 - shown.bound;
+  return {
+    ...{
+      name: 'error rate',
+      unit: 'ratio',
+      step_s,
+      values: byWindow(errors, step_s, merged),
+      unanswered: [],
+    },
+    ...(shown.stated && { bound, expectation: shown.stated }),
+  };
+}
+
+function queuePanels(merged: Metrics): Panel[] {
+  const { step, duration, runs } = merged;
+  const longest = greatest(resourcesIn(merged), ({ waiting }) => waiting);
+  if (longest === undefined) return [];
+  const values = longest.windows.map(
+    ({ waiting }, i) => waiting / runs / Math.min(step, duration - i * step),
+  );
+  return [
+    { name: `queue of ${longest.group}`, unit: 'count', step_s: step / SECOND, values, unanswered: [] },
+  ];
+}
