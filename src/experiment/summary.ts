@@ -32,6 +32,7 @@ export interface RunSummary
     | 'prepared'
     | 'deployments'
     | 'aborted'
+    | 'costs'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -72,6 +73,7 @@ export function summarise(
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
     ...(record.deployments && { deployments: record.deployments }),
+    ...(record.costs && { costs: record.costs }),
     metrics,
     outages,
     collected,

@@ -30,7 +30,9 @@ export const nodeCount: ExpectationKeyword<NodeCount> = {
     return (
       wholeGroup(subject, 'a node group') ??
       andThen(readExpression(rest, 0), (limit) =>
-        andThen(wholeOf(limit, 0, 1_000_000, 'a number of nodes'), (bound) => ok({ kind: 'nodes', text, group, comparison, bound })),
+        andThen(wholeOf(limit, 'nodes', 0, 1_000_000), (bound) =>
+          ok({ kind: 'nodes', text, group, comparison, bound }),
+        ),
       )
     );
   },
