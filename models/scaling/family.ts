@@ -1,6 +1,8 @@
 /** The family `scaling`: groups that change size. */
+
 import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
 import { machine } from './machine.js';
+import { products } from './plugin/products.js';
 
-export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine] });
+export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine], products });

@@ -132,7 +132,7 @@ function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string
     const alike = all.flatMap(({ groups }) => groups.filter((each) => each.name === name));
     return {
       ...{
-        title: `${prefix}${short(name, 10)}${prefix || i > 0 ? '' : ' nodes'}`,
+        title: prefix || i > 0 ? `${prefix}${short(name, 10)}` : `nodes of ${short(name, 9)}`,
         unit: 'count',
         height: i === 0 ? height : 60,
       },
@@ -154,7 +154,7 @@ function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string
       ...{ unit, height: isErrors ? 60 : height },
       lines: [{ ...lineOf(name, isErrors ? FAILING : OKABE_ITO.blue, step_s, values), isFilled: isErrors }],
       domain: upTo(
-        alike.flatMap((each) => [...each.values, each.bound]),
+        alike.flatMap((each) => [...each.values, 1.2 * (each.bound ?? 0)]),
         isErrors ? 1 : Infinity,
       ),
       bounds:

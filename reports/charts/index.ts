@@ -188,7 +188,8 @@ function proofsOf(
     return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
   const isResized = result.sizes?.some(({ min, peak }) => min < peak) || result.sizeCause !== undefined;
-  if (isResized && isDrawnIn(data, text)) return [autoscaling];
+  const isShortage = result.sizeCause !== undefined && result.sizeCause.kind !== 'other';
+  if (isShortage || (isResized && isDrawnIn(data, text))) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
   const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
   return [...own, ...others, expectation].filter(

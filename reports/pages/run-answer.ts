@@ -95,7 +95,10 @@ const FORMATS: Readonly<Record<string, (value: number, digits?: number) => strin
   '1/s': formatRate,
   ...Object.fromEntries(CURRENCIES.map((currency) => [costUnit(currency), formatCost(currency)])),
 };
-const formatOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatNumber;
+/** A whole number, such as a number of nodes, has no decimals. */
+const formatAmount = (value: number, digits?: number): string =>
+  Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
+const formatOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatAmount;
 const BOUND_DIGITS = 6;
 
 const valueText = (metric: MetricResult): string =>

@@ -52,9 +52,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       : text;
   const measured = measuresText(relevantMeasures(data));
   const all: readonly (readonly [string, string | false | undefined])[] = [
-    ['Cause', isOfLoad && shortage?.text],
     // That no fault is the cause needs no mention if the cause is known.
     ['Cause', isFailed && !(shortage && cause?.faults.length === 0) && cause?.text],
+    ['Cause', isOfLoad && shortage?.text],
     ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [

@@ -17,7 +17,7 @@ nodes:
   workers:
     model: service
     count: 12
-    lifecycle: { start: 35s }
+    lifecycle: { start: 40s }
     params: { threads: 1, operations: [ wait 500ms ] }
   hpa:
     model: scaling/autoscaler

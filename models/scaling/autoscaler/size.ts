@@ -60,7 +60,7 @@ export function nextSize(
       isCpu && target.unit === 'ratio' ? Math.round(1e8 * target.value) / 1e6 : target.value * scale;
     const nodes = nodeReadings(live, sample, now, isCpu).map((node) => ({
       ...node,
-      value: node.value * scale,
+      value: (isCpu ? inMillicores(node.value) : node.value) * scale,
     }));
     const reading: Reading | undefined = isOfEachNode(signal, plan.group)
       ? { kind: 'nodes', isCpu, nodes }
@@ -75,6 +75,9 @@ export function nextSize(
   );
   return decide(memory, now, current, recommended, rules);
 }
+
+/** Kubernetes rounds the CPU usage of each pod up to whole millicores. The subtrahend absorbs rounding errors. */
+const inMillicores = (cores: number): number => Math.ceil(1000 * cores - 1e-6) / 1000;
 
 const meanOf = ({ byNode }: Sample): number | undefined =>
   byNode.size === 0 ? undefined : [...byNode.values()].reduce((sum, value) => sum + value, 0) / byNode.size;

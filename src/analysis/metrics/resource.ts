@@ -9,6 +9,8 @@ import { busiestNodeOf, IMBALANCE_FACTOR, imbalanceOf, type StationMetrics } fro
 export interface ResourceWindow {
   waiting: number;
   busy: number;
+  /** The time integral of the number of servers, in a group that changes size. */
+  capacity?: number;
   /** The work that arrived and completed in the window. Only meters count it. */
   offered?: number;
   completed?: number;

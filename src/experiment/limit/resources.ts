@@ -147,6 +147,6 @@ function shareOfQueue({ group, name, completed, time }: ResourceMetrics, beyond:
 /** The ratio of a resource's utilisation in its busiest time window to its mean utilisation. */
 export function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
   const whole = wholeWindows(metrics, windows);
-  const mean = sumOf(whole, ({ busy }) => busy) / whole.length;
-  return mean > 0 ? Math.max(1, ...whole.map(({ busy }) => busy / mean)) : 1;
+  const mean = sumOf(whole, ({ busy }) => busy) / sumOf(whole, ({ capacity = 1 }) => capacity);
+  return mean > 0 ? Math.max(1, ...whole.map(({ busy, capacity = 1 }) => busy / capacity / mean || 0)) : 1;
 }

@@ -1,5 +1,5 @@
 /** Measures load and service level in time windows, for comparison with the size of a group. */
-import { countOf } from '../../analysis/metrics/histogram.js';
+import { countAbove, countOf, maxOf, meanOf } from '../../analysis/metrics/histogram.js';
 import { type Metrics, windowsOf } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
 import { windowCount } from '../../analysis/metrics/windows.js';
@@ -57,18 +57,32 @@ export function serviceLevelOf(
     ...(latency ? [latencyPanel(latency, merged)] : queuePanels(merged)),
     ...(errors ? [errorPanel(errors, merged)] : []).filter(({ values }) => values.some(Boolean)),
   ];
-  const missed = metrics.flatMap(({ values, unanswered, bound, step_s }) =>
-    values.flatMap((value, i) =>
-      bound !== undefined && (unanswered.includes(i) || (value ?? 0) > bound)
-        ? {
-            from: Math.round(i * step_s * SECOND),
-            to: Math.min(merged.duration, Math.round((i + 1) * step_s * SECOND)),
-          }
-        : [],
+  const { step, duration } = merged;
+  const missed = [
+    ...(latency?.stated ? slowWindows(latency, metrics[0]!, merged) : []),
+    ...metrics.flatMap(({ unit, values, bound = Infinity }) =>
+      values.flatMap((value, i) => (unit === 'ratio' && (value ?? 0) > bound ? i : [])),
     ),
+  ];
+  const periods = joined(
+    missed.sort((a, b) => a - b).map((i) => ({ from: i * step, to: Math.min(duration, (i + 1) * step) })),
   );
-  const periods = joined(missed.sort((a, b) => a.from - b.from));
   return { metrics, missed: periods.map(({ from, to }) => ({ from_s: from / SECOND, to_s: to / SECOND })) };
+}
+
+/**
+ * The indices of the windows in which a latency is above its bound. The panel may have longer windows, to get enough
+ * operations for a percentile. Where it shows that the bound is met, a shorter window does not count.
+ */
+function slowWindows({ of, operation, metric, bound }: Bound, panel: Panel, merged: Metrics): number[] {
+  return windowsOf(merged, of, operation).flatMap(({ latency }, i) => {
+    const drawn = panel.values[Math.floor(((i + 0.5) * merged.step) / SECOND / panel.step_s)] ?? Infinity;
+    const isAbove =
+      metric.kind === 'quantile'
+        ? countAbove(latency, bound) > (1 - metric.quantile) * countOf(latency)
+        : ((metric.kind === 'max' ? maxOf : meanOf)(latency) ?? 0) > bound;
+    return isAbove && drawn > panel.bound! ? i : [];
+  });
 }
 
 const p99Of = (of: string): Shown => ({

@@ -1,9 +1,11 @@
 /** Explains why a group had too few nodes. An experiment has already shown that it had. */
+
 import { formatCount } from '../../analysis/format.js';
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { SizeCause, SizeCourse } from '../../analysis/results/sizes.js';
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { greatest, joined, sumOf } from '../../kernel/collect.js';
+import { listed } from '../../kernel/text.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
@@ -143,6 +145,6 @@ function late(
   return {
     kind: 'late',
     late_s: delay / SECOND,
-    text: `Capacity arrived about ${seconds(delay)} late: ${events.join(', ')}.`,
+    text: `Capacity arrived about ${seconds(delay)} late: ${listed(events)}.`,
   };
 }

@@ -1,0 +1,64 @@
+/** Products that this family can model, for `foretell models PRODUCT`. */
+import type { Product } from '../../../src/plugin.js';
+
+const api = (lifecycle: string) => `api:
+  model: service
+  count: 2
+  lifecycle: { ${lifecycle} }
+  params:
+    cores: 1
+    operations: [ compute 10ms ]`;
+
+export const products: readonly Product[] = [
+  {
+    names: ['kubernetes', 'k8s', 'hpa'],
+    model: 'scaling/autoscaler',
+    about:
+      'The HorizontalPodAutoscaler of Kubernetes. Its decisions follow measurements of the real controller.',
+    snippet: `hpa:
+  model: scaling/autoscaler
+  params:
+    like: kubernetes@1.34
+    group: api
+    min: 2
+    max: 20
+    target: 60%
+${api('start: 30s')}`,
+  },
+  {
+    names: ['asg', 'ec2-auto-scaling'],
+    model: 'scaling/autoscaler',
+    about: 'An auto scaling group of virtual machines, with step scaling.',
+    approximation:
+      'This product was not measured. Copy the thresholds, the period of the alarms and the cooldown from your configuration.',
+    snippet: `asg:
+  model: scaling/autoscaler
+  params:
+    group: api
+    min: 2
+    max: 20
+    steps: [ { above: 70%, add: 2 }, { below: 30%, remove: 1 } ]
+    interval: 1min
+    window: 1min
+    cooldown: 5min
+${api('provision: 1min, start: 30s')}`,
+  },
+  {
+    names: ['cluster-autoscaler', 'karpenter'],
+    model: 'scaling/machine',
+    about: 'A pool of machines that grows when pods have no room.',
+    approximation:
+      'This product was not measured. All machines are alike, and each has room for a fixed number of pods.',
+    snippet: `pool:
+  model: scaling/machine
+  lifecycle: { provision: 2min }
+  params: { capacity: 4 }
+pool-scaler:
+  model: scaling/autoscaler
+  params: { group: pool, max: 5 }
+hpa:
+  model: scaling/autoscaler
+  params: { group: api, min: 2, max: 20, target: 60% }
+${api('start: 30s, machines: pool')}`,
+  },
+];

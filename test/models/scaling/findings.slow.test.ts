@@ -1,0 +1,165 @@
+/** The report names why a group had too few nodes, and a change of that one setting confirms it. */
+import { describe, expect, test } from 'vitest';
+import { comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
+import { summary } from '../../../reports/pages/run-page.js';
+import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
+import { createComparison } from '../../../src/experiment/compare.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { chooseCharts } from '../../support/charts.js';
+import { parsed } from '../../support/evaluated.js';
+import { models, type Settings } from '../../support/small-scenario.js';
+import { type Scaled, service, textOf } from './scaled.js';
+
+function scenarioOf(scaled: Scaled, settings: Settings = {}) {
+  const read = parsed(textOf(scaled), settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.scenario;
+}
+
+function reportOf(scaled: Scaled, settings?: Settings) {
+  const scenario = scenarioOf(scaled, settings);
+  const experiment = createExperiment(scenario, models, { seeds: ['1'], version: 'test', file: 'test.yaml' });
+  experiment.add(runOne(scenario, models, '1'));
+  return experiment.conclude().report;
+}
+
+/** A node serves 5 requests per second. At 40 s the load rises from 2 to 18 per second, for which six nodes are wanted. */
+const STEP: Scaled = {
+  duration: '120s',
+  api: {
+    lifecycle: { start: '0s', discovery: '0s' },
+    ...service({ threads: 1, queueLimit: 15, operations: 'wait 200ms' }),
+  },
+  scaler: { metric: 'rate(users)', target: '3.3/s per node', window: '2s' },
+  users: { arrivals: 'profile(0s 2/s, 40s 2/s, 40s 18/s)' },
+  more: { expect: ['availability(users) > 97%'] },
+};
+const SLOW_START = { 'nodes.api.lifecycle.start': '30s' };
+
+describe('a step in load', () => {
+  test('has no cause if nodes start at once, may be many and need no machines', () => {
+    const { verdict, sizeCause, sizes } = reportOf(STEP).result;
+    expect({ verdict, sizeCause }).toEqual({ verdict: 'pass', sizeCause: undefined });
+    expect(sizes).toEqual([{ group: 'api', min: 1, peak: expect.any(Number), mean: expect.any(Number) }]);
+  });
+
+  test('with a slow start, capacity is late by the time of the start, and the first chart shows when', () => {
+    const report = reportOf(STEP, SLOW_START);
+    const { kind, late_s } = report.result.sizeCause!;
+    expect(kind).toBe('late');
+    // The queue fills in about a second, the metric covers 2 s, and a window of the report lasts 2 s.
+    expect(Math.abs(late_s! - 30)).toBeLessThanOrEqual(4);
+    const [missed] = report.sizeCourse!.missed;
+    expect(Math.abs(missed!.from_s - 40) + Math.abs(missed!.to_s - 72)).toBeLessThanOrEqual(6);
+    expect(chooseCharts(report, undefined).drawn[0]!.name).toBe('autoscaling');
+    expect(summary(report, { width: 200, color: false })).toMatch(/Cause: Capacity arrived about \d+ s late/);
+  });
+
+  test.each([
+    ['maximum', STEP, { 'nodes.scaler.params.max': '2' }],
+    ['too few', STEP, { 'nodes.scaler.params.target': '12/s per node' }],
+    [
+      'no machine',
+      { ...STEP, nodes: { pool: { model: 'scaling/machine', params: { capacity: 2 } } } },
+      { 'nodes.api.lifecycle.machines': 'pool' },
+    ],
+  ])('the cause can be: %s', (kind, scaled, settings) => {
+    expect(reportOf(scaled, settings).result.sizeCause).toMatchObject({ kind, groups: ['api'] });
+  });
+
+  test('the autoscaler is not blamed for a bottleneck elsewhere', () => {
+    const nodes = { db: service({ threads: 1, queueLimit: 2, operations: 'wait 100ms' }) };
+    const report = reportOf(
+      { ...STEP, nodes },
+      { ...SLOW_START, 'nodes.api.params.operations': '[call db]' },
+    );
+    expect(report.result.sizeCause!.kind).toBe('other');
+    expect(summary(report, { width: 200, color: false })).not.toMatch(/Cause:|nodes\.api\.count/);
+  });
+
+  test('a comparison charts both designs, also if one has a fixed size', () => {
+    const scaled = scenarioOf(STEP, SLOW_START);
+    const { lifecycle: _, ...api } = scaled.nodes[0]!;
+    const both = [scaled, { ...scaled, nodes: [{ ...api, count: 6 }] }] as const;
+    const comparison = createComparison(both, { version: 'test', untilCi: undefined });
+    comparison.take([runOne(both[0], models, '1'), runOne(both[1], models, '1')]);
+    const [a, b] = comparison.result().courses.map((sizeCourse) => ({ sizeCourse }));
+    expect(new Set(b!.sizeCourse.groups[0]!.ready)).toEqual(new Set([6]));
+    const spec = comparedAutoscaling.spec({ a, b, seeds: ['1'] } as unknown as ComparisonResult);
+    expect(JSON.stringify(spec.title)).toMatch(/missed for \d+ s in A, and at no time in B/);
+  });
+
+  test('a backlog is not said to grow without bound while nodes are still starting', () => {
+    const unlimited = {
+      'nodes.api.params.queueLimit': 'unlimited',
+      'clients.users.timeout': '10min',
+      expect: '[]',
+    };
+    const kindOf = (settings: Settings) =>
+      reportOf(STEP, { ...unlimited, ...settings }).result.steadiness.kind;
+    expect(kindOf({ 'nodes.api.lifecycle.start': '100s' })).toBe('too short');
+    expect(kindOf({ 'nodes.scaler.params.max': '2' })).toBe('growing');
+  });
+});
+
+test('nodes that are removed while requests wait for a dependency are named as the cause', () => {
+  const slow: Scaled = {
+    duration: '200s',
+    api: {
+      count: 4,
+      ...service({ cores: 1, threads: 3, operations: ['compute 200ms', 'call db'] }),
+      calls: { db: { timeout: '10s' } },
+    },
+    scaler: { target: '50%', window: '10s', scaleDownWindow: '40s' },
+    nodes: { db: service({ operations: 'wait 100ms' }) },
+    users: { count: 10, arrivals: 'closed(think=800ms)' },
+    more: { faults: [{ at: '20s', slow: 'db', by: 40 }], expect: ['p90(users) < 7s'] },
+  };
+  expect(reportOf(slow).result.sizeCause!.kind).toBe('scaled in');
+  expect(reportOf(slow, { 'nodes.scaler.params.min': '4' }).result.expectations[0]!.verdict).toBe('pass');
+});
+
+describe('oscillation', () => {
+  const oscillationOf = (scaled: Scaled) =>
+    reportOf({ duration: '300s', ...scaled }).result.sizes![0]!.oscillation;
+
+  test('is found with its range and period if the size swings under a constant load', () => {
+    const schedule = [
+      { at: '10s', min: 8, every: '70s' },
+      { at: '40s', min: 2, every: '70s' },
+    ];
+    expect(oscillationOf({ scaler: { schedule }, users: { arrivals: 'poisson(5/s)' } })).toEqual({
+      low: 2,
+      high: 8,
+      period_s: 70,
+    });
+  });
+
+  test('is found if workers are scaled on the length of their queue', () => {
+    const found = oscillationOf({
+      api: { lifecycle: { start: '10s' }, ...service({ threads: 1, operations: 'wait 1s' }) },
+      scaler: { max: 30, metric: 'queue(jobs)', target: '3 per node', scaleDownWindow: '40s' },
+      nodes: { jobs: { model: 'messaging/queue', params: { consumers: 'api', prefetch: 1 } } },
+      users: { target: 'jobs', arrivals: 'constant(4/s)', history: false },
+    });
+    expect(found).toMatchObject({ low: 1 });
+    expect(found!.high).toBeGreaterThan(8);
+  });
+
+  const sine = Array.from(
+    { length: 61 },
+    (_, i) => `${5 * i}s ${Math.round(12 - 9 * Math.cos((2 * Math.PI * i) / 15))}/s`,
+  );
+  test.each(['daily(10/s, peak=2.5, day=75s)', `profile(${sine.join(', ')})`])(
+    'is not found if the size follows the load %#',
+    (arrivals) => {
+      const scaler = { metric: 'rate(users)', target: '3/s per node', window: '5s', scaleDownWindow: '10s' };
+      const { result, sizeCourse } = reportOf({ duration: '300s', scaler, users: { arrivals } });
+      const { desired } = sizeCourse!.groups[0]!;
+      const rises = desired.filter((size, i) => size! > 5 && desired[i - 1]! <= 5);
+      expect(rises.length).toBeGreaterThanOrEqual(3);
+      expect(result.sizes![0]!.oscillation).toBeUndefined();
+    },
+  );
+});
