@@ -161,11 +161,12 @@ export const unitsOf = (kind: ReadKind): readonly string[] => [...KINDS[kind].un
 /**
  * Parses a quantity. Durations and sizes are rounded to whole ns and bytes. A unit is required, except for zero and for
  * ratios. Negative values are rejected unless `signed` is set. A signed ratio, such as a clock drift, may also exceed 1.
+ * So may a ratio with a `max`, such as a CPU usage of several cores.
  */
 export function parseQuantity(
   kind: ReadKind,
   text: string,
-  options: { readonly signed?: boolean } = {},
+  options: { readonly signed?: boolean; readonly max?: number | undefined } = {},
 ): QuantityResult {
   const spec = KINDS[kind];
   const written = text.trim();
@@ -186,8 +187,16 @@ export function parseQuantity(
   const value = spec.whole ? Math.round(exact) : exact;
   const signed = options.signed === true;
   if (number < 0 && !signed) return problem(`${nameOf(kind)} cannot be negative`);
-  if (kind === 'ratio' && signed ? value <= -1 || value > 1e3 : Math.abs(value) > spec.max)
+  const max = kind === 'ratio' ? options.max : undefined;
+  if (max !== undefined && max > 1 && value > max)
+    return problem(`the largest value is ${100 * max}%`, 'a percentage');
+  if (
+    kind === 'ratio' && signed ? value <= -1 || value > 1e3 : Math.abs(value) > Math.max(spec.max, max ?? 0)
+  )
     return problem(kind === 'ratio' && signed ? 'a drift must be above -1' : spec.tooLarge);
+  // A plain 50 is more likely to mean 50% than 5000%.
+  if (max !== undefined && max > 1 && value > 1 && unitText === '')
+    return problem(`did you mean ${written}%?`, 'a percentage');
   if (value === 0 && number !== 0) return problem(`${written} rounds to zero`);
   return { ok: true, value: value === 0 ? 0 : value };
 }

@@ -53,7 +53,10 @@ function read(given: Expression, spec: ArgumentSpec, place: Place): Read<unknown
     case 'json':
       return ok(given.kind === 'quoted' ? given.text : jsonOf(text));
     default: {
-      const parsed = parseQuantity(quantityKind(is, place), text, { signed: spec.signed === true });
+      const parsed = parseQuantity(quantityKind(is, place), text, {
+        signed: spec.signed === true,
+        max: spec.max,
+      });
       if (!parsed.ok) {
         const { expected, received, hint } = parsed.problem;
         return spec.unlimited ? wrong(hint, received) : fail(given, expected, received, hint);

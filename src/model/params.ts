@@ -32,7 +32,7 @@ type KindSpec =
       readonly ownKeys?: readonly string[];
       readonly doc: string;
     }
-  | { readonly kind: 'ratio'; readonly default: string; readonly doc: string }
+  | { readonly kind: 'ratio'; readonly default: string; readonly doc: string; readonly max?: number }
   | { readonly kind: 'rate'; readonly default: string; readonly doc: string }
   | { readonly kind: 'size'; readonly default: string; readonly doc: string }
   | { readonly kind: 'bandwidth'; readonly default: string; readonly doc: string }

@@ -15,8 +15,8 @@ export interface Given {
   choice<const Option extends string>(options: readonly Option[]): Option;
   /** A whole number. */
   count(min?: number, max?: number): number;
-  /** A duration in ns, a rate per second, a ratio, or a size in bytes. */
-  quantity(kind: 'duration' | 'rate' | 'ratio' | 'size'): number;
+  /** A duration in ns, a rate per second, a ratio, or a size in bytes. A ratio may be up to `max`, by default 1. */
+  quantity(kind: 'duration' | 'rate' | 'ratio' | 'size', max?: number): number;
   /** A text that is read in place of this value, for example a part of it. Errors keep the position. */
   with(text: string): Given;
   /** If the value is a path such as `./hpa.yaml`, the content of that YAML file. Otherwise the value itself. */

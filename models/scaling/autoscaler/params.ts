@@ -13,7 +13,7 @@ import {
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { readSignal, readTarget, type Signal, type Target, UNIT_EXAMPLES } from './signal.js';
+import { RATIO_MAX, readSignal, readTarget, type Signal, type Target, UNIT_EXAMPLES } from './signal.js';
 import { readBehavior, readSpec, SIZE_MAX, type Tracked } from './spec.js';
 import type { Behavior, Rules } from './stabilise.js';
 
@@ -38,7 +38,7 @@ function readStep(given: Given): Step {
   return {
     sign: isUp ? 1 : -1,
     threshold: readTarget(given.get(bound)),
-    by: isShare ? by.quantity('ratio') : by.count(1),
+    by: isShare ? by.quantity('ratio', RATIO_MAX) : by.count(1),
     isShare,
   };
 }
@@ -82,10 +82,13 @@ export const params = {
     'Changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
     (given) => given.items().map(readAppointment),
   ),
-  cpuRequest: ratio(
-    '0%',
-    'The CPU that a node requests, where 100% is one core. `cpu` is measured as a share of it. With 0%, it is all cores of the node, or one core if they are unlimited',
-  ),
+  cpuRequest: {
+    ...ratio(
+      '0%',
+      'The CPU that a node requests, where 100% is one core. `cpu` is measured as a share of it. With 0%, it is all cores of the node, or one core if they are unlimited',
+    ),
+    max: RATIO_MAX,
+  },
   interval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
   delay: duration('5s', 'The age of a metric when the autoscaler sees it'),

@@ -97,6 +97,9 @@ function resourceOf(
   return resources.includes(part) ? part : given.failChoice(`a resource of ${name}`, part, resources);
 }
 
+/** A node can use many times the CPU that it requests, and a step can add many times the present size. */
+export const RATIO_MAX = 1000;
+
 const PER_NODE = /\s+per node$/;
 
 /** Reads `60%`, `100/s`, `200ms` or `30`, each optionally followed by `per node`. */
@@ -110,7 +113,7 @@ export function readTarget(given: Given): Target {
       : /^[\d.]+$/.test(amount)
         ? 'count'
         : 'duration';
-  const value = unit === 'count' ? Number(amount) : given.with(amount).quantity(unit);
+  const value = unit === 'count' ? Number(amount) : given.with(amount).quantity(unit, RATIO_MAX);
   return value > 0 ? { value, unit, isPerNode: amount !== text } : given.fail('a value above 0');
 }
 

@@ -55,7 +55,9 @@ export function serviceLevelOf(
   const errors = ofErrors ?? (latency && { ...latency, stated: undefined });
   const metrics = [
     ...(latency ? [latencyPanel(latency, merged)] : queuePanels(merged)),
-    ...(errors ? [errorPanel(errors, merged)] : []).filter(({ values }) => values.some(Boolean)),
+    ...(errors ? [errorPanel(errors, merged)] : []).filter(
+      ({ values, bound }) => bound !== undefined || values.some(Boolean),
+    ),
   ];
   const { step, duration } = merged;
   const missed = [

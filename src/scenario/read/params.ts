@@ -227,8 +227,9 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
     problem: { expected, received: shownValue(given), hint },
   });
   switch (spec.kind) {
-    case 'duration':
     case 'ratio':
+      return isText(given) ? parseQuantity('ratio', String(given), spec) : wrong(expectedQuantity('ratio'));
+    case 'duration':
     case 'rate':
     case 'size':
     case 'bandwidth':

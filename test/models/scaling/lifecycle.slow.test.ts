@@ -9,7 +9,7 @@ const SHRINK = { min: 2, schedule: [{ at: '10s', min: 1 }] };
 const latencies = ({ operations }: ReturnType<typeof run>, from: number, to: number) =>
   operations
     .filter(({ invokedAt }) => invokedAt >= from * S && invokedAt < to * S)
-    .map((each) => (each.completedAt - each.invokedAt) / S);
+    .map((each) => (each.completedAt! - each.invokedAt) / S);
 const failures = ({ operations }: ReturnType<typeof run>) =>
   operations.filter(({ outcome }) => outcome !== 'ok').length;
 
@@ -35,6 +35,7 @@ test('callers use a new node after the discovery delay, and it is slow until it 
 const draining = (lifecycle: object): Scaled => ({
   api: { count: 2, lifecycle, ...service({ operations: 'wait 8s' }) },
   scaler: SHRINK,
+  users: { until: '30s' },
 });
 
 test('a node that is removed finishes its requests, and exits when it is idle', () => {
@@ -82,7 +83,7 @@ test('nodes that come and go do not change the random numbers of other groups', 
       api: { lifecycle: { start: 'exponential(2s)' }, ...service({ operations: 'wait exponential(50ms)' }) },
       scaler,
       nodes: { other: service({ operations: `wait ${wait}` }) },
-      more: { clients: { other, users: { ...other, target: 'api', balance: 'random' } } },
+      more: { clients: { others: other, users: { ...other, target: 'api', balance: 'random' } } },
     });
     return record.clients[0]!.operations.map(({ invokedAt, completedAt }) => [invokedAt, completedAt]);
   };

@@ -47,7 +47,7 @@ test.each([
 test('a metric is seen late', () => {
   const users = { from: '10s' };
   const firstRise = (delay: string) =>
-    run({ scaler: { metric: 'rate(api)', target: '3/s', delay }, users })
+    run({ scaler: { metric: 'rate(api)', target: '2.6/s', delay }, users })
       .desired()
       .split(' ')[1];
   expect([firstRise('0s'), firstRise('7s')]).toEqual(['4@11', '4@18']);

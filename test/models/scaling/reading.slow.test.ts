@@ -21,6 +21,7 @@ test.each([
   [fileOf(CPU, 'model: consensus/raft, count: 3'), 'consensus/raft', /can change size/],
   [fileOf(CPU, 'model: service, lifecycle: { machines: pool }'), 'pool', /a group of machines/],
   [fileOf('group: api, spec: { minReplicas: 5, maxReplicas: 4 }'), '4 }', /5/],
+  [fileOf(`${CPU}, cpuRequest: 250`), '250', /a percentage/],
   [fileOf('spec: absent.yaml'), 'absent.yaml', /path of a YAML file/],
   [fileOf(CPU, undefined, 'warmUp: mser-5'), 'mser-5', /changes size/],
   [fileOf(CPU, undefined, 'expect: [nodes(hpa) < 3]'), 'hpa) <', /changes size/],
@@ -65,7 +66,7 @@ test('a printed scenario has the spec of a file, and needs that file no longer',
 test.each([
   fileOf(`spec: ${SPEC}`),
   fileOf(
-    'like: kubernetes@1.34, group: api, metric: [cpu(api), rate(api)], target: [50%, 10/s], behavior: {}',
+    'like: kubernetes@1.34, group: api, metric: [cpu(api), rate(api)], target: [150%, 10/s], cpuRequest: 200%, behavior: {}',
   ),
   fileOf(
     'group: api, steps: [{ above: 70%, add: 50% }], cooldown: 2min, schedule: [{ at: 1h, min: 3, every: 24h }]',

@@ -108,9 +108,9 @@ class Value implements Given {
     return fits ? Number(count) : this.fail(`a whole number ${range}`);
   }
 
-  quantity(kind: Parameters<Given['quantity']>[0]): number {
+  quantity(kind: Parameters<Given['quantity']>[0], max?: number): number {
     if (this.node?.kind !== 'scalar') return this.fail(expectedQuantity(kind));
-    const read = parseQuantity(kind, this.node.text);
+    const read = parseQuantity(kind, this.node.text, { max });
     return read.ok ? read.value : this.fail(read.problem.expected, read.problem.hint);
   }
 
