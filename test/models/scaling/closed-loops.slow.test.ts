@@ -30,9 +30,13 @@ const SPIKE: Load = [
   [32, 2000],
   [52, 100],
 ];
+/** The number of requests up to a time, for a load of 600 − 400 cos(2πt/600) percent. */
+const sineUpTo = (t: number) =>
+  Math.round((600 * t - ((400 * 600) / (2 * Math.PI)) * Math.sin((2 * Math.PI * t) / 600)) / 5);
+/** A group sends its first request after one gap, so a period has n requests if it lasts for n + 0.5 gaps. */
 const SINE: Load = Array.from({ length: DURATION / 5 }, (_, i) => [
   5 * i,
-  Math.round(600 - 400 * Math.cos((2 * Math.PI * (5 * i + 2.5)) / 600)),
+  sineUpTo(5 * i + 5) - sineUpTo(5 * i) + 0.5,
 ]);
 
 test.each([
@@ -40,8 +44,8 @@ test.each([
   ['step-uncapped', onCpu(pods(2, { start: '60s' }), STEP)],
   ['spike', onCpu(pods(2, { start: '30s' }), SPIKE)],
   ['spike-behavior', onCpu(pods(2, { start: '30s' }), SPIKE, { behavior: {} })],
-  // In this measurement the syncs of the first rise were 15.39 s apart, of which the model adds 0.14 s itself.
-  ['sine', onCpu(pods(4, { start: '45s' }, 2), SINE, { interval: '15.25s' })],
+  // One of its readings is within 0.1 points of the tolerance, so it depends on the rounding to millicores.
+  ['sine', onCpu(pods(4, { start: '45s' }, 2), SINE)],
   ['queue-average', onQueue('35s', '100 per node')],
   ['queue-value', onQueue('50s', 1000)],
 ] as const)('%s is within the tolerance', (name, scenario) => {
@@ -53,12 +57,4 @@ test('the other algorithm is outside the tolerance', () => {
   expect(compared('spike', onCpu(pods(2, { start: '30s' }), SPIKE, { behavior: {} })).isWithinTolerance).toBe(
     false,
   );
-});
-
-// Its third reading is within 0.1 points of the tolerance. With other sync times, it takes other steps to a peak of 20.
-test('sine with the usual interval agrees in its peak and its total, but not row by row', () => {
-  const { close, peak, total } = compared('sine', onCpu(pods(4, { start: '45s' }, 2), SINE));
-  expect(close).toBeLessThan(0.95);
-  expect(Math.abs(peak - 1)).toBeLessThanOrEqual(0.12);
-  expect(Math.abs(total - 1)).toBeLessThanOrEqual(0.1);
 });
