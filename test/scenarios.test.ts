@@ -34,6 +34,7 @@ const SHORT: Readonly<Record<string, string>> = {
   transactions: 'transactions/saga-hunt.yaml',
   messaging: 'messaging/queue-hunt.yaml',
   databases: 'databases/hunt.yaml',
+  scaling: 'scaling/daily-peak.yaml',
   queueing: 'queueing/pooling-one-queue.yaml',
   examples: 'examples/frontend.yaml',
 };

@@ -7,10 +7,14 @@ const onCpu = (api: object, load: Load, more: object = {}) => ({
   clients: clientsOf('api', percent(load)),
 });
 
-const onQueue = (start: string, target: string | number) => ({
+const onQueue = (start: number, target: string | number) => ({
   nodes: {
     // The measured queue was 2 s short of its expected length after the scale-down, so removed pods worked that long.
-    api: { ...pods(2, { start, preStop: '2s' }), params: { threads: 1, operations: 'wait 100ms' } },
+    // The queue also learns of new pods that late, which is subtracted from their start.
+    api: {
+      ...pods(2, { start: `${start - 2}s`, discovery: '2s', preStop: '2s' }),
+      params: { threads: 1, operations: 'wait 100ms' },
+    },
     jobs: { model: 'messaging/queue', params: { consumers: 'api', prefetch: 2 } },
     hpa: hpa({ metric: 'queue(jobs)', target, delay: '0s' }),
   },
@@ -46,8 +50,8 @@ test.each([
   ['spike-behavior', onCpu(pods(2, { start: '30s' }), SPIKE, { behavior: {} })],
   // One of its readings is within 0.1 points of the tolerance, so it depends on the rounding to millicores.
   ['sine', onCpu(pods(4, { start: '45s' }, 2), SINE)],
-  ['queue-average', onQueue('35s', '100 per node')],
-  ['queue-value', onQueue('50s', 1000)],
+  ['queue-average', onQueue(35, '100 per node')],
+  ['queue-value', onQueue(50, 1000)],
 ] as const)('%s is within the tolerance', (name, scenario) => {
   const agreement = compared(name, scenario);
   expect(agreement.isWithinTolerance, JSON.stringify(agreement)).toBe(true);
