@@ -285,7 +285,7 @@ export function createSizeEvaluator(
     if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
-    steadiness.add(summary.metrics);
+    steadiness.add(summary.metrics, summary.deployments);
     others.add(summary);
     costs.push(summary.costs);
     families.add(summary);

@@ -31,7 +31,15 @@ export interface Evidence {
     RecoveryEvidence['scenario'];
   readonly record: Pick<
     RunRecord,
-    'aborted' | 'violations' | 'rules' | 'measures' | 'endedAt' | 'slices' | 'faults' | 'costs'
+    | 'aborted'
+    | 'violations'
+    | 'rules'
+    | 'measures'
+    | 'endedAt'
+    | 'slices'
+    | 'faults'
+    | 'costs'
+    | 'deployments'
   > &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
