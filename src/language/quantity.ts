@@ -8,11 +8,8 @@ import { END_OF_TIME } from '../kernel/time.js';
 /** What a quantity measures. Units of the values: ns, ratio 0..1, per second, bytes, bytes per second. */
 export type QuantityKind = 'duration' | 'ratio' | 'rate' | 'size' | 'bandwidth';
 
-/**
- * The kinds of quantity that can be parsed. Unlike a `duration`, a `time` may be fractional and exceed 104 days. `cpu` is
- * in cores.
- */
-export type ReadKind = QuantityKind | 'time' | 'cpu';
+/** The kinds of quantity that can be parsed. Unlike a `duration`, a `time` may be fractional and exceed 104 days. */
+export type ReadKind = QuantityKind | 'time';
 
 /** What is wrong with a text, as the parts of an error message. */
 export interface QuantityProblem {
@@ -125,18 +122,6 @@ const KINDS: Readonly<Record<ReadKind, Kind>> = {
     max: 1,
     tooLarge: 'a share cannot be more than 100%',
   },
-  cpu: {
-    expected: 'an amount of CPU such as 1.5, 150% or 1500m',
-    units: new Map([
-      ['', {}],
-      ['%', { ten: -2 }],
-      ['m', { ten: -3 }],
-    ]),
-    suggest: ['%'],
-    whole: false,
-    max: 1000,
-    tooLarge: 'the most is 1000 cores',
-  },
   rate: {
     expected: 'a rate such as 500/s or 30/min',
     units: RATE_UNITS,
@@ -176,11 +161,12 @@ export const unitsOf = (kind: ReadKind): readonly string[] => [...KINDS[kind].un
 /**
  * Parses a quantity. Durations and sizes are rounded to whole ns and bytes. A unit is required, except for zero and for
  * ratios. Negative values are rejected unless `signed` is set. A signed ratio, such as a clock drift, may also exceed 1.
+ * So may a ratio with a `max`, such as a CPU usage of several cores.
  */
 export function parseQuantity(
   kind: ReadKind,
   text: string,
-  options: { readonly signed?: boolean } = {},
+  options: { readonly signed?: boolean; readonly max?: number | undefined } = {},
 ): QuantityResult {
   const spec = KINDS[kind];
   const written = text.trim();
@@ -201,8 +187,16 @@ export function parseQuantity(
   const value = spec.whole ? Math.round(exact) : exact;
   const signed = options.signed === true;
   if (number < 0 && !signed) return problem(`${nameOf(kind)} cannot be negative`);
-  if (kind === 'ratio' && signed ? value <= -1 || value > 1e3 : Math.abs(value) > spec.max)
+  const max = kind === 'ratio' ? options.max : undefined;
+  if (max !== undefined && max > 1 && value > max)
+    return problem(`the largest value is ${100 * max}%`, 'a percentage');
+  if (
+    kind === 'ratio' && signed ? value <= -1 || value > 1e3 : Math.abs(value) > Math.max(spec.max, max ?? 0)
+  )
     return problem(kind === 'ratio' && signed ? 'a drift must be above -1' : spec.tooLarge);
+  // A plain 50 is more likely to mean 50% than 5000%.
+  if (max !== undefined && max > 1 && value > 1 && unitText === '')
+    return problem(`did you mean ${written}%?`, 'a percentage');
   if (value === 0 && number !== 0) return problem(`${written} rounds to zero`);
   return { ok: true, value: value === 0 ? 0 : value };
 }

@@ -24,7 +24,8 @@ export class Control implements ControlPlane, DeploymentPort {
   deploy(groups: readonly Deployed[]): void {
     const { deployments, world } = this;
     for (const each of groups) {
-      deployments.set(each.name, new GroupDeployment(this, world.groups.get(each.name)!, each));
+      const Kind = each.lifecycle.isFixed ? FixedDeployment : GroupDeployment;
+      deployments.set(each.name, new Kind(this, world.groups.get(each.name)!, each));
       if (each.versions.length > 0) this.measureVersions(each);
     }
     for (const { name, lifecycle } of groups) {
@@ -197,4 +198,13 @@ export class Control implements ControlPlane, DeploymentPort {
     measures.taps ??= new Map();
     pushTo(measures.taps, `${group}.${measure}`, (value: number) => isAlive() && listener(value));
   }
+}
+
+/** Ignores all requests to change its size, but still replaces the instances that it loses. */
+class FixedDeployment extends GroupDeployment {
+  override scale(): void {
+    super.scale(this.desired);
+  }
+
+  override remove(): void {}
 }
