@@ -77,7 +77,8 @@ export const autoscaler: Model<Autoscaler> = {
 /** Kubernetes waits for the interval after each sync. This is the mean time that a sync took in the measurements. */
 const SYNC_TIME = 140 * MILLISECOND;
 
-const periodOf = ({ plan }: State, { params }: Ctx) => params.interval + (plan.isKubernetes ? SYNC_TIME : 0);
+const periodOf = ({ plan }: State, { params }: Ctx) =>
+  params.decisionInterval + (plan.isKubernetes ? SYNC_TIME : 0);
 
 /** Schedules the start of the window for the decision at the time `until`. The first windows may be shorter. */
 function scheduleWindow(until: number, ctx: Ctx): void {

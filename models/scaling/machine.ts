@@ -9,9 +9,9 @@ export const machine = defineModel({
   leavesOut:
     'nodes of different sizes, contention between the nodes on a machine, the time that Kubernetes takes to notice a lost machine',
   operations: {},
-  params: { capacity: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
+  params: { nodesPerMachine: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
   callees: [],
-  traits: [scalable(true), hostsNodes(({ capacity }) => capacity as number)],
+  traits: [scalable(true), hostsNodes(({ nodesPerMachine }) => nodesPerMachine as number)],
   init: () => null,
   on: { request: (_state, request, ctx) => ctx.fail(request, 'a machine serves no requests') },
 });

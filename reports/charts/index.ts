@@ -154,7 +154,10 @@ export function chooseCharts(
   const lead = proofsOf(data, ordered, selected)
     .filter((chart) => chart.applies(data))
     .slice(0, 1);
-  const cause = !isExplained && lead.length > 0 ? [autoscaling, ...saturationCharts(data, ordered)] : [];
+  const cause =
+    !isExplained && lead.length > 0
+      ? [...(isResized(data) ? [autoscaling] : []), ...saturationCharts(data, ordered)]
+      : [];
   const isBounded = leadBound(data) !== undefined;
   const always = [...(isBounded ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
@@ -175,6 +178,11 @@ function saturationCharts({ result }: ReportData, all: readonly Chart[]): readon
   return result.expectations.flatMap(({ metric }) => all.filter(({ name }) => name === metric?.chart));
 }
 
+/** Whether the desired size of a group changed, or may have been too small. */
+const isResized = ({ result, sizeCourse }: ReportData): boolean =>
+  result.sizeCause !== undefined ||
+  sizeCourse?.groups.some(({ desired }) => new Set(desired).size > 1) === true;
+
 /** The charts that can prove the answer of a run, best first. */
 function proofsOf(
   data: ReportData,
@@ -192,9 +200,8 @@ function proofsOf(
     if (result.faults.length > 0) return [...chosen, throughput];
     return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
-  const isResized = result.sizes?.some(({ min, peak }) => min < peak) || result.sizeCause !== undefined;
   const isShortage = result.sizeCause !== undefined && result.sizeCause.kind !== 'other';
-  if (isShortage || (isResized && isDrawnIn(data, text))) return [autoscaling];
+  if (isShortage || (isResized(data) && isDrawnIn(data, text))) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
   const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
   return [...own, ...others, expectation].filter(

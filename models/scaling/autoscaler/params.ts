@@ -73,7 +73,7 @@ export const params = {
     'The value at which to keep each metric, such as `60%` or `100/s`. The CPU, utilisation, rate and concurrency of the scaled group are means over its nodes. For any other metric, `100 per node` divides it by the number of nodes, and `100` does not',
     (given) => given.items().map(readTarget),
   ),
-  steps: structured(
+  adjustments: structured(
     'Step scaling, in place of `target`: a list such as `[{ above: 70%, add: 2 }, { above: 90%, add: 50% }, { below: 30%, remove: 1 }]`. The most extreme step that applies is taken',
     (given) => given.items().map(readStep),
   ),
@@ -89,7 +89,7 @@ export const params = {
     ),
     max: RATIO_MAX,
   },
-  interval: duration('15s', 'The time between two decisions'),
+  decisionInterval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
   delay: duration('5s', 'The age of a metric when the autoscaler sees it'),
   tolerance: ratio('10%', 'The deviation from the target that causes no change'),
@@ -141,7 +141,7 @@ export function planOf(p: Params, group: string, capacity: number | undefined): 
     };
   }
   const cpu: Signal = { text: `cpu(${group})`, kind: 'cpu', group, part: 'cores', unit: 'ratio' };
-  const signals = p.metric ?? ((p.target ?? p.steps) ? [cpu] : []);
+  const signals = p.metric ?? ((p.target ?? p.adjustments) ? [cpu] : []);
   return {
     ...rules,
     signals,
@@ -149,12 +149,12 @@ export function planOf(p: Params, group: string, capacity: number | undefined): 
   };
 }
 
-const SPEC_REPLACES = ['metric', 'target', 'steps', 'behavior'] as const;
+const SPEC_REPLACES = ['metric', 'target', 'adjustments', 'behavior'] as const;
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const [scaled, ...more] = groupsOf('group');
   const timing = [
-    rule(p.interval === 0, 'interval', 'a duration above 0'),
+    rule(p.decisionInterval === 0, 'decisionInterval', 'a duration above 0'),
     rule(p.window === 0, 'window', 'a duration above 0'),
   ];
   const isKubernetes = p.like === KUBERNETES || p.spec !== undefined;
@@ -166,7 +166,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
         `no value, because ${why}`,
         'like',
         'spec',
-        'steps',
+        'adjustments',
         'target',
       ),
     );
@@ -177,7 +177,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       ['scaleUpWindow', 'scaleDownWindow'],
       'Kubernetes takes its windows from behavior',
     ),
-    ...notWith(p.steps === undefined, ['cooldown'], 'it applies only to steps'),
+    ...notWith(p.adjustments === undefined, ['cooldown'], 'it applies only to steps'),
     ...notWith(p.spec === undefined, ['metricNames'], 'it applies only to a spec'),
     ...notWith(!isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES}`),
   ];
@@ -187,19 +187,21 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     return [rule(true, 'group', 'the name of one other node group')];
   const isOfMachines = hostsNodes.of(scaled.model) !== undefined && p.metric === undefined;
   const { signals } = planOf(p, scaled.name, isOfMachines ? 1 : undefined);
-  const thresholds = p.target ?? p.steps?.map(({ threshold }) => threshold) ?? [];
-  const wrong = thresholds.findIndex(({ unit }, i) => unit !== (signals[p.steps ? 0 : i]?.unit ?? unit));
-  const { text, unit = 'count' } = signals[p.steps ? 0 : wrong] ?? {};
-  const given = p.steps ? 'steps' : 'target';
+  const thresholds = p.target ?? p.adjustments?.map(({ threshold }) => threshold) ?? [];
+  const wrong = thresholds.findIndex(
+    ({ unit }, i) => unit !== (signals[p.adjustments ? 0 : i]?.unit ?? unit),
+  );
+  const { text, unit = 'count' } = signals[p.adjustments ? 0 : wrong] ?? {};
+  const given = p.adjustments ? 'adjustments' : 'target';
   return [
     ...common,
     ...notWith(
       isOfMachines,
-      ['target', 'steps', 'tolerance'],
+      ['target', 'adjustments', 'tolerance'],
       'machines are added and removed as their nodes need them',
     ),
     ...notWith(
-      p.steps !== undefined,
+      p.adjustments !== undefined,
       ['target', 'tolerance', 'scaleUpWindow', 'scaleDownWindow'],
       'the autoscaler scales by steps',
     ),
@@ -210,7 +212,11 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       `sizes of at most max, which is ${p.max}`,
     ),
     rule(isKubernetes && p.min === 0, 'min', 'at least 1, because Kubernetes does not scale from zero'),
-    rule(isKubernetes && p.steps !== undefined, 'steps', 'a target, because Kubernetes has no step scaling'),
+    rule(
+      isKubernetes && p.adjustments !== undefined,
+      'adjustments',
+      'a target, because Kubernetes has no step scaling',
+    ),
     rule(
       p.min === 0 &&
         signals.length > 0 &&
@@ -221,7 +227,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       !isOfMachines && thresholds.length === 0 && (p.metric !== undefined || p.schedule === undefined),
       'target',
-      'a target such as 60%, unless there are steps or only a schedule',
+      'a target such as 60%, unless there are adjustments or only a schedule',
     ),
     rule(
       p.target !== undefined && p.target.length !== signals.length,
@@ -229,7 +235,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       `one target for each metric (${signals.length} in total)`,
     ),
     rule(
-      p.steps !== undefined && signals.length > 1,
+      p.adjustments !== undefined && signals.length > 1,
       'metric',
       'one metric, because the autoscaler scales by steps',
     ),

@@ -35,14 +35,14 @@ export function nextSize(
   if (plan.isKubernetes && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
   const requestOf = ({ kind, group }: Signal) => (kind === 'cpu' ? cpuRequest(group, params, control) : 1);
-  if (params.steps !== undefined) {
+  if (params.adjustments !== undefined) {
     const { value } = samples[0]!;
     const isDue = value !== undefined && now - state.steppedAt >= params.cooldown;
     const own = isOfEachNode(plan.signals[0]!, plan.group) ? meanOf(samples[0]!) : value;
     const wanted =
       isDue && own !== undefined
         ? stepped(
-            params.steps,
+            params.adjustments,
             own / requestOf(plan.signals[0]!),
             counts,
             !isOfEachNode(plan.signals[0]!, plan.group),

@@ -37,8 +37,8 @@ ${api('start: 30s')}`,
     group: api
     min: 2
     max: 20
-    steps: [ { above: 70%, add: 2 }, { below: 30%, remove: 1 } ]
-    interval: 1min
+    adjustments: [ { above: 70%, add: 2 }, { below: 30%, remove: 1 } ]
+    decisionInterval: 1min
     window: 1min
     cooldown: 5min
 ${api('provision: 1min, start: 30s')}`,
@@ -52,7 +52,7 @@ ${api('provision: 1min, start: 30s')}`,
     snippet: `pool:
   model: scaling/machine
   lifecycle: { provision: 2min }
-  params: { capacity: 4 }
+  params: { nodesPerMachine: 4 }
 pool-scaler:
   model: scaling/autoscaler
   params: { group: pool, max: 5 }

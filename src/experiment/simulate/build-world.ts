@@ -1,3 +1,4 @@
+/** Builds the world of a run from a scenario. */
 import { windowStep } from '../../analysis/metrics/windows.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';

@@ -2,6 +2,7 @@
  * Tests whether the size of a group caused a bound to fail. The run is repeated with the same seed and with groups of a
  * fixed size: first the largest size that was desired, and then multiples of it.
  */
+
 import { formatCount } from '../../analysis/format.js';
 import type { Result } from '../../analysis/results/result.js';
 import type { SizeCause } from '../../analysis/results/sizes.js';
@@ -11,6 +12,7 @@ import { boundedBy } from '../../scenario/expectations/bounded.js';
 import { resizedBy } from '../../scenario/resized.js';
 import { ofExpectation } from '../cause/symptom.js';
 import { type Setup, type ShownRun, trialOf } from '../cause.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 import { metricsOfRun } from '../summary.js';
 import { serviceLevelOf } from './course.js';
 import { diagnose, peakOf } from './diagnosis.js';
@@ -26,9 +28,7 @@ export function sizeCauseOf(
 ): SizeCause | undefined {
   const { scenario, models } = setup;
   const { nodes, expect } = scenario;
-  const changing = (record.deployments ?? []).filter(
-    ({ group }) => !nodes.some(({ lifecycle }) => lifecycle?.machines === group),
-  );
+  const changing = (record.deployments ?? []).filter(({ group }) => isTestable(group, setup));
   const symptoms = expect.map((each, i) => ofExpectation(each, i, evaluations[i]!));
   const index = expect.findIndex(
     (each, i) =>
@@ -74,4 +74,19 @@ export function sizeCauseOf(
   );
   const text = [...findings.map((each) => each.text), `With ${listed(sizes)}, ${symptom.absent} ${seed}.`];
   return { ...findings[0]!, groups, text: text.join(' ') };
+}
+
+/**
+ * Machines only follow their nodes. In a group with several versions, more nodes would dilute a defective one. A model that
+ * starts nodes for the requests that it receives, such as a function, cannot work with a fixed size.
+ */
+function isTestable(group: string, { scenario: { nodes, clients }, models }: Setup): boolean {
+  const isCalled = (name: string) =>
+    clients.some(({ target }) => target === name || reachedFrom(nodes, target).has(name));
+  return !nodes.some(
+    ({ name, model, params, lifecycle, versions }) =>
+      lifecycle?.machines === group ||
+      (name === group && versions !== undefined) ||
+      (resizedBy(models.get(model), params)?.group === group && isCalled(name)),
+  );
 }

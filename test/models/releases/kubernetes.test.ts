@@ -14,7 +14,7 @@ const scaledTo = (sizes: readonly number[]) => ({
   scaler: {
     model: 'scaling/autoscaler',
     params: {
-      ...{ group: 'api', min: 10, max: 20, interval: '10s', window: '1s', delay: '0s' },
+      ...{ group: 'api', min: 10, max: 20, decisionInterval: '10s', window: '1s', delay: '0s' },
       schedule: sizes.map((min, i) => ({ at: `${30 + 10 * i}s`, min })),
     },
   },

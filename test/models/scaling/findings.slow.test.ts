@@ -61,7 +61,7 @@ describe('a step in load', () => {
     ['too few', STEP, { 'nodes.scaler.params.target': '12/s per node' }],
     [
       'no machine',
-      { ...STEP, nodes: { pool: { model: 'scaling/machine', params: { capacity: 2 } } } },
+      { ...STEP, nodes: { pool: { model: 'scaling/machine', params: { nodesPerMachine: 2 } } } },
       { 'nodes.api.lifecycle.machines': 'pool' },
     ],
   ])('the cause can be: %s', (kind, scaled, settings) => {

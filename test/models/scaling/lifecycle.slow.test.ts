@@ -60,7 +60,7 @@ const onMachines = (nodes: object): Scaled => ({
   api: { lifecycle: { machines: 'pool', start: '2s' } },
   scaler: { schedule: [{ at: '10s', min: 5 }] },
   nodes: {
-    pool: { model: 'scaling/machine', lifecycle: { provision: '20s' }, params: { capacity: 3 } },
+    pool: { model: 'scaling/machine', lifecycle: { provision: '20s' }, params: { nodesPerMachine: 3 } },
     ...nodes,
   },
 });
@@ -71,7 +71,7 @@ test('nodes stay pending when the machines are full', () => {
 });
 
 test('pending nodes start when an autoscaler has added a machine', () => {
-  const params = { group: 'pool', interval: '4s', window: '1s', delay: '0s' };
+  const params = { group: 'pool', decisionInterval: '4s', window: '1s', delay: '0s' };
   const { ready } = run(onMachines({ grower: { model: 'scaling/autoscaler', params } }));
   expect([ready('pool'), ready()]).toEqual(['1@0 2@32', '1@0 3@12 5@34']);
 });

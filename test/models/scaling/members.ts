@@ -15,7 +15,7 @@ export const resized = (sizes: Readonly<Record<number, number>>, { nodes, faults
       ...nodes,
       scaler: {
         model: 'scaling/autoscaler',
-        params: { group: 'api', max: 6, metric: 'rate(api)', target: '1/s', interval: '1h' },
+        params: { group: 'api', max: 6, metric: 'rate(api)', target: '1/s', decisionInterval: '1h' },
       },
     },
     faults: [

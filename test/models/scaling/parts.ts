@@ -14,7 +14,7 @@ export const parts: Parts = [
         max: 3,
         metric: `utilisation(${name}.threads)`,
         target: '20%',
-        interval: '2s',
+        decisionInterval: '2s',
         window: '2s',
         delay: '0s',
       };
@@ -24,7 +24,7 @@ export const parts: Parts = [
             ...serviceOf(work, next, { threads: each }),
             lifecycle: { machines: `${name}-machines` },
           },
-          [`${name}-machines`]: { model: 'scaling/machine', params: { capacity: 1 } },
+          [`${name}-machines`]: { model: 'scaling/machine', params: { nodesPerMachine: 1 } },
           [`${name}-scaler`]: { model: 'scaling/autoscaler', params: scaling },
         },
         latency: work + next.latency,

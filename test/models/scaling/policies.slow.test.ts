@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { run, service } from './scaled.js';
 
 const last = (changes: string) => Number(changes.split(' ').at(-1)!.split('@')[0]);
-const SLOW = { interval: '10s', window: '10s', scaleDownWindow: '0s' };
+const SLOW = { decisionInterval: '10s', window: '10s', scaleDownWindow: '0s' };
 
 // Ten requests per second each compute for 100 ms and then wait for 300 ms. They use one core and four threads.
 test.each([
@@ -59,7 +59,13 @@ test('the most extreme step is taken, once in each cooldown', () => {
     { above: '8/s', add: '200%' },
     { below: '1/s', remove: 2 },
   ];
-  const scaler = { metric: 'rate(api)', steps, cooldown: '10s', interval: '5s', window: '5s' };
+  const scaler = {
+    metric: 'rate(api)',
+    adjustments: steps,
+    cooldown: '10s',
+    decisionInterval: '5s',
+    window: '5s',
+  };
   expect(run({ duration: '70s', scaler, users: { until: '40s' } }).desired()).toBe(
     '1@0 3@5 4@15 5@25 3@45 1@55',
   );

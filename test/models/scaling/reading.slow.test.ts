@@ -69,7 +69,7 @@ test.each([
     'like: kubernetes@1.34, group: api, metric: [cpu(api), rate(api)], target: [150%, 10/s], cpuRequest: 200%, behavior: {}',
   ),
   fileOf(
-    'group: api, steps: [{ above: 70%, add: 50% }], cooldown: 2min, schedule: [{ at: 1h, min: 3, every: 24h }]',
+    'group: api, adjustments: [{ above: 70%, add: 50% }], cooldown: 2min, schedule: [{ at: 1h, min: 3, every: 24h }]',
   ),
   fileOf(
     CPU,

@@ -21,7 +21,7 @@ export const textOf = ({ duration = '60s', api, scaler, nodes, users, more }: Sc
       api: { ...service({ operations: 'wait 100ms' }), ...api },
       scaler: {
         model: 'scaling/autoscaler',
-        params: { group: 'api', interval: '1s', window: '1s', delay: '0s', ...scaler },
+        params: { group: 'api', decisionInterval: '1s', window: '1s', delay: '0s', ...scaler },
       },
       ...nodes,
     },
