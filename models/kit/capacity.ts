@@ -17,10 +17,14 @@ import {
 import { shared } from './params.js';
 
 /** The connection limit of a node, and the queue in front of it. */
-export const connectionParams = (limit: number | 'unlimited', queueLimit: number | 'unlimited') => ({
+export const connectionParams = (
+  limit: number | 'unlimited',
+  queueLimit: number | 'unlimited',
+  idle = ', and idle connections do not count',
+) => ({
   maxConnections: count(
     limit,
-    'Maximum number of concurrent requests to each server. A request holds its connection until the response, and idle connections do not count',
+    `Maximum number of concurrent requests to each server. A request holds its connection until the response${idle}`,
     { min: 1, unlimited: true },
   ),
   queueLimit: shared.queueLimit(
@@ -75,7 +79,7 @@ export function takeConnection(request: Request, ctx: Ctx, isForwarded = false):
   return false;
 }
 
-const TOO_MANY = 'too many connections';
+export const TOO_MANY = 'too many connections';
 
 /** Spends the request's service time. Returns true if that is 0. Otherwise the node will receive the message `served`. */
 export function spendServiceTime(request: Request, ctx: Ctx): boolean {

@@ -1,6 +1,7 @@
 /** The family `scaling`: groups that change size. */
 import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
+import { serverless } from './function.js';
 import { machine } from './machine.js';
 
-export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine] });
+export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine, serverless] });

@@ -11,7 +11,7 @@ import {
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../analysis/metrics/resource.js';
 import type { Diagram, DiagramEdge } from '../analysis/results/diagram.js';
 import type { EdgeMetrics } from '../analysis/results/system.js';
-import { isIdle } from '../analysis/run-record.js';
+import { type DeploymentRecord, isIdle } from '../analysis/run-record.js';
 import { greatest, sumOf } from '../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../kernel/time.js';
 import type { AnyModel } from '../model/model.js';
@@ -60,7 +60,10 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
       ...scenario.nodes.map(({ name, model, count, params }) => ({
         name,
         kind: kindOf(models.get(model)!, params),
-        count,
+        ...sizeOf(
+          record.deployments?.find(({ group }) => group === name),
+          count,
+        ),
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
     edges,
@@ -74,6 +77,14 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     ...(failure && { failure }),
   };
 }
+
+const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>
+  deployment === undefined
+    ? { count }
+    : {
+        count: deployment.changes.reduce((most, { desired }) => Math.max(most, desired), count),
+        countMin: deployment.changes.reduce((least, { desired }) => Math.min(least, desired), count),
+      };
 
 const kindOf = ({ kind = 'service' }: AnyModel, settings: Scenario['nodes'][number]['params']) =>
   typeof kind === 'string' ? kind : kind(settings);

@@ -190,6 +190,11 @@ export interface Context<T extends ModelTypes> {
    * sender cancels it. `started` is delivered when the server has been taken. Returns false if the queue is full.
    */
   holdUntilResponse(resource: ResourcesOf<T>, request: Request, started?: MessagesOf<T>): boolean;
+  /**
+   * For a resource that stands for connections: whether there is one for the request, if the idle connections of callers'
+   * pools count towards the limit. If so, call {@link holdUntilResponse} next, which checks the busy connections.
+   */
+  admitsConnection(resource: ResourcesOf<T>, request: Request, limit: number): boolean;
   /** Frees what the request holds at this node, for a request to which another node responds. */
   endHold(request: Request): void;
   /** Counts a job that left the resource without queueing, with a reason such as `balked`. */

@@ -15,14 +15,15 @@ export const scalable = defineTrait<true>('scalable');
 
 /**
  * Declares that the model changes the size of a group, and returns that group with its maximum size. The function
- * receives the parameters as `checkParams` does, and `groupOf` returns the name of the group in a parameter.
+ * receives the parameters as `checkParams` does, and `groupOf` returns the name of the group in a parameter. With
+ * `isOnDemand`, the model alone decides which instances exist, and ends them without draining.
  */
 export const resizes =
   defineTrait<
     (
       params: Params,
       groupOf: (param: string) => string | undefined,
-    ) => { group: string; max: number } | undefined
+    ) => { group: string; max: number; isOnDemand?: true } | undefined
   >('resizes');
 
 /** Declares that the nodes are machines, and returns how many nodes of other groups fit on each. */
@@ -59,8 +60,8 @@ export interface Deployment {
   /** All instances, including those that are terminating, from the oldest. */
   instances(): readonly Instance[];
   scale(desired: number): void;
-  /** Removes one particular instance, and lowers the desired number by one. */
-  remove(node: NodeId): void;
+  /** Removes one particular instance, and lowers the desired number by one. With `isAtOnce`, it does not drain. */
+  remove(node: NodeId, isAtOnce?: boolean): void;
   /** For machines: the number of instances of other groups that run on them or wait for one. */
   guests(): number;
 }

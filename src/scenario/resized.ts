@@ -17,6 +17,10 @@ export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params
   return resizes.of(model)?.(visible(params), groupOf);
 }
 
+/** The group whose model resizes the named group, if there is one. */
+export const resizerOf = (name: string, nodes: readonly NodeGroup[], models: ReadonlyMap<string, AnyModel>) =>
+  nodes.find(({ model, params }) => resizedBy(models.get(model), params)?.group === name);
+
 /**
  * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances
  * that are terminating keep their nodes. Machines and the groups that run on them always count as changing.

@@ -15,6 +15,8 @@ export interface Group {
   /** For a group that changes size, the largest number that one of its nodes can have. */
   readonly count: number | undefined;
   readonly changesSize?: true;
+  /** The groups whose models change its size. */
+  readonly resizers?: readonly { readonly name: string; readonly isOnDemand: boolean }[];
   readonly model: AnyModel | undefined;
   /** Returns the names of a node group's resources, or `undefined` if its parameters have errors. */
   readonly resources?: () => readonly string[] | undefined;

@@ -62,25 +62,25 @@ describe('lifelines', () => {
   };
 
   test('are all nodes if they fit', () => {
-    expect(chooseLifelines(5, [3], trace())).toEqual([0, 1, 2, 3, 4]);
+    expect(chooseLifelines([0, 1, 2, 3, 4], [3], trace())).toEqual([0, 1, 2, 3, 4]);
   });
 
   test('are the nodes involved and their most frequent peers', () => {
     const busy = trace([9000, 17], [9000, 17], [42, 9000], [9000, NODES + 3], [5, 6], [6, 5], [5, 6]);
-    const chosen = chooseLifelines(NODES, [9000], busy);
+    const chosen = chooseLifelines([...Array(NODES).keys()], [9000], busy);
     expect(chosen).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 17, 42, 9000]);
   });
 
   test('include peers even if a fault affected thousands of nodes', () => {
     const hit = Array.from({ length: 5000 }, (_, i) => 5000 + i);
-    const chosen = chooseLifelines(NODES, hit, trace([5000, 17], [5001, 18]));
+    const chosen = chooseLifelines([...Array(NODES).keys()], hit, trace([5000, 17], [5001, 18]));
     expect(chosen).toHaveLength(12);
     for (const id of [17, 18, 5000, 5005]) expect(chosen).toContain(id);
     expect(chosen).not.toContain(5006);
   });
 
   test('are the first nodes if no node is involved', () => {
-    expect(chooseLifelines(NODES, [], trace([50, 60]))).toEqual(Array.from({ length: 12 }, (_, i) => i));
+    expect(chooseLifelines([...Array(NODES).keys()], [], trace([50, 60]))).toEqual(Array.from({ length: 12 }, (_, i) => i));
   });
 });
 

@@ -20,7 +20,11 @@ export const params = {
     'This is the query time, for which the request occupies a core. In a transaction, each `read` and each `write` takes this time. A commit also waits for the disk',
   ),
   cores: shared.cores('unlimited'),
-  ...connectionParams(100, 0),
+  ...connectionParams(
+    100,
+    0,
+    '. The idle connections of callers with `limit: pool(…)` count too, unless `queueLimit` is above 0',
+  ),
 
   replication: shared.replication(
     ['async', 'semi-sync', 'sync'],

@@ -8,7 +8,13 @@ import {
   type Request,
   runBuffered,
 } from '../../../src/model/index.js';
-import { type Admitted, type Served, spendServiceTime, takeConnection } from '../../kit/capacity.js';
+import {
+  type Admitted,
+  type Served,
+  spendServiceTime,
+  TOO_MANY,
+  takeConnection,
+} from '../../kit/capacity.js';
 import { keyInData } from '../../kit/key-value.js';
 import { latest } from '../../kit/transactions/data.js';
 import { onRequest as execute } from '../../kit/transactions/requests.js';
@@ -17,7 +23,18 @@ import type { Ctx, State } from './types.js';
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   if (!accepts(state, request, ctx)) redirect(state, request, ctx);
+  else if (!isConnectionLeft(request, ctx)) ctx.fail(request, TOO_MANY);
   else if (takeConnection(request, ctx)) begin(state, request, ctx);
+}
+
+/** A queue for connections stands for a pooler such as PgBouncer, behind which idle callers hold no connection. */
+function isConnectionLeft(request: Request, ctx: Ctx): boolean {
+  const { maxConnections, queueLimit } = ctx.params;
+  return (
+    maxConnections === Infinity ||
+    queueLimit > 0 ||
+    ctx.admitsConnection('connections', request, maxConnections)
+  );
 }
 
 export function onAdmitted(state: State, { request }: Admitted, ctx: Ctx): void {

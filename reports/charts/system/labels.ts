@@ -56,7 +56,9 @@ export function loadOf({ resources }: DiagramGroup, window: Window) {
 /** The line under a group's name, such as `service × 4` or `× 4 · 120 queued`. */
 export function groupLine(group: DiagramGroup, window: Window): string {
   const { queue } = loadOf(group, window);
-  const replicas = group.count > 1 ? `× ${compact(group.count)}` : '';
+  const { count, countMin = count } = group;
+  const replicas =
+    countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
   return group.kind === 'client' ? 'clients' : `${group.kind} ${replicas}`.trim();
 }
@@ -89,7 +91,8 @@ export const faultsOf = ({ faults }: Diagram, group: DiagramGroup): readonly Dia
 /** Describes a fault of a group, such as `1 of 3 crashed at 20 s`. */
 export function faultLine(group: DiagramGroup, fault: DiagramFault): string {
   const hit = hitIn(group, fault).length;
-  const part = hit < group.count ? `${hit} of ${group.count} ` : '';
+  const { count, countMin = count } = group;
+  const part = countMin < count ? `${hit} ` : hit < count ? `${hit} of ${count} ` : '';
   return `${part}${HAPPENED[fault.kind] ?? `${fault.kind} fault`} at ${seconds(fault.from_s, 1)}`;
 }
 

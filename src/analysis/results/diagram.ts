@@ -25,7 +25,10 @@ const resource = record('A resource that queues or rejects work.', {
 const group = record('A client group or a node group.', {
   name: text('Name of the group.'),
   kind: oneOf('The kind of component.', ['client', 'balancer', 'service', 'cache', 'store', 'queue']),
-  count: count('Number of nodes. It is 1 for a client group.'),
+  count: count(
+    'Number of nodes. It is 1 for a client group, and the largest number for a group that changes size.',
+  ),
+  countMin: count('For a group that changes size, the smallest desired number of nodes.').exactOptional(),
   resources: list('The resources that were used.', resource),
 });
 

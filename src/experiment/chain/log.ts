@@ -37,7 +37,11 @@ export function writeLog(
 ) {
   const isOfKey = keyFilter(filter.keys);
   const groups = [...scenario.nodes, ...scenario.clients];
-  const width = Math.max(...groups.map(({ name, count }) => `${name}/${count}`.length));
+  const width = Math.max(
+    ...groups.map(
+      (each) => `${each.name}/${'lifecycle' in each ? Math.max(99, each.count) : each.count}`.length,
+    ),
+  );
   const evidence = new Map();
   let lines = 0;
   const logging = new Set(groups.flatMap((group) => ('env' in group || 'driver' in group ? group.name : [])));

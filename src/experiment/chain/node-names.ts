@@ -12,7 +12,11 @@ import type { Step } from '../../sim/journal/step.js';
 /** The nodes of a run, by id. */
 export type Nodes = readonly {
   readonly name: string;
-  readonly group: { readonly members: readonly NodeId[]; readonly model: unknown };
+  readonly group: {
+    readonly members: readonly NodeId[];
+    readonly model: unknown;
+    readonly changes?: unknown;
+  };
 }[];
 
 /** Returns the name of the node that `value` stands for, or `undefined`. `field` is the name of its field. */

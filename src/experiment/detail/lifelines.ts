@@ -13,16 +13,21 @@ const LIFELINES_MAX = 12;
 const FOCUS_MAX = 6;
 
 /**
- * Returns the chosen nodes, sorted by number. `nodes` is the number of nodes that have a model; these have the lowest
- * numbers. `focus` lists the directly involved nodes.
+ * Returns the chosen nodes, sorted by number. `nodes` lists the nodes that can be shown, and
+ * `focus` lists the directly involved nodes.
  */
-export function chooseLifelines(nodes: number, focus: readonly NodeId[], trace: Trace): readonly NodeId[] {
-  const all = Array.from({ length: Math.min(nodes, LIFELINES_MAX) }, (_, id) => id);
-  if (nodes <= LIFELINES_MAX) return all;
-  const about = new Set(focus.filter((id) => id < nodes).slice(0, FOCUS_MAX));
+export function chooseLifelines(
+  nodes: readonly NodeId[],
+  focus: readonly NodeId[],
+  trace: Trace,
+): readonly NodeId[] {
+  const all = nodes.slice(0, LIFELINES_MAX);
+  if (nodes.length <= LIFELINES_MAX) return all;
+  const known = new Set(nodes);
+  const about = new Set(focus.filter((id) => known.has(id)).slice(0, FOCUS_MAX));
   const exchanged = new Map<NodeId, number>();
   const count = (id: NodeId) => {
-    if (id < nodes && !about.has(id)) exchanged.set(id, (exchanged.get(id) ?? 0) + 1);
+    if (known.has(id) && !about.has(id)) exchanged.set(id, (exchanged.get(id) ?? 0) + 1);
   };
   for (const { from, to } of trace.messages) {
     if (about.has(from)) count(to);

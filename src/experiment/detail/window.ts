@@ -56,11 +56,17 @@ export function secondHalf(shown: Span): Span {
   return { ...shown, from: Math.floor((shown.from + shown.to) / 2) };
 }
 
-/** Builds the rows of the diagram. It shows only nodes that have a model; these have the lowest numbers. */
+/** Builds the rows of the diagram. It shows only nodes that have a model and, if their group changes size, appear in the trace. */
 export function windowRows(shown: Span, trace: Trace, all: Nodes): RunDetail['window'] {
   const names = all.map(({ name }) => name);
-  const nodes = all.filter(({ group }) => group.model !== undefined).length;
-  const numbers = new Map(names.slice(0, nodes).map((name, id) => [name, id]));
+  const seen = new Set([
+    ...trace.messages.flatMap(({ from, to }) => [from, to]),
+    ...trace.marks.map(({ node }) => node),
+  ]);
+  const nodes = all.flatMap(({ group }, id) =>
+    group.model !== undefined && (!group.changes || seen.has(id)) ? id : [],
+  );
+  const numbers = new Map(nodes.map((id) => [names[id]!, id]));
   const focus = shown.focus.flatMap((name) => numbers.get(name) ?? []);
   const lifelines = chooseLifelines(nodes, focus, trace);
   const drawn = new Set(lifelines);
@@ -74,7 +80,7 @@ export function windowRows(shown: Span, trace: Trace, all: Nodes): RunDetail['wi
     to_s: to / SECOND,
     why: shown.why,
     nodes: lifelines.map((id) => names[id]!),
-    nodesLeftOut: nodes - lifelines.length,
+    nodesLeftOut: nodes.length - lifelines.length,
     messages: messages.map((m) => ({
       from: names[m.from]!,
       to: names[m.to]!,

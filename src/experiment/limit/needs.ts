@@ -1,5 +1,6 @@
 /** Finds how many nodes are needed for the highest load in a scenario file, if that load is above the limit. */
 import type { Needs } from '../../analysis/results/limit.js';
+import { resizerOf } from '../../scenario/resized.js';
 import { accepts, ifMistake, sweepOf } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { axisOf, near } from '../size/axis.js';
@@ -23,7 +24,10 @@ export async function needsOf(
   runner: Runner,
 ): Promise<Needs | undefined> {
   const { source, request } = sizing;
-  const nodes = source.loadAgain(sizing.fixed).scenario.nodes.find(({ name }) => name === group);
+  const { scenario, models } = source.loadAgain(sizing.fixed);
+  // The `count` of a group that a model resizes is only its initial size.
+  if (resizerOf(group, scenario.nodes, models) !== undefined) return undefined;
+  const nodes = scenario.nodes.find(({ name }) => name === group);
   const highest = await highestLoad(sizing, load);
   if (nodes === undefined || highest.load <= held) return undefined;
   const estimate = Math.ceil((nodes.count * highest.load) / held);

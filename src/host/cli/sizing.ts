@@ -5,6 +5,7 @@ import { requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
 import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
+import { resizerOf } from '../../scenario/resized.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
@@ -73,6 +74,7 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
       loaded.models.get(loaded.scenario.nodes.find(({ name }) => name === group)?.model ?? '');
     const current = (each: string) => currentPath(each, source.renames, modelOf);
     const path = current(written);
+    refuseInitialSize(loaded, path);
     const known = defaultAt(loaded, path);
     const set = [...fixed, ...source.values(fixed)].findLast(
       (setting) => current(setting.path) === path,
@@ -87,6 +89,18 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
   let { from } = read.value;
   while (whole && open && !accepts(source, at(from))) from++;
   return axisOf({ ...read.value, from }, source.loadAgain(fixed).scenario.nodes);
+}
+
+/** A search over the initial size of a group that a model resizes would not answer how large the group must be. */
+function refuseInitialSize({ scenario, models }: LoadedScenario, path: string): void {
+  const [, group = ''] = /^nodes\.([^.]+)\.count$/.exec(path) ?? [];
+  const resizer = resizerOf(group, scenario.nodes, models);
+  if (resizer === undefined) return;
+  const limits = Object.keys(resizer.params).filter((name) => /^(min|max)/.test(name));
+  const instead = limits.map((name) => `nodes.${resizer.name}.params.${name}`).join(' or ');
+  throw new UsageError(
+    `--vary: ${path} is only the initial size, because ${resizer.name} resizes ${group}; vary a parameter of ${resizer.name}${instead && `, such as ${instead}`}`,
+  );
 }
 
 /** Returns the default value and the limits of a setting that the file does not specify. */

@@ -81,7 +81,8 @@ export async function printTrace(file: string, options: TraceOptions, runner: Ru
 function checkNode(name: string, { nodes, clients }: Scenario): void {
   const groups = [...nodes, ...clients];
   const [, group, number = '1'] = /^(.*?)(?:\/([1-9]\d*))?$/s.exec(name)!;
-  if (groups.some((each) => each.name === group && Number(number) <= each.count)) return;
+  if (groups.some((each) => each.name === group && (Number(number) <= each.count || 'lifecycle' in each)))
+    return;
   const ranges = groups.map((each) =>
     each.count === 1 ? `${each.name}/1` : `${each.name}/1 to ${each.name}/${each.count}`,
   );

@@ -6,7 +6,7 @@ import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
-import { slotsOf } from '../resized.js';
+import { resizedBy, slotsOf } from '../resized.js';
 import { reportNoEffect } from './no-effect.js';
 import { readParams, resourcesOf } from './params.js';
 
@@ -59,9 +59,14 @@ export function completeGroups(
   const isUnknown = stated.some(
     ({ name, model }) => model === undefined && resizes.of(groups.get(name)?.model),
   );
+  const resizersOf = (group: string) =>
+    stated.flatMap(({ name, model, params }) => {
+      const resized = resizedBy(model, params);
+      return resized?.group === group ? { name, isOnDemand: resized.isOnDemand === true } : [];
+    });
   for (const [name, group] of groups)
     if (slots.has(name) || (isUnknown && scalable.of(group.model)))
-      groups.set(name, { ...group, count: slots.get(name), changesSize: true });
+      groups.set(name, { ...group, count: slots.get(name), changesSize: true, resizers: resizersOf(name) });
 }
 
 /** Returns `undefined` for a group of fixed size, and after an error. */
@@ -115,6 +120,32 @@ export function readLifecycle(
     for (const key of ['slowdown', 'warmUpCpu'] as const) unused(key, 'a warmUp above 0', ['warmUp']);
   else if (slowdown === 1 && warmUpCpu === 0)
     unused('warmUp', 'a slowdown above 1, or warmUpCpu', ['slowdown', 'warmUpCpu']);
+  checkOnDemand(context, { entry, section, path }, read, groups);
   const isComplete = Object.keys(context.fields.lifecycle).every((key) => key in read.values);
   return isComplete ? (read.values as Lifecycle) : undefined;
+}
+
+/** A model that starts instances on demand addresses them itself, and must be the only one that resizes the group. */
+function checkOnDemand(
+  context: ScenarioContext,
+  { entry, path }: Sketched,
+  read: Section<AllFields['lifecycle']>,
+  groups: Groups,
+): void {
+  const { resizers = [] } = groups.get(entry.key)!;
+  const owner = resizers.find(({ isOnDemand }) => isOnDemand);
+  if (owner === undefined) return;
+  const why = `${owner.name} starts and ends the nodes of ${entry.key} on demand`;
+  if (resizers.length > 1)
+    context.reportAt(entry.keyOffset, path, {
+      expected: 'one model that changes the size of this group',
+      received: resizers.map(({ name }) => name).join(' and '),
+      hint: why,
+    });
+  for (const key of ['discovery', 'preStop', 'gracePeriod'] as const)
+    reportNoEffect(context, read.node(key), join(join(path, 'lifecycle'), key), {
+      needs: 'a group whose nodes are discovered and drained',
+      hint: `${why}; remove ${key}`,
+      causes: ['nodes'],
+    });
 }

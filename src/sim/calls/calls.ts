@@ -129,12 +129,6 @@ export class Calls implements Engine {
     return this.waiting.size;
   }
 
-  /** Whether the node waits for the response to a call that it made on behalf of a request. */
-  isProxying(node: NodeId): boolean {
-    const isOwn = ({ edge, outgoing }: Operation) => edge.caller === node && outgoing.parent !== undefined;
-    return this.waiting.all().some(({ operation }) => isOwn(operation));
-  }
-
   attemptOf(caller: NodeId, id: number): Attempt | undefined {
     const attempt = this.waiting.find(id);
     return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;

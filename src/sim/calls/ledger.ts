@@ -2,6 +2,7 @@
  * Counts calls, so that an audit can verify that the simulator loses none. Every call in progress must either be
  * waiting for a reply or be registered as paused.
  */
+import type { NodeId } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import type { Operation } from './edge.js';
 import type { Waiting } from './waiting.js';
@@ -34,6 +35,13 @@ export class Ledger {
       this.crashed++;
       this.paused.delete(operation);
     }
+  }
+
+  /** Whether the node has a call in progress that it made on behalf of a request. */
+  isProxying(node: NodeId): boolean {
+    return [...this.pending()].some(
+      ({ edge, outgoing }) => edge.caller === node && outgoing.parent !== undefined,
+    );
   }
 
   balance(): Balance {

@@ -107,10 +107,11 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.recordSizes();
   }
 
-  remove(node: NodeId): void {
+  remove(node: NodeId, isAtOnce = false): void {
     const pod = this.pods.get(node);
     if (pod === undefined || pod.phase === 'terminating') return;
     this.terminate(pod);
+    if (isAtOnce) this.end(pod);
     this.scale(this.desired - 1);
   }
 
@@ -292,4 +293,4 @@ const isIdle = ({ id, stations = [], processes, mode }: Node, { callers }: World
   mode === 'up' &&
   (processes?.requests ?? 0) === 0 &&
   stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
-  !callers.calls.isProxying(id);
+  !callers.calls.ledger.isProxying(id);

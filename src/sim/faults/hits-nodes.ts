@@ -65,7 +65,11 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
   inject(world, action, draw, administrator) {
     const matching = mapped(resolve(world, action.nodes, draw), (id) => world.nodes[id]!);
     const nodes = filtered(matching, (node) => own.canHit(node));
-    return nodes.length === 0 ? undefined : own.hit(world, nodes, action, draw, administrator);
+    // A fault on a whole group also applies to later instances. A fault on particular nodes waits until one exists.
+    const isOfGroup = action.nodes.kind === 'group';
+    return !nodes.some(({ exists }) => exists || isOfGroup)
+      ? undefined
+      : own.hit(world, nodes, action, draw, administrator);
   },
   *shrink(action, scope: Scope) {
     if (own.shrink !== undefined) yield* own.shrink(action);

@@ -13,6 +13,7 @@ import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordOf } from '../../language/keyword.js';
 import { withoutKeywords } from '../../language/outside.js';
+import type { NodeId } from '../../model/message.js';
 import type { World } from '../world/world.js';
 import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
@@ -23,6 +24,8 @@ interface Planned {
   readonly draw: Stream;
   active: Active | undefined;
   startedAt: Instant | undefined;
+  /** The nodes on which no instance has run since the fault began, each with its incarnation at that time. */
+  absent: ReadonlyMap<NodeId, number>;
   /** The time at which the fault's duration expired or its effect ended early. */
   endedAt: Instant | undefined;
   left: Leftovers | undefined;
@@ -34,6 +37,8 @@ const POLL_INTERVAL: Duration = 5 * MILLISECOND;
 const MAX_POLLS = 2000;
 /** How long a fault without a duration keeps looking for a matching node. */
 const POLL_TIMEOUT: Duration = 5 * SECOND;
+
+const NONE_ABSENT: Planned['absent'] = new Map();
 
 export interface FaultPlan {
   /** One record per fault, in the order of the plan; `end` is the end of the run. */
@@ -91,6 +96,7 @@ function planned(world: World, faults: readonly Fault[]): Planned[] {
       draw,
       active: undefined,
       startedAt: undefined,
+      absent: NONE_ABSENT,
       endedAt: undefined,
       left: undefined,
       syncedAt: 0,
@@ -125,13 +131,21 @@ function starts(world: World, fault: Planned, admin: Administrator): boolean {
   fault.active = inject(world, fault.fault.action, fault.draw, admin);
   if (fault.active === undefined) return false;
   fault.startedAt = world.kernel.now;
+  const absent = fault.active.nodes.filter((id) => !world.nodes[id]!.exists);
+  if (absent.length > 0) fault.absent = new Map(absent.map((id) => [id, world.nodes[id]!.incarnation]));
   world.conditions.faultBegins(kindOf(fault.fault.action));
   if (fault.fault.duration === undefined && isInstant(fault.fault.action)) ends(world, fault);
   markFault(world, fault, 'begin');
   return true;
 }
 
+const stillAbsent = ({ nodes }: World, { absent }: Planned): Planned['absent'] =>
+  absent.size === 0
+    ? absent
+    : new Map([...absent].filter(([id, since]) => !nodes[id]!.exists && nodes[id]!.incarnation === since));
+
 function ends(world: World, fault: Planned): void {
+  fault.absent = stillAbsent(world, fault);
   fault.endedAt = world.kernel.now;
   fault.left = fault.active?.left?.();
   for (const id of fault.active?.nodes ?? [])
@@ -148,6 +162,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
   const to = isWaiting ? from : (period?.to ?? endedAt ?? end);
   const settledAt = active?.settledAt?.() ?? 0;
   const doneAt = active?.doneAt?.();
+  const absent = endedAt === undefined ? stillAbsent(world, planned) : planned.absent;
   return {
     text: fault.text,
     kind: kindOf(fault.action),
@@ -156,7 +171,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(syncedAt > to && { syncedAt }),
     ...(settledAt > to && { settledAt }),
     ...(doneAt !== undefined && { doneAt }),
-    nodes: mapped(active?.nodes ?? [], (id) => world.nodes[id]!.name),
+    nodes: mapped(active?.nodes.filter((id) => !absent.has(id)) ?? [], (id) => world.nodes[id]!.name),
     affected: active?.affected() ?? 0,
     unit: active?.unit ?? 'matching nodes',
     ...(active?.whyIdle && active.affected() === 0 && { whyIdle: active.whyIdle() }),
@@ -172,6 +187,7 @@ function markFault(world: World, { fault, active }: Planned, edge: 'begin' | 'en
   if (world.trace === undefined || keywordOf(FAULTS, fault.action)[0].isMarked) return;
   const kind = kindOf(fault.action);
   for (const id of active?.nodes ?? []) {
-    world.trace.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);
+    if (world.nodes[id]!.exists)
+      world.trace.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);
   }
 }

@@ -251,7 +251,7 @@ export class CallSpans implements CallObserver {
       all.push(new Gauge(node.name, name, size, this.ledger.period));
       return all.at(-1);
     };
-    const key = `${node.id}:${edge.members}`;
+    const key = `${node.id}:${edge.callee}`;
     const guards =
       this.guards.get(key) ??
       put(this.guards, key, {

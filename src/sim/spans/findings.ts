@@ -70,7 +70,7 @@ function busiest(
   edges: System['edges'],
   meters: readonly ResourceMetrics[],
 ): string | undefined {
-  const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
+  const nodes = groups.flatMap((group) => (group.members.length > 0 ? group.members : [group]));
   const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));
   const metered = meters.flatMap((meter) => {
     const utilisation = utilisationOf(meter);

@@ -84,15 +84,19 @@ export class Gauge {
   }
 }
 
-/** The metrics of the same resource on one or more nodes. `time`: the measured time, ns. */
-export function resourceMetrics(gauges: readonly Gauge[], time: number): ResourceMetrics {
+/**
+ * The metrics of the same resource on one or more nodes. `time`: the measured time, ns. `meanSize`: the mean number of
+ * nodes, if their group changes size.
+ */
+export function resourceMetrics(gauges: readonly Gauge[], time: number, meanSize?: number): ResourceMetrics {
+  const count = gauges.length * (meanSize ? meanSize / new Set(gauges.map(({ node }) => node)).size : 1);
   const { name } = gauges[0]!;
   const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);
   return {
     name,
     size: Math.round(sumOf(gauges, ({ size }) => size) / gauges.length),
-    utilisation: mean((gauge) => ratio(gauge.busyTime, gauge.size)) / gauges.length,
-    saturation: mean((gauge) => gauge.fullTime) / gauges.length,
+    utilisation: mean((gauge) => ratio(gauge.busyTime, gauge.size)) / count,
+    saturation: mean((gauge) => gauge.fullTime) / count,
     queue: mean((gauge) => gauge.waitingTime),
     queueMax: gauges.reduce((most, gauge) => Math.max(most, gauge.waitingMax), 0),
   };

@@ -118,7 +118,7 @@ export class Spans implements Observer {
     ];
     const seen = {
       ...(samplers.some(({ isComplete }) => !isComplete) && { sampled: true as const }),
-      edges: edges.map((edge) => edgeMetrics(edge, time)),
+      edges: edges.map((edge) => edgeMetrics(edge, time, world.groups.get(edge.from)?.changes?.meanSize())),
       nodes: groups.map((group) => nodeMetrics(group, membersOf(group.name), time)),
       paths: clients.flatMap(pathsOf),
       traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),

@@ -11,7 +11,8 @@ import { ratio } from './series.js';
 
 const MEMBERS_MAX = 12;
 
-export function edgeMetrics(edge: EdgeRecord, time: number): EdgeMetrics {
+/** `meanSize` is the mean number of callers, if their group changes size. */
+export function edgeMetrics(edge: EdgeRecord, time: number, meanSize: number | undefined): EdgeMetrics {
   const { from, to, calls, counts, pools, breakers } = edge;
   const open = sumOf(breakers, ({ fullTime }) => fullTime) / SECOND;
   return {
@@ -24,26 +25,32 @@ export function edgeMetrics(edge: EdgeRecord, time: number): EdgeMetrics {
     retriesPerCall: ratio(counts.retries, Math.max(1, calls.began - counts.repeated)),
     hedgesPerCall: ratio(counts.hedges, calls.began),
     breakerOpen_s: breakers.length === 0 ? null : open / breakers.length,
-    ...(pools.length > 0 && { pool: resourceMetrics(pools, time) }),
+    ...(pools.length > 0 && { pool: resourceMetrics(pools, time, meanSize) }),
   };
 }
 
 export function nodeMetrics(group: GroupRecord, nodes: readonly Node[], time: number): NodeMetrics {
+  const meanSize = nodes[0]!.group.changes?.meanSize();
   const served = (name: string, counts: SpanCounts, gauges: readonly Gauge[]) => ({
     name,
     ...counts.metrics(time),
     abandoned: ratio(counts.abandoned, counts.times.working),
     resources: [...groupedBy(gauges, (gauge) => gauge.name).values()].map((all) =>
-      resourceMetrics(all, time),
+      resourceMetrics(all, time, meanSize),
     ),
   });
   const idle = new SpanCounts();
   const countsOf = (node: Node) => group.members.get(node) ?? idle;
   const gauges = groupedBy(group.resources, ({ node }) => node);
-  const members = (nodes.length > 1 ? nodes : [])
+  // A node of a group that changes size hosts several instances in turn, so its own totals mean nothing.
+  const members = (nodes.length > 1 && meanSize === undefined ? nodes : [])
     .toSorted((a, b) => countsOf(b).time - countsOf(a).time)
     .slice(0, MEMBERS_MAX)
     .sort((a, b) => a.id - b.id)
     .map((node) => served(node.name, countsOf(node), gauges.get(node.name) ?? []));
-  return { ...served(group.name, group.visits, group.resources), count: nodes.length, members };
+  return {
+    ...served(group.name, group.visits, group.resources),
+    count: meanSize === undefined ? nodes.length : Math.ceil(meanSize),
+    members,
+  };
 }

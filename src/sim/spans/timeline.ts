@@ -11,6 +11,7 @@ import type { ClientRecord } from './operations.js';
 import { type Period, type Series, WINDOWS } from './series.js';
 import { backlogsOf } from './timeline/backlogs.js';
 import { Detector } from './timeline/detector.js';
+import { rejectionsOf } from './timeline/rejections.js';
 import { type Focus, markIncidental } from './timeline/relevance.js';
 import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './timeline/symptoms.js';
 import type { Trigger } from './timeline/triggers.js';
@@ -55,6 +56,7 @@ export function timelineOf(
   const symptoms = groups.flatMap((group) =>
     groupSymptoms(group, detector, queueBefore(group, records), { step: records.step, end }),
   );
+  symptoms.push(...rejections(records, period));
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
     // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
@@ -118,6 +120,17 @@ const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
     ),
     ({ waiting }) => waiting,
   );
+
+/** Returns the rejections at metered resources. Those of callers' pools are symptoms of their edges. */
+const rejections = ({ meters, step, edges }: Records, { warmUp, duration }: Period): Symptom[] =>
+  meters
+    .filter(({ group }) => !edges.some(({ from, pools }) => from === group && pools.length > 0))
+    .flatMap((meter) =>
+      rejectionsOf(meter, step, duration).map(
+        (each): Symptom => ({ ...each, kind: 'full', at: meter.group }),
+      ),
+    )
+    .filter(({ to }) => to > warmUp);
 
 /** Returns the backlogs at metered resources, except at pools that are already known to be full. */
 function backlogs(

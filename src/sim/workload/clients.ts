@@ -231,7 +231,7 @@ class Driver {
       intendedAt,
     };
     const edge = this.edges[client]!;
-    const receivers = listed?.to.map((number) => edge.members[number - 1]!);
+    const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
     world.callers.calls.call(edge, outgoing, this.responseHandler);
   }

@@ -29,6 +29,7 @@ import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
 import { type Group, type Node, ownSession, releaseHeld } from './node.js';
+import { PooledConnections } from './pooled-connections.js';
 import type { ProgramHooks } from './program-hooks.js';
 
 /** What calls need from the world. */
@@ -58,6 +59,8 @@ export class Callers {
   private readonly undo = new Map<number, { readonly node: Node; readonly stop: () => void }[]>();
 
   private readonly following = new Map<Group, Set<Edge>>();
+
+  private readonly pooled = new Map<Node, PooledConnections>();
 
   constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
@@ -358,7 +361,18 @@ export class Callers {
     return { underWay: this.calls.underWay, revocable: this.undo.size };
   }
 
+  /** Implements `ctx.admitsConnection`. An adaptive limit is not a connection pool. */
+  admitsConnection(server: Node, request: Request, limit: number, busy: number): boolean {
+    const { edge, policy } = this.calls.attemptOf(request.from, request.id)?.operation ?? {};
+    const pool = policy?.limit.kind === 'pool' && edge?.pool !== undefined ? edge : undefined;
+    if (pool !== undefined && !this.pooled.has(server))
+      this.pooled.set(server, new PooledConnections(server, this.world.meters, limit));
+    return this.pooled.get(server)?.admits(request, pool, busy) ?? true;
+  }
+
   crash(node: Node): void {
+    this.pooled.delete(node);
+    for (const server of this.pooled.values()) for (const edge of node.edges.values()) server.close(edge);
     this.calls.reset(node.id);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());

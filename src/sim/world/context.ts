@@ -272,6 +272,10 @@ export class NodeContext implements ContextWithTimers {
     return true;
   }
 
+  admitsConnection(resource: string, request: Request, limit: number): boolean {
+    return this.world.callers.admitsConnection(this.node, request, limit, this.occupancy(resource).inService);
+  }
+
   endHold({ id }: Request): void {
     releaseHeld(this.node, id, 'finished');
   }

@@ -81,7 +81,9 @@ function role(world: World, name: string, groupName: string): readonly NodeId[] 
   return unique(world.asNode(world.nodes[members[0]!]!, () => select(views)));
 }
 
-const existing = (world: World, nodes: readonly NodeId[]) => nodes.filter((id) => world.nodes[id]!.exists);
+/** The nodes on which an instance runs now. In a group of fixed size, these are all. */
+export const existing = (world: World, nodes: readonly NodeId[]) =>
+  nodes.filter((id) => world.nodes[id]!.exists);
 
 /** The nodes that are up, or all if none is: random selectors prefer nodes that are up. */
 function upFirst(world: World, nodes: readonly NodeId[]): readonly NodeId[] {

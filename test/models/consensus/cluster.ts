@@ -159,6 +159,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       serve: absent,
       release: absent,
       holdUntilResponse: absent,
+      admitsConnection: absent,
       endHold: absent,
       recordRejection: absent,
       occupancy: absent,

@@ -8,7 +8,7 @@ import type { AnyModel } from '../../../model/model.js';
 import { defaultSettings, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { changedParams } from './measure.js';
-import { isSound, withNodes, withoutGroups } from './parts.js';
+import { hasNamedNodes, isSound, withNodes, withoutGroups } from './parts.js';
 import { numbersNamed, renumbered } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 
@@ -49,8 +49,10 @@ const ZERO = { kind: 'constant', value: 0 } as const;
 
 export function* simplerNodes(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
   for (const group of scenario.nodes)
-    for (const [plainer, what] of simplificationsOf(scenario, group, models.get(group.model)))
-      yield { scenario: withNodes(scenario, plainer, models), what: `${group.name}: ${what}` };
+    for (const [plainer, what] of simplificationsOf(scenario, group, models.get(group.model))) {
+      const simpler = withNodes(scenario, plainer, models);
+      if (hasNamedNodes(simpler, models)) yield { scenario: simpler, what: `${group.name}: ${what}` };
+    }
 }
 
 function* simplificationsOf(

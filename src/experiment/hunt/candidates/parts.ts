@@ -13,7 +13,7 @@ import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
 import { slotsIn } from '../../simulate/deployments.js';
-import { isNamed, rerouted } from './refer.js';
+import { isNamed, numbersNamed, rerouted } from './refer.js';
 
 type Models = ReadonlyMap<string, AnyModel>;
 
@@ -32,11 +32,19 @@ export function withoutGroups(scenario: Scenario, ...gone: readonly string[]): S
 export const isAboutLoad = ({ expect }: Scenario): boolean => expect.some(({ kind }) => kind === 'recovers');
 
 /** Whether the parameters of all models are valid, after callees or nodes were removed. */
-export const isSound = ({ nodes }: Scenario, models: Models): boolean =>
-  nodes.every(
-    ({ name, model, params, count }) =>
-      (count > 0 || slotsIn(nodes, models).has(name)) &&
-      (!models.has(model) || settingProblems(models.get(model)!, params, name, nodes).length === 0),
+export const isSound = (scenario: Scenario, models: Models): boolean =>
+  hasNamedNodes(scenario, models) &&
+  scenario.nodes.every(
+    ({ name, model, params }) =>
+      !models.has(model) || settingProblems(models.get(model)!, params, name, scenario.nodes).length === 0,
+  );
+
+/** Whether each group that changed size still has a node, and those that faults name, after its limit was lowered or removed. */
+export const hasNamedNodes = (scenario: Scenario, models: Models): boolean =>
+  scenario.nodes.every(
+    ({ name, count, lifecycle }) =>
+      lifecycle === undefined ||
+      (slotsIn(scenario.nodes, models).get(name) ?? count) >= Math.max(1, ...numbersNamed(scenario, name)),
   );
 
 /** Replaces the client group of the same name. */

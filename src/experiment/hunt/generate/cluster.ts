@@ -43,7 +43,8 @@ export function clusterOf(
   const nevers = assumed.map(({ never = NEVER_BY_DEFAULT }) => new Set([...never, ...foreign]));
   const system = isSystem(scenario);
   const groups = nodes.flatMap((group, i): readonly Target[] => {
-    const { name, count, model } = group;
+    const { name, model } = group;
+    const count = Math.max(1, group.count);
     if (!hunting.targets.includes(name)) return [];
     const { selectors = {}, admin = [], resources, isRecovering } = models.get(model)!;
     const never = nevers[i]!;
@@ -76,6 +77,7 @@ export function clusterOf(
           sends,
           showsRecovery: isRecovering !== undefined,
         },
+        ...(group.lifecycle && { changesSize: true }),
         edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
       },
     ];
@@ -181,5 +183,5 @@ function goneMaxOf(
   // With nodes missing, the system may never return to its earlier performance, as `recovers` expects.
   const recovers = expect.some(({ kind }) => kind === 'recovers');
   const { goneMax = count } = assumed;
-  return stuck || changes || recovers ? 0 : Math.min(goneMax, count - Math.floor(count / 2) - 1);
+  return stuck || changes || recovers ? 0 : Math.min(goneMax, Math.max(0, count - Math.floor(count / 2) - 1));
 }

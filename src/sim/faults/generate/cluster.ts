@@ -9,7 +9,9 @@ import type { Action, When } from '../action.js';
 export interface Target {
   readonly name: string;
   readonly model: string;
+  /** For a group that changes size, its initial size, but at least 1. */
   readonly count: number;
+  readonly changesSize?: true;
   readonly runsProgram: boolean;
   /** Selectors that its model defines, such as `leader`. */
   readonly roles: readonly string[];

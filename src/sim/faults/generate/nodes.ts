@@ -7,7 +7,7 @@ import { type Choose, chance, oneOf, some, weighted } from '../../../kernel/choo
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Moment, Target } from './cluster.js';
 
-type Named = Pick<Target, 'name' | 'count' | 'roles'>;
+type Named = Pick<Target, 'name' | 'count' | 'roles' | 'changesSize'>;
 
 export const groupOf = ({ name }: Pick<Target, 'name'>): Selector => ({ kind: 'group', group: name });
 
@@ -25,6 +25,13 @@ export const union = (of: readonly Selector[]): Selector =>
 export function generateNodes(choose: Choose, group: Named, all = 0.05): Selector {
   const { count, roles } = group;
   const of = groupOf(group);
+  // A numbered node may not exist when the fault begins.
+  if (group.changesSize)
+    return weighted<Selector>(choose, [
+      [0.5, { kind: 'random', of, count: 1 }],
+      [0.15, { kind: 'majority', of }],
+      [all, of],
+    ]);
   if (count === 1) return chance(choose, 0.5) ? of : nodeOf(group, 1);
   const several = count > 2 ? 1 : 0;
   const kind = weighted(choose, [

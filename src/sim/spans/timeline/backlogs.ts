@@ -91,7 +91,7 @@ export function ratesOf(
 }
 
 /** Returns the ranges of windows whose queue length is above the threshold, as inclusive indices. */
-function rangesAbove(lengths: readonly number[], threshold: number) {
+export function rangesAbove(lengths: readonly number[], threshold: number) {
   const ranges: { readonly first: number; last: number }[] = [];
   lengths.forEach((length, i) => {
     if (length <= threshold) return;

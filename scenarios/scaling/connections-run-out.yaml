@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# TEXT
+#
+#     foretell run scenarios/scaling/connections-run-out.yaml
+#     foretell sweep scenarios/scaling/connections-run-out.yaml
+#
+# EXPECTED: fail
+name: Scaling out until the database runs out of connections
+question: Can the service scale out for the peak, although each pod has its own connection pool?
+duration: 6min
+nodes:
+  api:
+    model: service
+    count: 4
+    lifecycle: { start: 10s }
+    params: { cores: 1, operations: [ compute exponential(100ms), together: [ call db, call db, call db, call db ] ] }
+    calls:
+      db: { limit: pool(10) }
+  db: { model: database, params: { cores: 16, service: exponential(25ms), maxConnections: 100 } }
+  autoscaler: { model: scaling/autoscaler, params: { group: api, min: 4, max: 25, target: 30% } }
+clients:
+  users:
+    target: api
+    balance: round-robin
+    arrivals: profile(0s 12/s, 1min 12/s, 5min 60/s)
+    operations: { read: 100% }
+    timeout: 3s
+expect:
+  - availability(users) > 99.9%
+sweep:
+  change:
+    none: {}
+    pools that fit: { nodes.api.calls.db.limit: pool(4) }
+    a pooler: { nodes.db.params.queueLimit: 1000 }
+    twice the cores: { nodes.db.params.cores: 32 }
