@@ -86,7 +86,11 @@ const metricOf = (rows: readonly Row[], metric: string) => rows.find((row) => ro
 
 /** The label of a station, such as `api` or `api (8 nodes, combined)`. */
 export const stationLabel = ({ station, nodes }: StationMetric): string =>
-  nodes > 1 ? `${station} (${formatCount(nodes)} nodes, combined)` : station;
+  !Number.isInteger(nodes)
+    ? `${station} (${Number(nodes.toPrecision(nodes < 100 ? 2 : 4))} nodes on average)`
+    : nodes > 1
+      ? `${station} (${formatCount(nodes)} nodes, combined)`
+      : station;
 
 /** Sort position of the metric; negative if it is not a station metric. */
 function rank({ metric, quantile }: Row): number {
