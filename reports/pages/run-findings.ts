@@ -106,7 +106,9 @@ function remedyOf(data: ReportData): Remark[] {
       'Follow the steps that lead to the violation in the report. After you change the design, replay this run',
     );
   if (currencyOf(failedBound(data)?.metric?.unit ?? '') !== undefined)
-    return next('Find the cheapest design that meets the other bounds: run foretell size with several --vary');
+    return next(
+      'Find the cheapest design that meets the other bounds: run foretell size with several --vary',
+    );
   if (followsFailures(data)) return next(HANDLE_FAULT);
   const retries = firstOf(timeline, ['retries']);
   const full = firstOf(timeline, ['full']);
@@ -114,6 +116,11 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       `Retries on ${retries.at} add to the overload. Try a retry budget or a circuit breaker there, or limit the queue of ${full.at}`,
     );
+  const limit = result.resources?.find(
+    (each) => each.group === full?.at && !each.isStation && each.rejected_per_s > 0 && each.queue === 0,
+  );
+  if (limit !== undefined)
+    return next(`Raise the limit on the ${limit.resource} of ${limit.group}, or make its callers use fewer`);
   const backlog = firstOf(timeline, ['backlog']);
   const consumers = edges.filter(({ from }) => from === backlog?.at).map(({ to }) => to);
   const group = nodes.find(({ name }) => name === (full?.at ?? (consumers.length === 1 && consumers[0])));

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# Each pod has a pool of ten connections, and keeps those that it has opened. The database accepts 100. As the load
+# rises, the autoscaler adds pods, and the idle connections of the old pods leave none for the new ones. The database
+# is mostly idle, so more cores change nothing. Pools of four fit into the limit even at 25 pods. A pooler such as
+# PgBouncer, for which `queueLimit` stands, works with any number of pods.
 #
 #     foretell run scenarios/scaling/connections-run-out.yaml
 #     foretell sweep scenarios/scaling/connections-run-out.yaml
@@ -30,7 +33,7 @@ expect:
   - availability(users) > 99.9%
 sweep:
   change:
-    none: {}
     pools that fit: { nodes.api.calls.db.limit: pool(4) }
-    a pooler: { nodes.db.params.queueLimit: 1000 }
+    none: {}
     twice the cores: { nodes.db.params.cores: 32 }
+    a pooler: { nodes.db.params.queueLimit: 1000 }

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# The same handler runs as a function, which is billed for each request and its duration, or in autoscaled containers,
+# which are billed by the hour. The cost of the function is proportional to the load. Two containers are the minimum,
+# and suffice for all these loads. The costs cross at about 12 requests per second. The prices are examples.
 #
 #     foretell sweep scenarios/scaling/serverless-or-containers.yaml
 name: Serverless functions or containers

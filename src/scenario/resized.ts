@@ -44,3 +44,7 @@ export function slotsOf<G extends Stated>(
     ),
   );
 }
+
+/** Whether the model only hosts or resizes other groups. One that also takes any operation passes requests on to them. */
+export const isInfrastructure = (model: AnyModel): boolean =>
+  hostsNodes.of(model) !== undefined || (resizes.of(model) !== undefined && model.operations !== undefined);

@@ -2,11 +2,11 @@
 import type { Currency } from '../../analysis/cost.js';
 import type { Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
-import { hostsNodes, resizes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../node-group.js';
 import { PRICE_KEYS, type Price, priceFields } from '../price.js';
+import { isInfrastructure } from '../resized.js';
 
 interface Priced {
   readonly model: AnyModel;
@@ -64,7 +64,3 @@ export function readPrice(
     ? undefined
     : { currency, node: ofNode, core, request, execution, transfer, responseSize };
 }
-
-/** Whether the model only hosts or resizes other groups. One that also takes any operation passes requests on to them. */
-const isInfrastructure = (model: AnyModel): boolean =>
-  hostsNodes.of(model) !== undefined || (resizes.of(model) !== undefined && model.operations !== undefined);

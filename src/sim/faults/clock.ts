@@ -45,23 +45,21 @@ export const clock = hitsNodes<ClockFault>({
       node.clock.jump(jump);
       node.clock.addDrift(drift, kernel.now);
     }
-    const existing = nodes.filter(({ exists }) => exists);
+    const existing = () => nodes.filter(({ exists }) => exists);
+    const atFirst = existing().length;
     return {
       nodes: ids(nodes),
       unit: 'clocks changed',
-      affected: () =>
-        jump === 0 && drift === 0 ? 0 : nodes.filter((node) => node.exists || existing.includes(node)).length,
+      affected: () => (jump === 0 && drift === 0 ? 0 : atFirst || existing().length),
       end: () => {
         for (const node of nodes) node.clock.addDrift(-drift, kernel.now);
       },
       left: () => ({
-        clocks: nodes
-          .filter(({ exists }) => exists)
-          .map(({ name, clock: own }) => ({
-            node: name,
-            ahead: own.wall(kernel.now) - kernel.now,
-            gain: own.gain,
-          })),
+        clocks: existing().map(({ name, clock: own }) => ({
+          node: name,
+          ahead: own.wall(kernel.now) - kernel.now,
+          gain: own.gain,
+        })),
       }),
     };
   },

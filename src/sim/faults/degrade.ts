@@ -126,7 +126,7 @@ const ofNodes = hitsNodes<Degrade>({
     };
   },
   weight: 2,
-  canDraw: (cluster) => linkProperties(cluster).length > 0,
+  canDraw: (cluster, { isOffline }) => !isOffline && linkProperties(cluster).length > 0,
   draw(choose, cluster, group, moment) {
     const drawn: Degrade = {
       kind: 'degrade',

@@ -85,7 +85,7 @@ export const fail = hitsNodes<Fail>({
   isDrawnByDefault: false,
   weight: 1,
   // Generate this fault only for groups that tolerate crashes, because a crash also makes requests fail.
-  canDraw: (_, { never }) => !never.has('crash'),
+  canDraw: (_, { never, isOffline }) => !isOffline && !never.has('crash'),
   draw: (choose, _, group, moment) => ({
     kind: 'fail',
     nodes: generateTargets(choose, group, moment),

@@ -78,7 +78,7 @@ export const partition = cuts<Partition>({
   does: 'drop',
   base: 0,
   weight: 3,
-  canDraw: (cluster) => canCut(cluster) && !cluster.never.has('message-lost'),
+  canDraw: (cluster, { isOffline }) => !isOffline && canCut(cluster) && !cluster.never.has('message-lost'),
   *shrink(action, scope) {
     for (const shape of shrinkShapes(action.shape, scope)) yield { ...action, shape };
   },
@@ -92,7 +92,7 @@ export const hold = cuts<Hold>({
   does: 'hold',
   base: 100,
   weight: 2,
-  canDraw: canCut,
+  canDraw: (cluster, { isOffline }) => !isOffline && canCut(cluster),
   *shrink(action, scope) {
     yield { ...action, kind: 'partition' };
     for (const shape of shrinkShapes(action.shape, scope)) yield { ...action, shape };

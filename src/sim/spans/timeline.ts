@@ -127,7 +127,7 @@ const rejections = ({ meters, step, edges }: Records, { warmUp, duration }: Peri
     .filter(({ group }) => !edges.some(({ from, pools }) => from === group && pools.length > 0))
     .flatMap((meter) =>
       rejectionsOf(meter, step, duration).map(
-        (each): Symptom => ({ ...each, kind: 'full', at: meter.group }),
+        (each): Symptom => ({ ...each, kind: 'full', at: meter.group, rejects: true }),
       ),
     )
     .filter(({ to }) => to > warmUp);

@@ -4,6 +4,7 @@ import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Distribution, quantile } from '../../../language/distributions/index.js';
 import type { Assumptions, FaultKind } from '../../../model/model.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Target } from '../../../sim/faults/generate/cluster.js';
 import { overBy } from '../../../sim/faults/generate/times.js';
@@ -78,6 +79,7 @@ export function clusterOf(
           showsRecovery: isRecovering !== undefined,
         },
         ...(group.lifecycle && { changesSize: true }),
+        ...(isInfrastructure(models.get(model)!) && { isOffline: true }),
         edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
       },
     ];

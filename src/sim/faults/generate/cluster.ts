@@ -12,6 +12,8 @@ export interface Target {
   /** For a group that changes size, its initial size, but at least 1. */
   readonly count: number;
   readonly changesSize?: true;
+  /** Whether the group has no traffic that a network fault could affect, as with an autoscaler. */
+  readonly isOffline?: true;
   readonly runsProgram: boolean;
   /** Selectors that its model defines, such as `leader`. */
   readonly roles: readonly string[];

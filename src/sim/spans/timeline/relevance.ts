@@ -1,4 +1,5 @@
 /** Marks the events of a timeline that are incidental, which means that they do not explain why the run failed. */
+import { OF_CLIENTS } from '../../../analysis/results/first-to-fail.js';
 import type { TimelineEvent } from '../../../analysis/results/system.js';
 import type { FaultRecord } from '../../../analysis/run-record.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
@@ -68,10 +69,17 @@ export function markIncidental(
   const isNoticed = ({ from, to }: Symptom) =>
     triggers.some((each) => each.kind === 'fault' && each.from <= from) &&
     symptoms.some((each) => each.kind === 'delayed' && each.from < to && each.to > from);
+  // If clients notice nothing until a resource rejects their requests, what was busy before did them no harm.
+  const noticedAt = Math.min(
+    ...symptoms.filter(({ kind }) => OF_CLIENTS.includes(kind)).map(({ from }) => from),
+  );
+  const near = (SAME_WINDOWS * duration) / WINDOWS;
+  const rejection = symptoms.find(({ rejects, from }) => rejects && Math.abs(from - noticedAt) <= near);
   const isMerelyBusy = (symptom: Symptom) =>
     symptom.kind === 'full' &&
     ((allHold && !isNoticed(symptom)) ||
       symptom.to <= warmUp ||
+      (rejection !== undefined && !symptom.rejects && symptom.from < rejection.from - near) ||
       !(awaited.has(symptom.at) || isAboutNodes || hasBacklog));
   return symptoms.map((symptom) =>
     isUnrelated(symptom) || isMerelyBusy(symptom)

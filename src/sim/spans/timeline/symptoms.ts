@@ -25,6 +25,8 @@ export interface Symptom
     Pick<Episode, 'from' | 'to'> {
   /** The text to use instead if the resource is busy but causes no failure. */
   readonly mildText?: string;
+  /** Whether the resource rejects work at once, instead of delaying it. */
+  readonly rejects?: true;
   /** The number of saturated nodes. */
   readonly nodes?: number;
 }
