@@ -30,6 +30,7 @@ export interface RunSummary
     | 'measures'
     | 'violations'
     | 'prepared'
+    | 'deployments'
     | 'aborted'
     | 'costs'
   > {
@@ -71,6 +72,7 @@ export function summarise(
     ...facts,
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
+    ...(record.deployments && { deployments: record.deployments }),
     ...(record.costs && { costs: record.costs }),
     metrics,
     outages,

@@ -6,6 +6,7 @@
  */
 
 import * as z from 'zod';
+import { cheapestResult } from '../analysis/results/cheapest.js';
 import { checkResult } from '../analysis/results/check-result.js';
 import {
   modelsResult,
@@ -171,6 +172,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
+  cheapest: cheapestResult,
   capacity: limitResult, // the name `limit` is taken by the call policy key
   hunt: huntResult,
   theory: theoryResult,
@@ -321,6 +323,14 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
     price: {
       ...section(priceFields),
       description: 'The prices from which the cost of the group is computed.',
+    },
+    versions: {
+      type: 'object',
+      description: 'The versions that a rollout can release. The nodes run v1 when the run begins.',
+      propertyNames: { pattern: GROUP_NAME },
+      additionalProperties: section(fields.version, {
+        params: { type: 'object', description: 'The parameters that differ from those of the group.' },
+      }),
     },
     clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
     disk: {

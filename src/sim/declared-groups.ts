@@ -17,6 +17,11 @@ export interface Group {
   readonly changesSize?: true;
   /** The groups whose models change its size. */
   readonly resizers?: readonly { readonly name: string; readonly isOnDemand: boolean }[];
+  readonly initialCount?: number | undefined;
+  /** The names of all versions, if there are several. */
+  readonly versions?: readonly string[] | undefined;
+  /** Returns the parameters of a node group as its model sees them before a run, or `undefined` if they have errors. */
+  readonly params?: () => Readonly<Record<string, unknown>> | undefined;
   readonly model: AnyModel | undefined;
   /** Returns the names of a node group's resources, or `undefined` if its parameters have errors. */
   readonly resources?: () => readonly string[] | undefined;
