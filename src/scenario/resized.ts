@@ -18,9 +18,12 @@ export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params
   return resizes.of(model)?.(visible(params), groupOf);
 }
 
-/** The group whose model resizes the named group, if there is one. */
+/** The group whose model resizes the named group, if there is one. A model with the maximum 1 only replaces nodes. */
 export const resizerOf = (name: string, nodes: readonly NodeGroup[], models: ReadonlyMap<string, AnyModel>) =>
-  nodes.find(({ model, params }) => resizedBy(models.get(model), params)?.group === name);
+  nodes.find(({ model, params }) => {
+    const resized = resizedBy(models.get(model), params);
+    return resized?.group === name && resized.max > 1;
+  });
 
 /**
  * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances

@@ -71,7 +71,13 @@ export function completeGroups(
     });
   for (const [name, group] of groups)
     if (slots.has(name) || (isUnknown && scalable.of(group.model)))
-      groups.set(name, { ...group, count: slots.get(name), initialCount: group.count, changesSize: true, resizers: resizersOf(name) });
+      groups.set(name, {
+        ...group,
+        count: slots.get(name),
+        initialCount: group.count,
+        changesSize: true,
+        resizers: resizersOf(name),
+      });
 }
 
 /** Returns `undefined` for a group of fixed size, and after an error. */
