@@ -124,6 +124,11 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       `Retries on ${retries.at} add to the overload. Try a retry budget or a circuit breaker there, or limit the queue of ${full.at}`,
     );
+  const limit = result.resources?.find(
+    (each) => each.group === full?.at && !each.isStation && each.rejected_per_s > 0 && each.queue === 0,
+  );
+  if (limit !== undefined)
+    return next(`Raise the limit on the ${limit.resource} of ${limit.group}, or make its callers use fewer`);
   const backlog = firstOf(timeline, ['backlog']);
   const consumers = edges.filter(({ from }) => from === backlog?.at).map(({ to }) => to);
   const group = nodes.find(({ name }) => name === (full?.at ?? (consumers.length === 1 && consumers[0])));
