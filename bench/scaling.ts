@@ -65,7 +65,7 @@ const WEEKS = {
   api: { model: service, lifecycle: { start: 5s }, ${API} }
   scaler:
     model: scaling/autoscaler
-    params: { group: api, metric: rate(api), target: 0.02/s, interval: 1min, window: 1min, scaleDownWindow: 0s }`,
+    params: { group: api, metric: rate(api), target: 0.02/s, decisionInterval: 1min, window: 1min, scaleDownWindow: 0s }`,
   function: `
   front: { model: scaling/function, params: { upstream: api, idleTimeout: 20s } }
   api: { model: service, count: 0, lifecycle: { start: 500ms }, ${API} }`,

@@ -2,8 +2,8 @@
 #
 # The load is constant, and ten workers would be fully used by it. The autoscaler wants one worker for every 20 waiting
 # messages. While there are enough workers, the queue is empty, so it removes all but two. The queue then grows until new
-# workers have started, and it asks for far too many. The arrival rate does not depend on the number of workers, so
-# scaling on it is stable. A minimum that covers the usual load also ends the oscillation.
+# workers have started, and it asks for far too many: the size swings between 2 and 53. The arrival rate does not depend
+# on the number of workers, so scaling on it is stable. A minimum that covers the usual load also ends the oscillation.
 #
 #     foretell run scenarios/scaling/queue-length.yaml
 #     foretell sweep scenarios/scaling/queue-length.yaml
