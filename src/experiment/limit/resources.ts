@@ -49,7 +49,7 @@ export function resourcesOf(
   load: number | undefined,
   slow: readonly string[] = [],
 ): readonly Resource[] {
-  const hasPeak = changeOf({ ...scenario, faults: [] }) !== undefined;
+  const hasPeak = changeOf({ ...scenario, faults: [], nodes: [] }) !== undefined;
   const all = resourcesIn(metrics)
     .map((resource): Used => {
       const share = utilisationOf(resource);

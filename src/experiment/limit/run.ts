@@ -165,8 +165,10 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
   return [
     groups.length > 1 && `The load is the sum of ${names(groups)}, in the proportions of the file`,
     others.length > 0 && `These clients are not scaled and do not count towards the load: ${names(others)}`,
-    changeOf({ ...scenario, clients: groups, faults: [] }) !== undefined &&
+    changeOf({ ...scenario, clients: groups, faults: [], nodes: [] }) !== undefined &&
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
+    scenario.nodes.some(({ lifecycle }) => lifecycle) &&
+      'Groups that change size begin every run with their count. Any time that they need to grow after the warm-up counts towards the SLO',
     scenario.faults.some(({ at }) => at > 0) &&
       'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run. Use --set faults=[] to omit all faults',
   ].filter((note) => note !== false);
