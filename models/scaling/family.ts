@@ -2,7 +2,8 @@
 
 import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
+import { serverless } from './function.js';
 import { machine } from './machine.js';
 import { products } from './plugin/products.js';
 
-export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine], products });
+export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine, serverless], products });

@@ -18,6 +18,13 @@ export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params
   return resizes.of(model)?.(visible(params), groupOf);
 }
 
+/** The group whose model resizes the named group, if there is one. A model with the maximum 1 only replaces nodes. */
+export const resizerOf = (name: string, nodes: readonly NodeGroup[], models: ReadonlyMap<string, AnyModel>) =>
+  nodes.find(({ model, params }) => {
+    const resized = resizedBy(models.get(model), params);
+    return resized?.group === name && resized.max > 1;
+  });
+
 /**
  * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances
  * that are terminating keep their nodes, and three times if it has versions, of which a rollout may run two in full.
@@ -42,3 +49,7 @@ export function slotsOf<G extends Stated>(
     ),
   );
 }
+
+/** Whether the model only hosts or resizes other groups. One that also takes any operation passes requests on to them. */
+export const isInfrastructure = (model: AnyModel): boolean =>
+  hostsNodes.of(model) !== undefined || (resizes.of(model) !== undefined && model.operations !== undefined);

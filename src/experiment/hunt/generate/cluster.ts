@@ -4,6 +4,7 @@ import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Distribution, quantile } from '../../../language/distributions/index.js';
 import type { Assumptions, FaultKind } from '../../../model/model.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Target } from '../../../sim/faults/generate/cluster.js';
 import { overBy } from '../../../sim/faults/generate/times.js';
@@ -43,7 +44,8 @@ export function clusterOf(
   const nevers = assumed.map(({ never = NEVER_BY_DEFAULT }) => new Set([...never, ...foreign]));
   const system = isSystem(scenario);
   const groups = nodes.flatMap((group, i): readonly Target[] => {
-    const { name, count, model } = group;
+    const { name, model } = group;
+    const count = Math.max(1, group.count);
     if (!hunting.targets.includes(name)) return [];
     const { selectors = {}, admin = [], resources, isRecovering } = models.get(model)!;
     const never = nevers[i]!;
@@ -76,6 +78,8 @@ export function clusterOf(
           sends,
           showsRecovery: isRecovering !== undefined,
         },
+        ...(group.lifecycle && { changesSize: true }),
+        ...(isInfrastructure(models.get(model)!) && { isOffline: true }),
         edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
       },
     ];
@@ -181,5 +185,5 @@ function goneMaxOf(
   // With nodes missing, the system may never return to its earlier performance, as `recovers` expects.
   const recovers = expect.some(({ kind }) => kind === 'recovers');
   const { goneMax = count } = assumed;
-  return stuck || changes || recovers ? 0 : Math.min(goneMax, count - Math.floor(count / 2) - 1);
+  return stuck || changes || recovers ? 0 : Math.min(goneMax, Math.max(0, count - Math.floor(count / 2) - 1));
 }
