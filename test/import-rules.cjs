@@ -8,7 +8,8 @@ const MAY_IMPORT = {
   'src/analysis': ['src/kernel', 'src/language'],
   'src/sim': ['src/(kernel|model|language|analysis)'],
   'src/scenario': ['src/(kernel|model|language|analysis|sim)'],
-  'src/experiment': ['src/(kernel|model|language|analysis|sim|scenario)'],
+  'src/import': ['src/(kernel|language|analysis)'],
+  'src/experiment': ['src/(kernel|model|language|analysis|sim|scenario|import)'],
   'src/host': ['src', 'reports', 'models/index.ts', 'models/kit'],
   reports: ['src/(kernel|analysis)'],
   // Stricter rules for some subfolders.

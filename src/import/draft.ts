@@ -1,0 +1,103 @@
+/** A scenario file that is being written, with comments on its values. */
+import { Document, isMap, isNode, isScalar, isSeq, type Node, type Pair, Scalar, visit } from 'yaml';
+import type { Json } from '../kernel/json.js';
+
+type Path = readonly string[];
+
+/** A value with a comment. It may occur anywhere inside a value of the draft. */
+export class Commented {
+  constructor(
+    readonly value: Written,
+    readonly comment: string,
+  ) {}
+}
+
+export type Written = Json | Commented | undefined | readonly Written[] | { readonly [key: string]: Written };
+
+const ORDER = [
+  'name',
+  'question',
+  'duration',
+  'warmUp',
+  'runs',
+  'unknown',
+  'nodes',
+  'network',
+  'clients',
+  'expect',
+];
+const WIDTH = 116;
+
+export class Draft {
+  /** The paragraphs of the comment at the top of the file. */
+  readonly preface: string[] = [];
+  /** The capacities that the measurements do not hold, by path, with the option that sets each. */
+  readonly unknown = new Map<string, { readonly what: string; readonly option: string }>();
+  private readonly document = new Document({});
+
+  /** Sets a value, and creates the mappings above it. The comment replaces the one that the value had. */
+  set(path: Path, value: Written, comment?: string): void {
+    this.document.setIn(path, this.nodeOf(comment === undefined ? value : new Commented(value, comment)));
+    this.unknown.delete(path.join('.'));
+  }
+
+  get(path: Path): Json | undefined {
+    const node = this.document.getIn(path, true);
+    return isNode(node) ? node.toJS(this.document) : (node as Json | undefined);
+  }
+
+  /** The keys of a mapping, such as the names of the node groups for `['nodes']`. */
+  keys(path: Path): readonly string[] {
+    return Object.keys(this.get(path) ?? {});
+  }
+
+  private nodeOf(value: Written): Node {
+    if (value instanceof Commented)
+      return Object.assign(this.nodeOf(value.value), { comment: ` ${value.comment}` });
+    if (typeof value !== 'object' || value === null) return new Scalar(value);
+    const node = this.document.createNode(Array.isArray(value) ? [] : {});
+    for (const [key, part] of Object.entries(value))
+      if (isSeq(node)) node.add(this.nodeOf(part));
+      else if (isMap(node) && part !== undefined) node.set(key, this.nodeOf(part));
+    return node;
+  }
+
+  text(): string {
+    const document = this.document.clone();
+    if (this.unknown.size > 0) {
+      const items = [...this.unknown].map(([path, { what }]) => new Commented(path, what));
+      document.set('unknown', this.nodeOf(items));
+    }
+    visit(document, { Pair: (_, pair) => tidy(pair) });
+    const pairs = isMap(document.contents) ? (document.contents.items as Pair<Scalar>[]) : [];
+    const rank = ({ key }: Pair<Scalar>) => ORDER.indexOf(String(key.value)) + 1 || ORDER.length + 1;
+    pairs.sort((a, b) => rank(a) - rank(b));
+    for (const { key, value } of pairs) key.spaceBefore = !isScalar(value);
+    document.commentBefore = this.preface.map(wrapped).join('\n');
+    return document.toString({ lineWidth: 0 });
+  }
+}
+
+/** Puts the comment of a list or a mapping above its key. */
+function tidy(pair: Pair): void {
+  if (!isNode(pair.key)) pair.key = new Scalar(pair.key);
+  const { key, value } = pair as Pair<Node, unknown>;
+  if (!(isMap(value) || isSeq(value)) || !value.comment) return;
+  key.commentBefore = value.comment;
+  value.comment = null;
+}
+
+const wrapped = (paragraph: string): string =>
+  paragraph.replace(new RegExp(`(.{1,${WIDTH}})(?: |$)`, 'g'), ' $1\n').trimEnd();
+
+/** Turns a name from the user's data into a name for a group or an operation. */
+export function nameOf(text: string): string {
+  const words = text
+    .replace(/\b(?=[a-f-]*\d)[\da-f-]{8,}\b|\b\d+\b/gi, 'id')
+    .replace(/([a-z\d])([A-Z])/g, '$1-$2')
+    .toLowerCase()
+    .split(/[^a-z\d]+/)
+    .filter((word) => word !== '');
+  const name = words.join('-').slice(0, 48).replace(/-$/, '');
+  return /^[a-z]/.test(name) && name !== 'all' && name !== 'other' ? name : `the-${name || 'unnamed'}`;
+}

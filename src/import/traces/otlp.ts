@@ -1,0 +1,75 @@
+/** OTLP JSON: one export request, or one per line (OpenTelemetry Protocol Specification, "JSON Protobuf Encoding"). */
+import type { Format } from '../found.js';
+import { Attributes, INSTANCE_KEYS, kindOf, readEach, type SpanStore } from './spans.js';
+
+interface KeyValue {
+  readonly key: string;
+  readonly value?: {
+    readonly stringValue?: string;
+    readonly intValue?: unknown;
+    readonly boolValue?: boolean;
+  };
+}
+
+interface OtlpSpan {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly parentSpanId?: string;
+  readonly traceState?: string;
+  readonly name?: string;
+  readonly kind?: number | string;
+  readonly startTimeUnixNano: string | number;
+  readonly endTimeUnixNano: string | number;
+  readonly attributes?: readonly KeyValue[];
+  readonly status?: { readonly code?: number | string };
+}
+
+type Scopes = readonly { readonly spans?: readonly OtlpSpan[] }[];
+
+interface ResourceSpans {
+  readonly resource?: { readonly attributes?: readonly KeyValue[] };
+  readonly scopeSpans?: Scopes;
+  readonly instrumentationLibrarySpans?: Scopes;
+}
+
+/** Tempo calls the list `batches`. */
+type Export = { readonly resourceSpans?: ResourceSpans[]; readonly batches?: ResourceSpans[] } | null;
+
+const resourcesOf = (value: unknown) => (value as Export)?.resourceSpans ?? (value as Export)?.batches;
+
+export const otlp: Format<unknown> = {
+  name: 'OTLP JSON',
+  matches: (first) => Array.isArray(resourcesOf(first)),
+  start: (_, { spans }) => ({
+    add: (value) => readEach(resourcesOf(value), (each) => readResource(each, spans)),
+  }),
+};
+
+function readResource(
+  { resource, scopeSpans, instrumentationLibrarySpans }: ResourceSpans,
+  store: SpanStore,
+): void {
+  const textOf = (name: string) => resource?.attributes?.find(({ key }) => key === name)?.value?.stringValue;
+  const service = textOf('service.name') ?? 'unknown service';
+  const instance = INSTANCE_KEYS.map(textOf).find((each) => each !== undefined) ?? '';
+  readEach(scopeSpans ?? instrumentationLibrarySpans, ({ spans }) =>
+    readEach(spans, (span) => readSpan(span, service, instance, store)),
+  );
+}
+
+function readSpan(span: OtlpSpan, service: string, instance: string, store: SpanStore): void {
+  const attributes = new Attributes();
+  for (const { key, value } of span.attributes ?? [])
+    attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.boolValue);
+  attributes.kind = kindOf(span.kind ?? 1);
+  attributes.isError ||= span.status?.code === 2 || span.status?.code === 'STATUS_CODE_ERROR';
+  // The rejection threshold of consistent probability sampling is a fraction in hexadecimal.
+  const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
+  if (threshold) store.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
+  // A double cannot hold the nanoseconds since 1970.
+  const [start, end] = [String(span.startTimeUnixNano), String(span.endTimeUnixNano)];
+  const [seconds, nanos] = [Number(start.slice(0, -9)), Number(start.slice(-9))];
+  const duration = (Number(end.slice(0, -9)) - seconds) * 1e9 + Number(end.slice(-9)) - nanos;
+  const { traceId: trace, spanId: id, parentSpanId: parent, name = '' } = span;
+  store.add({ trace, id, parent, service, instance, name, seconds, nanos, duration, attributes });
+}
