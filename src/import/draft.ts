@@ -1,5 +1,17 @@
 /** A scenario file that is being written, with comments on its values. */
-import { Document, isMap, isNode, isScalar, isSeq, type Node, type Pair, Scalar, visit } from 'yaml';
+import {
+  Document,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  type Node,
+  type Pair,
+  Scalar,
+  visit,
+  YAMLMap,
+  YAMLSeq,
+} from 'yaml';
 import type { Json } from '../kernel/json.js';
 
 type Path = readonly string[];
@@ -55,10 +67,10 @@ export class Draft {
     if (value instanceof Commented)
       return Object.assign(this.nodeOf(value.value), { comment: ` ${value.comment}` });
     if (typeof value !== 'object' || value === null) return new Scalar(value);
-    const node = this.document.createNode(Array.isArray(value) ? [] : {});
+    const node = Array.isArray(value) ? new YAMLSeq() : new YAMLMap();
     for (const [key, part] of Object.entries(value))
-      if (isSeq(node)) node.add(this.nodeOf(part));
-      else if (isMap(node) && part !== undefined) node.set(key, this.nodeOf(part));
+      if (node instanceof YAMLSeq) node.add(this.nodeOf(part));
+      else if (part !== undefined) node.set(key, this.nodeOf(part));
     return node;
   }
 
