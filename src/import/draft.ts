@@ -80,6 +80,12 @@ export class Draft {
       const items = [...this.unknown].map(([path, { what }]) => new Commented(path, what));
       document.set('unknown', this.nodeOf(items));
     }
+    visit(document, {
+      Collection(_, node, path) {
+        // The path has a pair and a mapping for each level. Sections and groups are never on one line.
+        if (path.length > 5 && isShort(node)) node.flow = true;
+      },
+    });
     visit(document, { Pair: (_, pair) => tidy(pair) });
     const pairs = isMap(document.contents) ? (document.contents.items as Pair<Scalar>[]) : [];
     const rank = ({ key }: Pair<Scalar>) => ORDER.indexOf(String(key.value)) + 1 || ORDER.length + 1;
@@ -90,11 +96,21 @@ export class Draft {
   }
 }
 
-/** Puts the comment of a list or a mapping above its key. */
+function isShort(collection: Node): boolean {
+  let hasComments = false;
+  visit(collection, {
+    Node(_, node) {
+      hasComments ||= node !== collection && Boolean(node.comment);
+    },
+  });
+  return !hasComments && JSON.stringify(collection).length <= 72;
+}
+
+/** Puts the comment of a list or a mapping of several lines above its key. */
 function tidy(pair: Pair): void {
   if (!isNode(pair.key)) pair.key = new Scalar(pair.key);
   const { key, value } = pair as Pair<Node, unknown>;
-  if (!(isMap(value) || isSeq(value)) || !value.comment) return;
+  if (!(isMap(value) || isSeq(value)) || value.flow || !value.comment) return;
   key.commentBefore = value.comment;
   value.comment = null;
 }

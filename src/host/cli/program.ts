@@ -13,6 +13,7 @@ import {
   range,
   several,
   shard,
+  share,
   someText,
   wholeNumber,
 } from './option-values.js';
@@ -172,6 +173,21 @@ common(program.command('replay'))
   .option('--to <time>', 'with --trace, end at this simulated time', instant('--to'))
   .addOption(history())
   .action(lazily(async () => (await import('./commands/replay.js')).replay));
+
+program
+  .command('import')
+  .description('write a scenario from traces, load tests and Kubernetes manifests')
+  .argument('<file...>', 'files or folders, which may be compressed with gzip')
+  .option('--out <file>', 'the scenario file to write', 'imported.yaml')
+  .option('--force', 'replace the file if it exists')
+  .option('--count <group=n>', 'the nodes of a group; repeatable', several('--count'))
+  .option('--cores <group=n>', 'the cores of each node; repeatable', several('--cores'))
+  .option('--threads <group=n>', 'the requests that each node serves at once; repeatable', several('--threads'))
+  .option('--pool <caller.callee=n>', 'the connection pool of each calling node; repeatable', several('--pool'))
+  .option('--timeout <caller.callee=duration>', 'the timeout of one attempt; repeatable', several('--timeout'))
+  .option('--attempts <caller.callee=n>', 'the most attempts of a call; repeatable', several('--attempts'))
+  .addOption(share('--sampling <share>', 'the share of the requests that were traced (default: what the spans state, or all)', 0, 1))
+  .action(lazily(async () => (await import('./commands/import.js')).importFiles));
 
 program
   .command('worker')

@@ -39,6 +39,8 @@ export class Attributes {
   isHttp = false;
   hasStatusCode = false;
   isError = false;
+  /** Client spans count a status such as 404 as an error, but it is an answer. */
+  isAnswer = false;
 
   set(key: string, value: unknown): void {
     switch (key) {
@@ -73,6 +75,7 @@ export class Attributes {
       case 'http.status_code':
         this.hasStatusCode = true;
         this.isError ||= Number(value) >= 500;
+        this.isAnswer = Number(value) >= 400 && Number(value) < 500 && Number(value) !== 429;
         break;
       case 'error':
         this.isError ||= value !== false && value !== 'false';
@@ -154,7 +157,7 @@ export class SpanStore {
       instance: this.instances.get(instance) ?? put(this.instances, instance, this.instances.size),
       start: (seconds - this.firstSecond) * 1e9 + nanos,
       duration,
-      outcome: isError ? 'error' : kind === 'client' && isHttp && !hasStatusCode ? 'aborted' : 'ok',
+      outcome: isError && !attributes.isAnswer ? 'error' : kind === 'client' && isHttp && !hasStatusCode ? 'aborted' : 'ok',
     });
     this.count++;
   }

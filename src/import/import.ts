@@ -1,0 +1,72 @@
+/** Writes a scenario from the measurements that were found in a user's files. */
+import { formatCount, formatRatio } from '../analysis/format.js';
+import { UsageError } from '../kernel/thrown.js';
+import { didYouMean, oneOf } from '../language/suggest.js';
+import { Draft } from './draft.js';
+import type { Found } from './found.js';
+import { analyse } from './traces/analyse.js';
+import type { System } from './traces/system.js';
+import { writeGroups } from './traces/write-groups.js';
+import { writeSteps } from './traces/write-steps.js';
+
+/** The values that the user can state, each as `GROUP=VALUE` or as `CALLER.CALLEE=VALUE`. */
+export const STATED = {
+  count: { of: 'group', path: ['count'] },
+  cores: { of: 'group', path: ['params', 'cores'] },
+  threads: { of: 'group', path: ['params', 'threads'] },
+  pool: { of: 'call', path: ['limit'] },
+  timeout: { of: 'call', path: ['timeout'] },
+  attempts: { of: 'call', path: ['attempts'] },
+} as const;
+
+export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly string[] } & {
+  readonly name: string;
+  /** The share of the requests that were traced. */
+  readonly sampling?: number | undefined;
+};
+
+/** Adds warnings to `found`. Throws `UsageError` if an option names something that the measurements do not have. */
+export function draftOf(found: Found, options: ImportOptions): Draft {
+  const draft = new Draft();
+  const system = analyse(found.spans);
+  draft.set(['name'], options.name);
+  draft.set(['question'], 'What latency does the measured system have at this load?');
+  draft.set(['runs'], 5);
+  if (system.traces > 0) {
+    draft.preface.push(
+      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
+    );
+    found.warnings.push(...lossesIn(system));
+  }
+  if (system.entries.size > 0) writeGroups(draft, system, options.sampling ?? found.spans.sampling);
+  for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
+    for (const text of options[option] ?? []) applyStated(draft, option, text);
+  if (system.entries.size > 0) writeSteps(draft, system);
+  draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));
+  return draft;
+}
+
+function lossesIn({ traces, incomplete, lostServerSpans }: System): readonly string[] {
+  const effect = 'Where spans are lost, the arrival rate and the shares of calls may be too low.';
+  if (incomplete > 0)
+    return [`${formatCount(incomplete, 'trace')} (${formatRatio(incomplete / traces)}) lacked a parent span, and gave no times. ${effect}`];
+  return lostServerSpans > 0 ? [`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`] : [];
+}
+
+function applyStated(draft: Draft, option: keyof typeof STATED, text: string): void {
+  const { of, path } = STATED[option];
+  const groups = draft.keys(['nodes']);
+  const callsOf = (group: string) => draft.keys(['nodes', group, 'calls']).map((callee) => `${group}.${callee}`);
+  const known = of === 'group' ? groups : groups.flatMap(callsOf);
+  const [name = '', value = ''] = text.split('=');
+  if (!known.includes(name)) {
+    const hint = didYouMean(name, known);
+    const names = known.length === 0 ? 'the files show none' : oneOf(known);
+    throw new UsageError(`--${option} ${text}: expected a ${of} before "=": ${names}${hint ? `; ${hint}` : ''}`);
+  }
+  if (option === 'timeout' ? value === '' : !/^[1-9]\d*$/.test(value))
+    throw new UsageError(`--${option} ${text}: expected ${option === 'timeout' ? 'a duration' : 'a whole number'} after "="`);
+  const [group = '', callee] = name.split('.');
+  const written = option === 'timeout' ? value : option === 'pool' ? `pool(${value})` : Number(value);
+  draft.set(['nodes', group, ...(callee === undefined ? [] : ['calls', callee]), ...path], written, `given with --${option}`);
+}

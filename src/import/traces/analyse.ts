@@ -1,0 +1,189 @@
+/** Collects the statistics of a system from its traces. */
+import { greatest, put } from '../../kernel/collect.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Site, SpanStore } from './spans.js';
+import { type Edge, type Operation, type Slot, System } from './system.js';
+import { type Attempt, coveredBy, endOf, type Interval, slackOf, treesOf, type Visit } from './tree.js';
+
+/** The number of traces from which it is learned where client spans lead, and where requests enter. */
+const SURVEYED = 5000;
+/** The order of calls is taken from the first calls of a visit. */
+const ORDERED_MAX = 40;
+
+/** The attempts of one call. */
+interface Call extends Interval {
+  readonly callee: Operation;
+  readonly attempts: readonly Attempt[];
+}
+
+const hasFailed = ({ client, callee }: Attempt): boolean => (client ?? callee!.span).outcome !== 'ok';
+
+export function analyse(store: SpanStore): System {
+  const analysis = new Analysis();
+  const step = Math.ceil(store.traces.size / SURVEYED);
+  let index = 0;
+  for (const spans of store.traces.values()) if (index++ % step === 0) analysis.survey(treesOf(spans));
+  for (const spans of store.traces.values()) analysis.add(treesOf(spans));
+  return analysis.system;
+}
+
+class Analysis {
+  readonly system = new System();
+  private readonly operations = new Map<Site, Operation>();
+  /** How often the spans of a client had each server below them, and how often none. */
+  private readonly servers = new Map<Site, Map<Site | undefined, number>>();
+  /** The sites of spans that had a parent in the trace. */
+  private readonly inner = new Set<Site>();
+
+  survey(trees: readonly Visit[]): void {
+    for (const { attempts } of trees)
+      for (const { client, callee } of attempts) {
+        if (callee !== undefined) this.inner.add(callee.span.site);
+        if (callee !== undefined) this.survey([callee]);
+        if (client === undefined) continue;
+        const counts = this.servers.get(client.site) ?? put(this.servers, client.site, new Map());
+        counts.set(callee?.span.site, (counts.get(callee?.span.site) ?? 0) + 1);
+      }
+  }
+
+  /** A server span whose parent was never exported, such as that of a proxy, is a root. */
+  private isRoot({ span: { parent, site } }: Visit): boolean {
+    return parent === 0 || (site.kind === 'server' && !this.inner.has(site));
+  }
+
+  add(trees: readonly Visit[]): void {
+    const roots = trees.filter((each) => this.isRoot(each));
+    const isComplete = roots.length > 0 && roots.length === trees.length;
+    this.system.traces++;
+    if (!isComplete) this.system.incomplete++;
+    for (const root of roots) {
+      const { site, start, duration, outcome } = root.span;
+      const calls = site.kind === 'server' || site.kind === 'consumer' ? [] : this.callsOf(root);
+      // A root that does nothing but one call belongs to a client, such as a load generator.
+      const ofClient = calls.length === 1 && calls[0]!.attempts[0]!.client !== undefined ? calls[0] : undefined;
+      const operation = ofClient?.callee ?? this.operationOf(site);
+      const entry = this.system.entry(operation.service);
+      entry.arrivals.push(start);
+      entry.mix.set(operation, (entry.mix.get(operation) ?? 0) + 1);
+      if (outcome === 'ok') entry.latencies.push(duration);
+      else entry.failed++;
+      if (!isComplete) continue;
+      if (ofClient === undefined) this.addVisit(root);
+      else this.addCall(entry.edge, ofClient);
+    }
+  }
+
+  private operationOf(site: Site, service = site.service): Operation {
+    return this.operations.get(site) ?? put(this.operations, site, this.system.service(service).operation(site.name));
+  }
+
+  /** The usual server of a client, if the client's spans usually have one. */
+  private serverOf(client: Site): Site | undefined {
+    const counts = [...(this.servers.get(client) ?? [])];
+    const usual = greatest(counts, ([site, count]) => (site === undefined ? count / 10 : count));
+    return usual?.[0];
+  }
+
+  private calleeOf({ client, callee }: Attempt): Operation {
+    const server = callee?.span.site ?? this.serverOf(client!.site);
+    if (server !== undefined) return this.operationOf(server);
+    return this.operationOf(client!.site, client!.site.peer ?? `${client!.site.service} dependency`);
+  }
+
+  /** An attempt that follows a failed attempt at the same operation is a retry. */
+  private callsOf({ attempts }: Visit): readonly Call[] {
+    const calls: { start: number; duration: number; callee: Operation; attempts: Attempt[] }[] = [];
+    let failing: typeof calls = [];
+    for (const attempt of attempts) {
+      const callee = this.calleeOf(attempt);
+      const retried = failing.find((call) => call.callee === callee && attempt.start >= endOf(call) - slackOf(attempt));
+      const call = retried ?? { start: attempt.start, duration: 0, callee, attempts: [] };
+      if (retried === undefined) calls.push(call);
+      call.attempts.push(attempt);
+      call.duration = Math.max(call.duration + attempt.duration, endOf(attempt) - call.start);
+      if (retried !== undefined) failing = failing.filter((each) => each !== call);
+      if (hasFailed(attempt)) failing.push(call);
+    }
+    return calls;
+  }
+
+  private addCall(edge: Edge, { attempts, callee: operation }: Call): void {
+    if (attempts.length > edge.attempts) Object.assign(edge, { attempts: attempts.length, isExhausted: false });
+    edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);
+    for (const [i, attempt] of attempts.entries()) {
+      const { client, callee, waited, isAsync } = attempt;
+      const [time, isFailed] = [attempt.duration - waited, hasFailed(attempt)];
+      if (i > 0) edge.pauses.push(attempt.start - endOf(attempts[i - 1]!));
+      edge.hasPool ||= waited > 0;
+      if (!isFailed) edge.succeeded.push(time);
+      else if (callee?.span.outcome !== 'error') edge.unanswered.push(time);
+      if (callee === undefined) {
+        if (this.serverOf(client!.site) !== undefined) this.system.lostServerSpans += Number(!isFailed);
+        else operation.seen[isFailed ? 'failed' : 'ok'].push(time);
+        continue;
+      }
+      const overhead = time - callee.span.duration;
+      if (client !== undefined && !isFailed && !isAsync) edge.overheads.push(Math.max(0, overhead));
+      // Some servers end their span without an error when the caller closes the connection.
+      const isCutShort = isFailed && callee.span.outcome === 'ok' && Math.abs(overhead) < 2 * MILLISECOND + 0.02 * time;
+      if (!isCutShort) this.addVisit(callee);
+      else if (callee.attempts.length === 0) operation.censored.push(callee.span.duration);
+    }
+  }
+
+  private addVisit(visit: Visit): void {
+    const { span, waits } = visit;
+    const operation = this.operationOf(span.site);
+    const { service } = operation;
+    const calls = this.callsOf(visit);
+    const awaited = calls.filter(({ attempts }) => !attempts[0]!.isAsync);
+    const isFailed = span.outcome !== 'ok';
+    service.instances.add(span.instance);
+    operation.selfTimes.push(Math.max(0, span.duration - coveredBy([...awaited, ...waits])));
+    operation.starts.push(span.start);
+    operation.durations.push(span.duration);
+    operation.instances.push(span.instance);
+    for (const { site } of waits) {
+      if (site.peer !== undefined) service.edgeTo(this.system.service(site.peer)).hasPool = true;
+      service.hasThreads ||= /thread|worker/i.test(site.name);
+    }
+    const slots = calls.map(({ callee }) => operation.slotOf(callee));
+    let isHarmed = false;
+    for (const [i, call] of calls.entries()) {
+      const [slot, last] = [slots[i]!, call.attempts.at(-1)!];
+      this.addCall(service.edgeTo(call.callee.service), call);
+      slot.calls++;
+      slot.time += call.duration;
+      if (last.isAsync) slot.async++;
+      if (last.isAsync || !hasFailed(last)) continue;
+      isHarmed = true;
+      slot.failed++;
+      if (!isFailed) slot.tolerated++;
+    }
+    if (!isHarmed) operation.unharmed++;
+    if (!isHarmed && isFailed) operation.failed++;
+    // A failed call ends a visit early, which says nothing about its branches.
+    if (!(isHarmed && isFailed)) addPattern(operation, slots);
+    addOrder(calls.slice(0, ORDERED_MAX), slots);
+  }
+}
+
+function addPattern({ patterns }: Operation, slots: readonly Slot[]): void {
+  const counts: number[] = [];
+  for (const { index } of slots) counts[index] = (counts[index] ?? 0) + 1;
+  const key = counts.join();
+  patterns.set(key, (patterns.get(key) ?? 0) + 1);
+}
+
+/** Two calls with the same start and no clear overlap say nothing about their order. */
+function addOrder(calls: readonly Call[], slots: readonly Slot[]): void {
+  const count = (votes: number[], { index }: Slot) => {
+    votes[index] = (votes[index] ?? 0) + 1;
+  };
+  for (let i = 0; i < calls.length; i++)
+    for (let k = i + 1; k < calls.length; k++) {
+      const [first, second] = [calls[i]!, calls[k]!];
+      if (Math.min(endOf(first), endOf(second)) - second.start > slackOf(second)) count(slots[i]!.during, slots[k]!);
+      else if (first.start < second.start) count(slots[i]!.before, slots[k]!);
+    }
+}

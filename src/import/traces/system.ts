@@ -1,0 +1,117 @@
+/** What the traces show about a system: its services, their operations, and the calls between them. */
+import { put } from '../../kernel/collect.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { nameOf } from '../draft.js';
+
+/** A service has at most this many operations. Further names, which usually contain ids, share one. */
+const OPERATIONS_MAX = 30;
+
+export class Service {
+  readonly operations = new Map<string, Operation>();
+  readonly edges = new Map<Service, Edge>();
+  readonly instances = new Set<number>();
+  /** Whether requests were seen to wait for a thread. */
+  hasThreads = false;
+
+  constructor(readonly name: string) {}
+
+  operation(text: string): Operation {
+    const wanted = nameOf(text);
+    const name = this.operations.has(wanted) || this.operations.size < OPERATIONS_MAX ? wanted : 'miscellaneous';
+    return this.operations.get(name) ?? put(this.operations, name, new Operation(this, name));
+  }
+
+  edgeTo(callee: Service): Edge {
+    return this.edges.get(callee) ?? put(this.edges, callee, new Edge());
+  }
+}
+
+export class Operation {
+  /** The times without calls and waits, of the visits that ran to their end. */
+  readonly selfTimes: Duration[] = [];
+  /** For each of these visits: its start, its duration and its instance. */
+  readonly starts: Instant[] = [];
+  readonly durations: Duration[] = [];
+  readonly instances: number[] = [];
+  /** The times of visits whose spans ended when the caller gave up. */
+  readonly censored: Duration[] = [];
+  /** If only callers have spans for it: the durations of their attempts, by outcome. */
+  readonly seen = { ok: [] as Duration[], failed: [] as Duration[] };
+  /** The visits in which no call failed, and those of them that failed nevertheless. */
+  unharmed = 0;
+  failed = 0;
+  readonly slots: Slot[] = [];
+  /** How often each combination of calls occurred. A key lists the number of calls for each slot. */
+  readonly patterns = new Map<string, number>();
+
+  constructor(
+    readonly service: Service,
+    readonly name: string,
+  ) {}
+
+  slotOf(callee: Operation): Slot {
+    const known = this.slots.find((slot) => slot.callee === callee);
+    return known ?? this.slots[this.slots.push(new Slot(callee, this.slots.length)) - 1]!;
+  }
+}
+
+/** The calls of one operation to another. */
+export class Slot {
+  calls = 0;
+  async = 0;
+  time: Duration = 0;
+  /** The calls that failed in the end, and those of them after which the caller succeeded. */
+  failed = 0;
+  tolerated = 0;
+  /** By the index of another slot, or its own: how often a call ran before, or at the same time as, a call of that slot. */
+  readonly before: number[] = [];
+  readonly during: number[] = [];
+
+  constructor(
+    readonly callee: Operation,
+    readonly index: number,
+  ) {}
+}
+
+/** The calls of one service, or of clients, to another service. */
+export class Edge {
+  /** The time by which a client span exceeded its server span. */
+  readonly overheads: Duration[] = [];
+  readonly succeeded: Duration[] = [];
+  /** The durations of the attempts that failed although the callee was not seen to fail. */
+  readonly unanswered: Duration[] = [];
+  readonly pauses: Duration[] = [];
+  attempts = 1;
+  /** Whether a call failed in the end after that many attempts, which shows that there are no more. */
+  isExhausted = false;
+  hasPool = false;
+}
+
+/** The requests that entered the system at one service. */
+export interface Entry {
+  readonly edge: Edge;
+  readonly arrivals: Instant[];
+  readonly mix: Map<Operation, number>;
+  /** The durations of the requests that succeeded. */
+  readonly latencies: Duration[];
+  failed: number;
+}
+
+export class System {
+  readonly services = new Map<string, Service>();
+  readonly entries = new Map<Service, Entry>();
+  traces = 0;
+  /** Traces that lack their root or a span with children, and client spans that lack their server span. */
+  incomplete = 0;
+  lostServerSpans = 0;
+
+  service(text: string): Service {
+    const name = nameOf(text);
+    return this.services.get(name) ?? put(this.services, name, new Service(name));
+  }
+
+  entry(service: Service): Entry {
+    const empty = () => ({ edge: new Edge(), arrivals: [], mix: new Map(), latencies: [], failed: 0 });
+    return this.entries.get(service) ?? put(this.entries, service, empty());
+  }
+}
