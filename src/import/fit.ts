@@ -32,12 +32,18 @@ export function timeText(ns: Duration, digits = 3): string {
 }
 
 /** Returns the first candidate, from the simplest, that is as close to the sample as its size can show. */
-export function fitDistribution(values: readonly Duration[], { censored = [], tolerance = 0 }: FitOptions = {}): string {
+export function fitDistribution(
+  values: readonly Duration[],
+  { censored = [], tolerance = 0 }: FitOptions = {},
+): string {
   const all = Float64Array.from([...values, ...imputed(values, censored)]).sort();
   const count = Math.min(all.length, POINTS);
   // Each point is the mean of its slice, so that the points have the mean of the sample.
   const points = Array.from({ length: count }, (_, i) => {
-    const slice = all.subarray(Math.floor((i * all.length) / count), Math.floor(((i + 1) * all.length) / count));
+    const slice = all.subarray(
+      Math.floor((i * all.length) / count),
+      Math.floor(((i + 1) * all.length) / count),
+    );
     return slice.reduce((sum, value) => sum + value, 0) / slice.length;
   });
   const [centre, deviation] = [meanOf(points), deviationOf(points)];
@@ -50,11 +56,16 @@ export function fitDistribution(values: readonly Duration[], { censored = [], to
   const logs = points.map((value) => log(Math.max(value, centre / 1000)));
   const candidates: (() => Distribution)[] = [
     () => ({ kind: 'exponential', mean: centre }),
-    () => ({ kind: 'uniform', low: Math.max(0, centre - Math.sqrt(3) * deviation), high: centre + Math.min(centre, Math.sqrt(3) * deviation) }),
+    () => ({
+      kind: 'uniform',
+      low: Math.max(0, centre - Math.sqrt(3) * deviation),
+      high: centre + Math.min(centre, Math.sqrt(3) * deviation),
+    }),
     ...[1, 2, 3].map((parts) => () => withMean(lognormals(logs, parts), centre)),
   ];
   const tried = candidates.slice(0, 3).map((make) => make());
-  const best = () => tried.map((each) => ({ each, distance: distanceOf(each) })).sort((a, b) => a.distance - b.distance)[0]!;
+  const best = () =>
+    tried.map((each) => ({ each, distance: distanceOf(each) })).sort((a, b) => a.distance - b.distance)[0]!;
   for (const make of candidates.slice(3))
     if (best().distance > Math.max(ACCEPTED * centre, 2 * noise, tolerance)) tried.push(make());
   return textOf(best().each);
@@ -85,13 +96,20 @@ interface Component {
 /** Fits a mixture of normal distributions to the sorted logarithms by expectation maximisation. */
 function lognormals(logs: readonly number[], parts: number): readonly Component[] {
   // The later components begin in the tail, which matters most for latency.
-  const cuts = [[0, 1], [0, 0.8, 1], [0, 0.5, 0.95, 1]][parts - 1]!;
-  let shares = cuts.slice(1).map((to, k) => logs.map((_, i) => Number(i >= cuts[k]! * logs.length && i < to * logs.length)));
+  const cuts = [
+    [0, 1],
+    [0, 0.8, 1],
+    [0, 0.5, 0.95, 1],
+  ][parts - 1]!;
+  let shares = cuts
+    .slice(1)
+    .map((to, k) => logs.map((_, i) => Number(i >= cuts[k]! * logs.length && i < to * logs.length)));
   let components: Component[] = [];
   for (let i = 0; i < (parts === 1 ? 1 : ITERATIONS); i++) {
     components = shares.flatMap((own) => {
       const total = sumOf(own, (share) => share);
-      const average = (of: (x: number) => number) => logs.reduce((sum, x, k) => sum + own[k]! * of(x), 0) / total;
+      const average = (of: (x: number) => number) =>
+        logs.reduce((sum, x, k) => sum + own[k]! * of(x), 0) / total;
       const mu = average((x) => x);
       const sigma = Math.max(0.02, Math.sqrt(average((x) => (x - mu) * (x - mu))));
       return total < 0.002 * logs.length ? [] : { weight: total / logs.length, mu, sigma };

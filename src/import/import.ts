@@ -49,24 +49,37 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
 function lossesIn({ traces, incomplete, lostServerSpans }: System): readonly string[] {
   const effect = 'Where spans are lost, the arrival rate and the shares of calls may be too low.';
   if (incomplete > 0)
-    return [`${formatCount(incomplete, 'trace')} (${formatRatio(incomplete / traces)}) lacked a parent span, and gave no times. ${effect}`];
-  return lostServerSpans > 0 ? [`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`] : [];
+    return [
+      `${formatCount(incomplete, 'trace')} (${formatRatio(incomplete / traces)}) lacked a parent span, and gave no times. ${effect}`,
+    ];
+  return lostServerSpans > 0
+    ? [`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`]
+    : [];
 }
 
 function applyStated(draft: Draft, option: keyof typeof STATED, text: string): void {
   const { of, path } = STATED[option];
   const groups = draft.keys(['nodes']);
-  const callsOf = (group: string) => draft.keys(['nodes', group, 'calls']).map((callee) => `${group}.${callee}`);
+  const callsOf = (group: string) =>
+    draft.keys(['nodes', group, 'calls']).map((callee) => `${group}.${callee}`);
   const known = of === 'group' ? groups : groups.flatMap(callsOf);
   const [name = '', value = ''] = text.split('=');
   if (!known.includes(name)) {
     const hint = didYouMean(name, known);
     const names = known.length === 0 ? 'the files show none' : oneOf(known);
-    throw new UsageError(`--${option} ${text}: expected a ${of} before "=": ${names}${hint ? `; ${hint}` : ''}`);
+    throw new UsageError(
+      `--${option} ${text}: expected a ${of} before "=": ${names}${hint ? `; ${hint}` : ''}`,
+    );
   }
   if (option === 'timeout' ? value === '' : !/^[1-9]\d*$/.test(value))
-    throw new UsageError(`--${option} ${text}: expected ${option === 'timeout' ? 'a duration' : 'a whole number'} after "="`);
+    throw new UsageError(
+      `--${option} ${text}: expected ${option === 'timeout' ? 'a duration' : 'a whole number'} after "="`,
+    );
   const [group = '', callee] = name.split('.');
   const written = option === 'timeout' ? value : option === 'pool' ? `pool(${value})` : Number(value);
-  draft.set(['nodes', group, ...(callee === undefined ? [] : ['calls', callee]), ...path], written, `given with --${option}`);
+  draft.set(
+    ['nodes', group, ...(callee === undefined ? [] : ['calls', callee]), ...path],
+    written,
+    `given with --${option}`,
+  );
 }

@@ -182,11 +182,30 @@ program
   .option('--force', 'replace the file if it exists')
   .option('--count <group=n>', 'the nodes of a group; repeatable', several('--count'))
   .option('--cores <group=n>', 'the cores of each node; repeatable', several('--cores'))
-  .option('--threads <group=n>', 'the requests that each node serves at once; repeatable', several('--threads'))
-  .option('--pool <caller.callee=n>', 'the connection pool of each calling node; repeatable', several('--pool'))
-  .option('--timeout <caller.callee=duration>', 'the timeout of one attempt; repeatable', several('--timeout'))
+  .option(
+    '--threads <group=n>',
+    'the requests that each node serves at once; repeatable',
+    several('--threads'),
+  )
+  .option(
+    '--pool <caller.callee=n>',
+    'the connection pool of each calling node; repeatable',
+    several('--pool'),
+  )
+  .option(
+    '--timeout <caller.callee=duration>',
+    'the timeout of one attempt; repeatable',
+    several('--timeout'),
+  )
   .option('--attempts <caller.callee=n>', 'the most attempts of a call; repeatable', several('--attempts'))
-  .addOption(share('--sampling <share>', 'the share of the requests that were traced (default: what the spans state, or all)', 0, 1))
+  .addOption(
+    share(
+      '--sampling <share>',
+      'the share of the requests that were traced (default: what the spans state, or all)',
+      0,
+      1,
+    ),
+  )
   .action(lazily(async () => (await import('./commands/import.js')).importFiles));
 
 program

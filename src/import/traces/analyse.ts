@@ -60,7 +60,8 @@ class Analysis {
       const { site, start, duration, outcome } = root.span;
       const calls = site.kind === 'server' || site.kind === 'consumer' ? [] : this.callsOf(root);
       // A root that does nothing but one call belongs to a client, such as a load generator.
-      const ofClient = calls.length === 1 && calls[0]!.attempts[0]!.client !== undefined ? calls[0] : undefined;
+      const ofClient =
+        calls.length === 1 && calls[0]!.attempts[0]!.client !== undefined ? calls[0] : undefined;
       const operation = ofClient?.callee ?? this.operationOf(site);
       const entry = this.system.entry(operation.service);
       entry.arrivals.push(start);
@@ -74,7 +75,10 @@ class Analysis {
   }
 
   private operationOf(site: Site, service = site.service): Operation {
-    return this.operations.get(site) ?? put(this.operations, site, this.system.service(service).operation(site.name));
+    return (
+      this.operations.get(site) ??
+      put(this.operations, site, this.system.service(service).operation(site.name))
+    );
   }
 
   /** The usual server of a client, if the client's spans usually have one. */
@@ -96,7 +100,9 @@ class Analysis {
     let failing: typeof calls = [];
     for (const attempt of attempts) {
       const callee = this.calleeOf(attempt);
-      const retried = failing.find((call) => call.callee === callee && attempt.start >= endOf(call) - slackOf(attempt));
+      const retried = failing.find(
+        (call) => call.callee === callee && attempt.start >= endOf(call) - slackOf(attempt),
+      );
       const call = retried ?? { start: attempt.start, duration: 0, callee, attempts: [] };
       if (retried === undefined) calls.push(call);
       call.attempts.push(attempt);
@@ -108,7 +114,8 @@ class Analysis {
   }
 
   private addCall(edge: Edge, { attempts, callee: operation }: Call): void {
-    if (attempts.length > edge.attempts) Object.assign(edge, { attempts: attempts.length, isExhausted: false });
+    if (attempts.length > edge.attempts)
+      Object.assign(edge, { attempts: attempts.length, isExhausted: false });
     edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);
     for (const [i, attempt] of attempts.entries()) {
       const { client, callee, waited, isAsync } = attempt;
@@ -125,7 +132,8 @@ class Analysis {
       const overhead = time - callee.span.duration;
       if (client !== undefined && !isFailed && !isAsync) edge.overheads.push(Math.max(0, overhead));
       // Some servers end their span without an error when the caller closes the connection.
-      const isCutShort = isFailed && callee.span.outcome === 'ok' && Math.abs(overhead) < 2 * MILLISECOND + 0.02 * time;
+      const isCutShort =
+        isFailed && callee.span.outcome === 'ok' && Math.abs(overhead) < 2 * MILLISECOND + 0.02 * time;
       if (!isCutShort) this.addVisit(callee);
       else if (callee.attempts.length === 0) operation.censored.push(callee.span.duration);
     }
@@ -183,7 +191,8 @@ function addOrder(calls: readonly Call[], slots: readonly Slot[]): void {
   for (let i = 0; i < calls.length; i++)
     for (let k = i + 1; k < calls.length; k++) {
       const [first, second] = [calls[i]!, calls[k]!];
-      if (Math.min(endOf(first), endOf(second)) - second.start > slackOf(second)) count(slots[i]!.during, slots[k]!);
+      if (Math.min(endOf(first), endOf(second)) - second.start > slackOf(second))
+        count(slots[i]!.during, slots[k]!);
       else if (first.start < second.start) count(slots[i]!.before, slots[k]!);
     }
 }

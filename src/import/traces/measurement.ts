@@ -26,7 +26,11 @@ export function arrivalsOf(times: readonly Instant[]) {
   return { rate: SECOND / mean, time, variation, spacing, pauses: all.length - gaps.length };
 }
 
-export function measurementOf({ arrivals, latencies, failed }: Entry, source: string, sampling = 1): Measurement {
+export function measurementOf(
+  { arrivals, latencies, failed }: Entry,
+  source: string,
+  sampling = 1,
+): Measurement {
   const load = arrivalsOf(arrivals);
   const known = QUANTILES.filter((quantile) => latencies.length * (1 - quantile) >= 5);
   return {

@@ -157,7 +157,12 @@ export class SpanStore {
       instance: this.instances.get(instance) ?? put(this.instances, instance, this.instances.size),
       start: (seconds - this.firstSecond) * 1e9 + nanos,
       duration,
-      outcome: isError && !attributes.isAnswer ? 'error' : kind === 'client' && isHttp && !hasStatusCode ? 'aborted' : 'ok',
+      outcome:
+        isError && !attributes.isAnswer
+          ? 'error'
+          : kind === 'client' && isHttp && !hasStatusCode
+            ? 'aborted'
+            : 'ok',
     });
     this.count++;
   }

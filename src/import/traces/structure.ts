@@ -23,14 +23,19 @@ const SIGNIFICANT = 4;
 const RARE = 0.002;
 
 /** `stepsOf` returns the steps of one call. */
-export function callSteps({ slots, patterns }: Operation, stepsOf: (slot: Slot) => readonly Written[]): readonly Written[] {
+export function callSteps(
+  { slots, patterns }: Operation,
+  stepsOf: (slot: Slot) => readonly Written[],
+): readonly Written[] {
   const all = Array.from(patterns, ([key, visits]) => {
     const counts = key.split(',');
     return { counts: slots.map(({ index }) => Number(counts[index] ?? 0)), visits };
   });
   const total = sumOf(all, ({ visits }) => visits);
   const stepsFor = (own: readonly Slot[], { counts }: Pattern) =>
-    arranged(own.flatMap((slot) => (counts[slot.index] ? repeated(slot, counts[slot.index]!, stepsOf(slot)) : [])));
+    arranged(
+      own.flatMap((slot) => (counts[slot.index] ? repeated(slot, counts[slot.index]!, stepsOf(slot)) : [])),
+    );
   // If every visit failed, all calls are taken to be made once.
   if (total === 0) return stepsFor(slots, { counts: slots.map(() => 1), visits: 0 });
   const units = components(slots, (a, b) => areDependent(a, b, all)).map((own): Unit => {
@@ -42,7 +47,10 @@ export function callSteps({ slots, patterns }: Operation, stepsOf: (slot: Slot) 
     const ways = taken.map((each) => ({
       [`${Math.floor((1e4 * each.visits) / total) / 100}% of ${total}`]: stepsFor(own, each),
     }));
-    return { slots: own, steps: ways.length === 0 ? [] : [{ 'by chance': ways.length === 1 ? ways[0] : ways }] };
+    return {
+      slots: own,
+      steps: ways.length === 0 ? [] : [{ 'by chance': ways.length === 1 ? ways[0] : ways }],
+    };
   });
   return arranged(units.filter(({ steps }) => steps.length > 0));
 }
@@ -62,9 +70,12 @@ function areDependent(a: Slot, b: Slot, all: readonly Pattern[]): boolean {
   const average = (of: (counts: readonly number[]) => number) =>
     sumOf(all, ({ counts, visits }) => visits * of(counts)) / total;
   const covariance = ({ index: i }: Slot, { index: k }: Slot) =>
-    average((counts) => counts[i]! * counts[k]!) - average((counts) => counts[i]!) * average((counts) => counts[k]!);
+    average((counts) => counts[i]! * counts[k]!) -
+    average((counts) => counts[i]!) * average((counts) => counts[k]!);
   const [ofA, ofB] = [covariance(a, a), covariance(b, b)];
-  return Math.min(ofA, ofB) > RARE && Math.abs(covariance(a, b)) * Math.sqrt(total / (ofA * ofB)) > SIGNIFICANT;
+  return (
+    Math.min(ofA, ofB) > RARE && Math.abs(covariance(a, b)) * Math.sqrt(total / (ofA * ofB)) > SIGNIFICANT
+  );
 }
 
 /** The patterns of these slots, the most frequent first. If there are too many, those with similar totals are merged. */
@@ -72,7 +83,11 @@ function branchesOf(own: readonly Slot[], all: readonly Pattern[]): readonly Pat
   const byKey = new Map<string, Pattern>();
   const add = (counts: readonly number[], visits: number) =>
     byKey.set(counts.join(), { counts, visits: visits + (byKey.get(counts.join())?.visits ?? 0) });
-  for (const { counts, visits } of all) add(counts.map((count, i) => (own.some(({ index }) => index === i) ? count : 0)), visits);
+  for (const { counts, visits } of all)
+    add(
+      counts.map((count, i) => (own.some(({ index }) => index === i) ? count : 0)),
+      visits,
+    );
   if (byKey.size > BRANCHES_MAX) {
     const callsOf = ({ counts }: Pattern) => sumOf(counts, (count) => count);
     const sorted = [...byKey.values()].sort((a, b) => callsOf(a) - callsOf(b));
@@ -120,7 +135,10 @@ function arranged(units: readonly Unit[]): readonly Written[] {
     const rankOf = (stage: readonly Unit[]) => stages.filter((other) => precedes(other, stage)).length;
     return stages.toSorted((a, b) => rankOf(a) - rankOf(b)).flatMap(arranged);
   }
-  const branches = components(units, (a, b) => !isParallel(a.slots, b.slots) && inSequence(a.slots, b.slots) > 0);
+  const branches = components(
+    units,
+    (a, b) => !isParallel(a.slots, b.slots) && inSequence(a.slots, b.slots) > 0,
+  );
   const split = branches.length > 1 ? branches : units.map((unit) => [unit]);
   return [{ together: split.map((branch) => asOne(arranged(branch))) }];
 }

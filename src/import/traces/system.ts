@@ -17,7 +17,8 @@ export class Service {
 
   operation(text: string): Operation {
     const wanted = nameOf(text);
-    const name = this.operations.has(wanted) || this.operations.size < OPERATIONS_MAX ? wanted : 'miscellaneous';
+    const name =
+      this.operations.has(wanted) || this.operations.size < OPERATIONS_MAX ? wanted : 'miscellaneous';
     return this.operations.get(name) ?? put(this.operations, name, new Operation(this, name));
   }
 

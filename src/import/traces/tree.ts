@@ -27,7 +27,8 @@ export interface Attempt extends Interval {
   readonly isAsync: boolean;
 }
 
-const WAITING = /^(queue|wait) for |pool[ ._-]?(connect|acquire|checkout|wait)|(get|acquire)[ ._-]?connection/i;
+const WAITING =
+  /^(queue|wait) for |pool[ ._-]?(connect|acquire|checkout|wait)|(get|acquire)[ ._-]?connection/i;
 const waiting = new WeakMap<Site, boolean>();
 
 function isWaiting({ site }: Span): boolean {
@@ -36,7 +37,8 @@ function isWaiting({ site }: Span): boolean {
 }
 
 /** The error of a span's start. Some tracers round it to whole milliseconds, but not the duration. */
-export const slackOf = ({ start }: Interval): Duration => (start % MILLISECOND === 0 ? 1.05 * MILLISECOND : 2000);
+export const slackOf = ({ start }: Interval): Duration =>
+  start % MILLISECOND === 0 ? 1.05 * MILLISECOND : 2000;
 
 export const endOf = ({ start, duration }: Interval): Instant => start + duration;
 
@@ -59,7 +61,11 @@ export function treesOf(spans: readonly Span[]): readonly Visit[] {
     kept.push(span);
   }
   for (const span of kept)
-    pushTo(children, clientOf.get(span) ?? (span.parent === span.id ? undefined : byId.get(span.parent)), span);
+    pushTo(
+      children,
+      clientOf.get(span) ?? (span.parent === span.id ? undefined : byId.get(span.parent)),
+      span,
+    );
   const isEntry = ({ site }: Span, service: string) =>
     site.service !== service || site.kind === 'server' || site.kind === 'consumer';
   const visitOf = (span: Span, depth: number): Visit => {
@@ -72,12 +78,19 @@ export function treesOf(spans: readonly Span[]): readonly Visit[] {
       else if (isWaiting(child)) visit.waits.push(child);
       else if (kind !== 'client' && kind !== 'producer') for (const each of below) add(each, level + 1);
       // A client library may wrap the spans of its attempts in a client span of its own.
-      else if (below.some((each) => each.site.kind === 'client' && !isWaiting(each) && !isEntry(each, service)))
+      else if (
+        below.some((each) => each.site.kind === 'client' && !isWaiting(each) && !isEntry(each, service))
+      )
         for (const each of below) add(each, level + 1);
       else {
-        const callees = below.filter((each) => isEntry(each, service)).map((each) => visitOf(each, level + 1));
+        const callees = below
+          .filter((each) => isEntry(each, service))
+          .map((each) => visitOf(each, level + 1));
         const waited = below.reduce((sum, each) => sum + (isWaiting(each) ? each.duration : 0), 0);
-        const isAsync = kind === 'producer' ? callees.length > 0 : endOf(child) > endOf(span) + 2 * slackOf(child) + 0.1 * child.duration;
+        const isAsync =
+          kind === 'producer'
+            ? callees.length > 0
+            : endOf(child) > endOf(span) + 2 * slackOf(child) + 0.1 * child.duration;
         const { start, duration } = child;
         for (const callee of callees.length === 0 ? [undefined] : callees)
           visit.attempts.push({ start, duration, client: child, callee, waited, isAsync });

@@ -14,7 +14,10 @@ export function writeGroups(draft: Draft, system: System, sampling: number | und
   const links: Written[] = [];
   const addLink = (from: string, to: string, { overheads }: Edge) => {
     if (overheads.length === 0) return;
-    const latency = fitMeasured(overheads.map((time) => time / 2), { tolerance: toleranceOf(system) });
+    const latency = fitMeasured(
+      overheads.map((time) => time / 2),
+      { tolerance: toleranceOf(system) },
+    );
     links.push({ from, to, latency });
   };
   for (const service of servicesOf(system)) {
@@ -28,17 +31,28 @@ export function writeGroups(draft: Draft, system: System, sampling: number | und
     rate += writeClients(draft, name, service, entry, sampling);
     addLink(name, service.name, entry.edge);
   }
-  draft.set(['network', 'latency'], '0s', 'assumed where only one side of a call has a span, which then includes the network');
-  if (links.length > 0) draft.set(['network', 'links'], links, 'half of the time by which a client span exceeds its server span');
+  draft.set(
+    ['network', 'latency'],
+    '0s',
+    'assumed where only one side of a call has a span, which then includes the network',
+  );
+  if (links.length > 0)
+    draft.set(['network', 'links'], links, 'half of the time by which a client span exceeds its server span');
   const minutes = Math.min(10, Math.max(1, Math.round(REQUESTS / rate / 60)));
   draft.set(['duration'], `${minutes}min`);
   draft.set(['warmUp'], `${6 * minutes}s`);
 }
 
 /** A pool span may name a system to which no call was traced. */
-export const servicesOf = ({ services }: System) => [...services.values()].filter(({ operations }) => operations.size > 0);
+export const servicesOf = ({ services }: System) =>
+  [...services.values()].filter(({ operations }) => operations.size > 0);
 
-const edgesOf = ({ edges }: Service) => [...edges].filter(([callee, edge]) => callee.operations.size > 0 && edge.succeeded.length + edge.unanswered.length + Number(edge.isExhausted) > 0);
+const edgesOf = ({ edges }: Service) =>
+  [...edges].filter(
+    ([callee, edge]) =>
+      callee.operations.size > 0 &&
+      edge.succeeded.length + edge.unanswered.length + Number(edge.isExhausted) > 0,
+  );
 
 /** An error in one step does not matter if it is below 1 % of a typical request. */
 export const toleranceOf = ({ entries }: System): Duration =>
@@ -47,23 +61,40 @@ export const toleranceOf = ({ entries }: System): Duration =>
 function writeGroup(draft: Draft, service: Service): void {
   const { name, instances, hasThreads } = service;
   const isTraced = instances.size > 0;
-  const need = (path: string, what: string, option: string) => draft.unknown.set(`nodes.${path}`, { what, option });
-  draft.set(['nodes', name], { model: 'service' }, isTraced ? undefined : `Only the callers of ${name} have spans.`);
+  const need = (path: string, what: string, option: string) =>
+    draft.unknown.set(`nodes.${path}`, { what, option });
+  draft.set(
+    ['nodes', name],
+    { model: 'service' },
+    isTraced ? undefined : `Only the callers of ${name} have spans.`,
+  );
   if (instances.size > 1) draft.set(['nodes', name, 'count'], instances.size, 'the instances in the traces');
   draft.set(['nodes', name, 'params'], {});
   if (isTraced) need(`${name}.params.cores`, `the cores of each node of ${name}`, `--cores ${name}=N`);
-  if (hasThreads) need(`${name}.params.threads`, `the threads of each node of ${name}`, `--threads ${name}=N`);
+  if (hasThreads)
+    need(`${name}.params.threads`, `the threads of each node of ${name}`, `--threads ${name}=N`);
   for (const [callee, edge] of edgesOf(service)) {
     draft.set(['nodes', name, 'calls', callee.name], policyOf(edge, 'unlimited'));
     if (edge.hasPool)
-      need(`${name}.calls.${callee.name}.limit`, `the pool of each node of ${name} for ${callee.name}`, `--pool ${name}.${callee.name}=N`);
+      need(
+        `${name}.calls.${callee.name}.limit`,
+        `the pool of each node of ${name} for ${callee.name}`,
+        `--pool ${name}.${callee.name}=N`,
+      );
     else if (callee.instances.size === 0)
-      need(`${callee.name}.params.threads`, `the requests that ${callee.name} serves at once`, `--threads ${callee.name}=N`);
+      need(
+        `${callee.name}.params.threads`,
+        `the requests that ${callee.name} serves at once`,
+        `--threads ${callee.name}=N`,
+      );
   }
 }
 
 /** A timeout shows as failed attempts of nearly the same duration, which hardly any successful attempt exceeds. */
-export function timeoutOf({ unanswered, succeeded }: Edge): { readonly time: Duration; readonly count: number } | undefined {
+export function timeoutOf({
+  unanswered,
+  succeeded,
+}: Edge): { readonly time: Duration; readonly count: number } | undefined {
   const long = unanswered.filter((time) => time >= 0.95 * (quantileOf(succeeded, 0.998) ?? 0));
   const typical = quantileOf(long, 0.5);
   const count = long.filter((time) => Math.abs(time - typical) <= 0.05 * typical).length;
@@ -78,13 +109,25 @@ function policyOf(edge: Edge, assumed: string): Readonly<Record<string, Written>
     timeout: timeout
       ? new Commented(timeText(timeout.time), `${formatCount(timeout.count, 'attempt')} ended at this time`)
       : new Commented(assumed, 'assumed; no timeout was seen'),
-    attempts: attempts > 1 ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`) : undefined,
-    backoff: pause > 3 * MILLISECOND ? new Commented(`constant(${timeText(pause, 2)})`, 'the median pause') : undefined,
+    attempts:
+      attempts > 1
+        ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`)
+        : undefined,
+    backoff:
+      pause > 3 * MILLISECOND
+        ? new Commented(`constant(${timeText(pause, 2)})`, 'the median pause')
+        : undefined,
   };
 }
 
 /** Returns the rate. */
-function writeClients(draft: Draft, name: string, target: Service, entry: Entry, sampling: number | undefined): number {
+function writeClients(
+  draft: Draft,
+  name: string,
+  target: Service,
+  entry: Entry,
+  sampling: number | undefined,
+): number {
   const { arrivals, latencies, mix, edge, failed } = entry;
   const load = arrivalsOf(arrivals);
   const rate = (load?.rate ?? 1) / (sampling ?? 1);
@@ -94,11 +137,18 @@ function writeClients(draft: Draft, name: string, target: Service, entry: Entry,
     sampling === undefined ? 'assumed to be all requests' : `sampled at ${formatRatio(sampling)}`,
     ...(load.variation > 1.5 ? ['burstier than Poisson arrivals'] : []),
   ];
-  const shares = Array.from(mix, ([{ name }, count]) => [name, Math.max(1, Math.round((1e4 * count) / arrivals.length))] as [string, number]);
+  const shares = Array.from(
+    mix,
+    ([{ name }, count]) =>
+      [name, Math.max(1, Math.round((1e4 * count) / arrivals.length))] as [string, number],
+  );
   shares.sort((a, b) => b[1] - a[1])[0]![1] += 1e4 - sumOf(shares, ([, share]) => share);
   draft.set(['clients', name], {
     target: target.name,
-    arrivals: new Commented(`${load?.spacing ?? 'poisson'}(${Number(rate.toPrecision(3))}/s)`, remarks?.join(', ') ?? 'assumed; one trace shows no rate'),
+    arrivals: new Commented(
+      `${load?.spacing ?? 'poisson'}(${Number(rate.toPrecision(3))}/s)`,
+      remarks?.join(', ') ?? 'assumed; one trace shows no rate',
+    ),
     operations: Object.fromEntries(shares.map(([operation, share]) => [operation, `${share / 100}%`])),
     ...policyOf(edge, '60s'),
     history: false,
@@ -111,6 +161,10 @@ function writeClients(draft: Draft, name: string, target: Service, entry: Entry,
   // A percentile exists only if more requests succeed than it covers.
   const percentile = [99, 90, 50].find((each) => failed / arrivals.length < (1 - each / 100) / 2) ?? 50;
   const bound = `p${percentile}(${name}) < ${timeText(2 * quantileOf(latencies, percentile / 100), 1)}`;
-  draft.set(['expect'], [...((draft.get(['expect']) as string[] | undefined) ?? []), bound], 'assumed to be twice the measured latency; replace it with your SLO');
+  draft.set(
+    ['expect'],
+    [...((draft.get(['expect']) as string[] | undefined) ?? []), bound],
+    'assumed to be twice the measured latency; replace it with your SLO',
+  );
   return rate;
 }

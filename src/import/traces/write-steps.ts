@@ -16,17 +16,27 @@ export function writeSteps(draft: Draft, system: System): void {
     const cores = Number(draft.get(['nodes', service.name, 'params', 'cores']));
     const all = Array.from(service.operations.values(), (operation) => {
       const isTraced = operation.selfTimes.length + operation.censored.length > 0;
-      const steps = isTraced ? tracedSteps(operation, cores, recursive, system) : untracedSteps(operation, system);
+      const steps = isTraced
+        ? tracedSteps(operation, cores, recursive, system)
+        : untracedSteps(operation, system);
       return [operation.name, steps] as const;
     });
-    draft.set(['nodes', service.name, 'params', 'operations'], all.length === 1 ? all[0]![1] : Object.fromEntries(all));
+    draft.set(
+      ['nodes', service.name, 'params', 'operations'],
+      all.length === 1 ? all[0]![1] : Object.fromEntries(all),
+    );
   }
 }
 
 const failing = (failed: number, total: number): readonly string[] =>
   failed === 0 ? [] : [`fail ${Number(((100 * failed) / total).toPrecision(3))}% of ${total}`];
 
-function tracedSteps(operation: Operation, cores: number, recursive: ReadonlySet<Slot>, system: System): Written[] {
+function tracedSteps(
+  operation: Operation,
+  cores: number,
+  recursive: ReadonlySet<Slot>,
+  system: System,
+): Written[] {
   const { selfTimes, censored, failed, unharmed, slots } = operation;
   const isIdle = isWaiting(operation, cores);
   const remarks = [
@@ -39,9 +49,13 @@ function tracedSteps(operation: Operation, cores: number, recursive: ReadonlySet
   const stepsOf = (slot: Slot): readonly Written[] => {
     const { service, name } = slot.callee;
     const call = `call ${service.name}${service.operations.size > 1 ? `.${name}` : ''}`;
-    if (recursive.has(slot)) return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
-    if (2 * slot.async > slot.calls) return [new Commented({ 'first 1 of': [call, 'wait 0s'] }, 'the call is not awaited')];
-    return isTolerant(slot) ? [call, new Commented({ 'if failed': ['wait 0s'] }, 'failures were tolerated')] : [call];
+    if (recursive.has(slot))
+      return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
+    if (2 * slot.async > slot.calls)
+      return [new Commented({ 'first 1 of': [call, 'wait 0s'] }, 'the call is not awaited')];
+    return isTolerant(slot)
+      ? [call, new Commented({ 'if failed': ['wait 0s'] }, 'failures were tolerated')]
+      : [call];
   };
   return [
     new Commented(`${isIdle ? 'wait' : 'compute'} ${time}`, remarks.join('; ')),
@@ -58,7 +72,8 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
   const censored = seen.failed.filter((time) => time >= 0.95 * timeout);
   const errors = seen.failed.filter((time) => time < 0.95 * timeout);
   const times = [...seen.ok, ...errors];
-  if (times.length + censored.length === 0) return [new Commented('wait 0s', 'assumed; no visit was traced to its end')];
+  if (times.length + censored.length === 0)
+    return [new Commented('wait 0s', 'assumed; no visit was traced to its end')];
   const time = fitMeasured(times, { censored, tolerance: toleranceOf(system) });
   return [
     new Commented(`wait ${time}`, `client spans, mean ${formatDuration(meanOf([...times, ...censored]))}`),

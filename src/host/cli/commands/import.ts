@@ -17,12 +17,19 @@ type Options = Omit<ImportOptions, 'name'> & { readonly out: string; readonly fo
 /** The most problems and capacities that are printed. */
 const LISTED_MAX = 12;
 
-export async function importFiles(paths: readonly string[], { out: file, force, ...options }: Options): Promise<void> {
+export async function importFiles(
+  paths: readonly string[],
+  { out: file, force, ...options }: Options,
+): Promise<void> {
   if (!/\.ya?ml$/.test(file)) throw new UsageError(`${file}: the name of a scenario file must end in .yaml`);
   if (existsSync(file) && force !== true)
-    throw new UsageError(`${file}: the file already exists; choose another with --out, or replace it with --force`);
+    throw new UsageError(
+      `${file}: the file already exists; choose another with --out, or replace it with --force`,
+    );
   const found = await readMeasurements(paths);
-  const problems = found.problems.map(({ file, line, reason }) => `${file}${line ? `:${line}` : ''}: ${reason}`);
+  const problems = found.problems.map(
+    ({ file, line, reason }) => `${file}${line ? `:${line}` : ''}: ${reason}`,
+  );
   process.stderr.write(linesOf(problems, ''));
   const draft = draftOf(found, { ...options, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);
@@ -32,13 +39,19 @@ export async function importFiles(paths: readonly string[], { out: file, force, 
   const models = new Map(builtinModels.map((model) => [model.name, model]));
   const read = parseScenario(text, { file, models, readFile: () => undefined });
   writeFile(file, text);
-  if (!read.ok) throw new UsageError(`wrote ${file}, but it needs a correction:\n${formatProblems(read.problems)}`);
+  if (!read.ok)
+    throw new UsageError(`wrote ${file}, but it needs a correction:\n${formatProblems(read.problems, text)}`);
   const width = Math.max(...Array.from(draft.unknown.values(), ({ option }) => option.length));
-  const unknown = Array.from(draft.unknown.values(), ({ option, what }) => `${option.padEnd(width)}  ${what}`);
+  const unknown = Array.from(
+    draft.unknown.values(),
+    ({ option, what }) => `${option.padEnd(width)}  ${what}`,
+  );
   const report = [
     `Wrote ${file} with ${formatCount(groups.length, 'node group')}: ${listed(groups, 6)}.\n`,
     linesOf(found.warnings, 'Warning: '),
-    unknown.length === 0 ? '' : '\nThe files do not hold these capacities, so they are unlimited. To set one, import again with:\n',
+    unknown.length === 0
+      ? ''
+      : '\nThe files do not hold these capacities, so they are unlimited. To set one, import again with:\n',
     linesOf(unknown, '  '),
     `\nNext: foretell run ${file}\n`,
   ];
@@ -46,6 +59,9 @@ export async function importFiles(paths: readonly string[], { out: file, force, 
 }
 
 const linesOf = (items: readonly string[], prefix: string): string =>
-  [...items.slice(0, LISTED_MAX), ...(items.length > LISTED_MAX ? [`and ${items.length - LISTED_MAX} more`] : [])]
+  [
+    ...items.slice(0, LISTED_MAX),
+    ...(items.length > LISTED_MAX ? [`and ${items.length - LISTED_MAX} more`] : []),
+  ]
     .map((item) => `${prefix}${item}\n`)
     .join('');
