@@ -67,7 +67,7 @@ export class Draft {
     if (value instanceof Commented)
       return Object.assign(this.nodeOf(value.value), { comment: ` ${value.comment}` });
     if (typeof value !== 'object' || value === null) return new Scalar(value);
-    const node = Array.isArray(value) ? new YAMLSeq() : new YAMLMap();
+    const node = Array.isArray(value) ? new YAMLSeq(this.document.schema) : new YAMLMap(this.document.schema);
     for (const [key, part] of Object.entries(value))
       if (node instanceof YAMLSeq) node.add(this.nodeOf(part));
       else if (part !== undefined) node.set(key, this.nodeOf(part));
