@@ -84,6 +84,12 @@ export function scenarioJsonSchema(
       description: 'Expectations that are checked and reported, but do not affect the verdict of the run.',
       items: expressionRef('expectation'),
     },
+    unknown: {
+      type: 'array',
+      description:
+        'The paths of settings whose real values are not known, such as nodes.api.params.cores. While one has no value, run, size and limit say that their answer ignores it.',
+      items: { type: 'string' },
+    },
     report: {
       type: 'array',
       description:

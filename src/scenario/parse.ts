@@ -32,6 +32,7 @@ import { readNetwork } from './read/network.js';
 import { variedPaths } from './read/no-effect.js';
 import { readClients, readNodes, sketchGroups } from './read/nodes.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
+import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
 import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
@@ -105,6 +106,12 @@ export function parseScenario(
   const isValid = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
   const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];
+  if (isValid && settings.length === 0)
+    readUnknown(
+      context,
+      root,
+      (path, value, offset) => readWith(context, root, { path, value, offset }, options).problems,
+    );
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0)
     return { ok: false, problems: located(text, placed, file, found) };
@@ -184,6 +191,7 @@ const SECTIONS = {
   faults: z.unknown().optional(),
   expect: z.unknown().optional(),
   observe: z.unknown().optional(),
+  unknown: z.unknown().optional(),
   report: z.unknown().optional(),
   sweep: z.unknown().optional(),
   hunt: z.unknown().optional(),
@@ -220,13 +228,14 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   const expect = readExpectations(context, node('expect'), sketch.groups, nodes, measured);
   const observe = readExpectations(context, node('observe'), sketch.groups, nodes, measured, 'observe');
   const report = readReport(context, node('report'), options.charts);
+  const unknown = readUnknown(context, root);
   const { question, runs, maxEvents } = values;
   if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
   if (question === undefined || runs === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
   const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs, operations };
-  const parts = { plugins, families: options.families };
+  const parts = { plugins, families: options.families, ...(unknown.length > 0 && { unknown }) };
   return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
 }
 

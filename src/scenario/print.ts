@@ -54,6 +54,11 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
   // Shrinking may have removed the only use of a declared operation, and the parser rejects unused declarations.
   const used = usedOperations(scenario, models);
   const declared = Object.entries(scenario.operations).filter(([f]) => used?.has(f) ?? true);
+  const groups = [
+    'network.',
+    ...scenario.nodes.map(({ name }) => `nodes.${name}.`),
+    ...scenario.clients.map(({ name }) => `clients.${name}.`),
+  ];
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
@@ -63,6 +68,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     seed: scenario.seed,
     runs: scenario.runs,
     maxEvents: unless(scenario.maxEvents, 100_000_000),
+    unknown: scenario.unknown?.filter((path) => groups.some((prefix) => path.startsWith(prefix))),
     operations: unlessEmpty(Object.fromEntries(declared)),
     nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
     network: unlessEmpty({

@@ -51,6 +51,8 @@ export interface Scenario {
   readonly expect: readonly Expectation[];
   /** Expectations that are evaluated and reported, but not required. */
   readonly observe: readonly Expectation[];
+  /** The paths under `unknown` that have no value yet. Absent if there are none. */
+  readonly unknown?: readonly string[];
   /** The names of the charts to draw. If the list is empty, all applicable charts are drawn. */
   readonly report: readonly string[];
   /** Maximum number of events; a run that exceeds it is inconclusive. */

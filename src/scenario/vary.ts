@@ -11,6 +11,7 @@ import { fail, ok } from '../language/expression.js';
 import { expandSuffix } from '../language/large-number.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
+import { precedesSampleSize } from '../language/sample.js';
 import { endsOf, FROM, NUMBER, ratioOf, written } from './sweep-values.js';
 
 /** A number to vary within a setting, and its range. */
@@ -84,14 +85,16 @@ export interface NumberIn extends Pick<Varied, 'before' | 'after'> {
   readonly unit: string;
 }
 
-/** Returns the numbers in a value, except for digits in names such as `db/1`, `p99` and `got@16`. */
+/** Returns the numbers in a value, except for sample sizes and digits in names such as `db/1`, `p99` and `got@16`. */
 export const numbersIn = (value: string): readonly NumberIn[] =>
-  [...value.matchAll(ONE)].map(({ 1: digits = '', 2: unit = '', index }) => ({
-    number: Number(digits),
-    unit,
-    before: value.slice(0, index),
-    after: value.slice(index + digits.length),
-  }));
+  [...value.matchAll(ONE)]
+    .map(({ 1: digits = '', 2: unit = '', index }) => ({
+      number: Number(digits),
+      unit,
+      before: value.slice(0, index),
+      after: value.slice(index + digits.length),
+    }))
+    .filter(({ before }) => !precedesSampleSize(before));
 
 /** The value with all its quantities of this kind multiplied by a factor. */
 export const scaled = (value: string, kind: QuantityKind, factor: number): string =>

@@ -1,7 +1,7 @@
 /** Validates a plugin's model family at load time, because plugins written in JavaScript are not type-checked. */
 import { chartNames } from '../../../reports/charts/index.js';
 import { ARRIVALS } from '../../language/arrivals/index.js';
-import { DISTRIBUTIONS } from '../../language/distributions/index.js';
+import { DISTRIBUTION_SYNTAX } from '../../language/distributions/index.js';
 import { KEY_CHOICES } from '../../language/keys/index.js';
 import { EXPECTATIONS } from '../../scenario/expectations/index.js';
 import type { Family } from '../../scenario/scenario.js';
@@ -9,7 +9,7 @@ import { FAULTS } from '../../sim/faults/index.js';
 import { STEPS } from '../../sim/steps/index.js';
 
 const CORE_KEYWORDS = {
-  distribution: DISTRIBUTIONS,
+  distribution: DISTRIBUTION_SYNTAX,
   arrivals: ARRIVALS,
   keys: KEY_CHOICES,
   expectation: EXPECTATIONS,

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { field } from '../field.js';
 import type { Outside } from '../outside.js';
 import { expectedQuantity } from '../quantity.js';
-import { DISTRIBUTIONS, type Distribution, parseDistribution } from './index.js';
+import { DISTRIBUTION_SYNTAX, type Distribution, parseDistribution } from './index.js';
 
 export const distribution = (
   of: 'duration' | 'ratio',
@@ -13,6 +13,6 @@ export const distribution = (
   field({
     is: (text: string) => parseDistribution(text, { ...outside, of }),
     expected: `${expectedQuantity(of)}, or a distribution`,
-    examples: DISTRIBUTIONS.map(({ example }) => example),
+    examples: DISTRIBUTION_SYNTAX.map(({ example }) => example),
     about: doc,
   });

@@ -19,6 +19,7 @@ import { exponential } from './exponential.js';
 import { hyperexponential } from './hyperexponential.js';
 import type { Law } from './law.js';
 import { lognormal } from './lognormal.js';
+import { measured, readMeasured } from './measured.js';
 import { mixture } from './mixture.js';
 import { normal } from './normal.js';
 import { pareto } from './pareto.js';
@@ -47,6 +48,8 @@ export const DISTRIBUTIONS: readonly AnyKeyword[] = [
   mixture,
   empirical,
 ];
+/** Everything that can be called where a distribution is expected. */
+export const DISTRIBUTION_SYNTAX = [...DISTRIBUTIONS, measured];
 const ALL = [...DISTRIBUTIONS, shifted];
 
 /** Compiles a distribution. Share the result between streams: numeric inversion builds a table of 20 kB. */
@@ -70,14 +73,16 @@ export const mean = (d: Distribution): number => lawOf(d).mean;
 /** Prints a distribution, such as `uniform(150ms, 300ms)`. A constant is printed as its value alone. */
 export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'duration'): string {
   const [keyword, data] = keywordOf(ALL, d);
-  return keyword.print(
+  const text = keyword.print(
     data,
     (value) => notation(of, value),
     (inner) => printDistribution(inner, of),
   );
+  return d.samples === undefined ? text : `measured(${text}, n=${d.samples})`;
 }
 
-function dividedBy(d: Distribution, by: number): Distribution {
+/** The distribution with each value divided by a number. */
+export function dividedBy(d: Distribution, by: number): Distribution {
   const [keyword, data] = keywordOf(ALL, d);
   const divided = keyword.divided(data, by, (of) => dividedBy(of, by));
   return d.kind === 'own' ? { ...d, of: divided } : divided;
@@ -93,20 +98,22 @@ const LARGEST_UNIFORM = 1 - 1.1102230246251565e-16;
 
 export function readDistribution(expression: Expression, context: ReadContext): Read<Distribution> {
   const keywords = [...DISTRIBUTIONS, ...((context.keywords.distribution ?? []) as readonly AnyKeyword[])];
-  const names = keywords.map(({ name }) => name);
+  const names = [...keywords, measured].map(({ name }) => name);
   const name =
     expression.kind === 'call' ? expression.name : expression.kind === 'word' ? expression.text : '';
   const keyword = name === '+' ? shifted : keywords.find((each) => each.name === name);
   if (expression.kind !== 'call') {
-    if (keyword !== undefined) return fail(expression, `${name} with its arguments`, name, keyword.example);
+    const called = name === measured.name ? measured : keyword;
+    if (called !== undefined) return fail(expression, `${name} with its arguments`, name, called.example);
     const value = quantityOf(expression, context.of);
     if (value.ok) return ok({ kind: 'constant', value: value.value });
     const { expected, received, hint } = value.problem;
     return fail(expression, `${expected}, or a distribution`, received, hint ?? didYouMean(name, names));
   }
+  const inner = (of: Expression) => readDistribution(of, context);
+  if (name === measured.name) return readMeasured(expression, inner);
   if (keyword === undefined)
     return fail(expression, `a distribution: ${oneOf(names)}`, name, didYouMean(name, names));
-  const inner = (of: Expression) => readDistribution(of, context);
   return andThen<{ readonly kind: string }, Distribution>(
     keyword.read(expression, { ...context, inner }),
     (data) => {

@@ -14,7 +14,12 @@ import type { Law } from './law.js';
 // biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyKeyword = DistributionKeyword<any>;
 
-export type Distribution =
+export type Distribution = Shape & {
+  /** The size of the sample that the distribution was fitted to, from `measured(…, n=…)`. */
+  readonly samples?: number;
+};
+
+type Shape =
   | Constant
   | Uniform
   | Exponential

@@ -5,7 +5,7 @@
  */
 
 import { ARRIVALS } from '../../language/arrivals/index.js';
-import { DISTRIBUTIONS } from '../../language/distributions/index.js';
+import { DISTRIBUTION_SYNTAX } from '../../language/distributions/index.js';
 import { KEY_CHOICES } from '../../language/keys/index.js';
 import type { Keyword } from '../../language/keyword.js';
 import { PARTITIONS } from '../../language/selectors/partition.js';
@@ -37,7 +37,7 @@ interface Kind {
 const distribution = {
   about:
     'A random value, drawn again for each use. A plain value, such as 5ms, is a constant. You can add a constant to a distribution, as in 75ms + exponential(5ms). Arguments can be positional or named.',
-  keywords: DISTRIBUTIONS,
+  keywords: DISTRIBUTION_SYNTAX,
 };
 
 const arrivals = {

@@ -4,15 +4,14 @@
 
 import { drawFrom, hashOf } from '../../kernel/hash.js';
 import { fail, ok } from '../../language/expression.js';
-import { parseQuantity } from '../../language/quantity.js';
-import { notation } from '../../language/quantity-format.js';
+import { parseShare, printShare, type Share } from '../../language/sample.js';
 import { join } from '../../language/section.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import type { Phrase, Step, StepKeyword } from './step.js';
 
 interface ByChance {
   readonly kind: 'by chance';
-  readonly ways: readonly { readonly share: number; readonly steps: readonly Step[] }[];
+  readonly ways: readonly (Share & { readonly steps: readonly Step[] })[];
 }
 
 const EXAMPLE = 'by chance: { 90%: [ call cache ], 10%: [ call database ] }';
@@ -20,7 +19,7 @@ const EXAMPLE = 'by chance: { 90%: [ call cache ], 10%: [ call database ] }';
 export const byChance: StepKeyword<ByChance> = {
   name: 'by chance',
   about:
-    'Takes one of these branches at random. A retried request takes the same branch. If the shares add up to less than 100%, the remaining requests skip the step. Write branches with equal shares as a list: [ 50%: [ … ], 50%: [ … ] ].',
+    'Takes one of these branches at random. A retried request takes the same branch. If the shares add up to less than 100%, the remaining requests skip the step. Write branches with equal shares as a list: [ 50%: [ … ], 50%: [ … ] ]. Measured shares can state the size of their common sample: 71.8% of 1769.',
   example: EXAMPLE,
   inside: true,
   read(phrase) {
@@ -44,7 +43,7 @@ export const byChance: StepKeyword<ByChance> = {
     return { how: 'one of', ways: rest > SHARE_TOLERANCE ? [...possible, []] : possible };
   },
   print: ({ ways }, inner) => ({
-    inside: ways.map(({ share, steps }) => ({ [notation('ratio', share)]: inner(steps) })),
+    inside: ways.map((way) => ({ [printShare(way)]: inner(way.steps) })),
   }),
   compile({ ways }, node) {
     const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
@@ -64,7 +63,7 @@ export const byChance: StepKeyword<ByChance> = {
   },
   withParts: ({ kind, ways }, other) => ({
     kind,
-    ways: ways.map(({ share, steps }) => ({ share, steps: other.steps(steps) })),
+    ways: ways.map((way) => ({ ...way, steps: other.steps(way.steps) })),
   }),
 };
 
@@ -76,12 +75,19 @@ function waysOf({ inside, path, context, steps }: Phrase): ByChance['ways'] | un
     context.report(inside, path, { expected: EXAMPLE, received: 'no shares', hint: undefined });
     return undefined;
   }
+  const sizes: (number | undefined)[] = [];
   const ways = entries.flatMap(({ key, keyOffset, value }) => {
     const at = join(path, key);
-    const share = parseQuantity('ratio', key);
-    if (!share.ok) context.reportAt(keyOffset, at, share.problem);
+    const share = parseShare(key);
+    if (!share.ok) context.reportAt(keyOffset + share.problem.offset, at, share.problem);
+    else if (sizes.push(share.value.samples) > 1 && share.value.samples !== sizes[0])
+      context.reportAt(keyOffset, at, {
+        expected: sizes[0] === undefined ? 'a share without a sample size' : `a share of ${sizes[0]}`,
+        received: key,
+        hint: 'the shares of one step come from one sample',
+      });
     const inner = steps(value, at);
-    return share.ok && inner !== undefined ? [{ share: share.value, steps: inner }] : [];
+    return share.ok && inner !== undefined ? [{ ...share.value, steps: inner }] : [];
   });
   return ways.length === entries.length ? ways : undefined;
 }
