@@ -83,7 +83,8 @@ export class Draft {
     visit(document, {
       Collection(_, node, path) {
         // The path has a pair and a mapping for each level. Sections and groups are never on one line.
-        if (path.length > 5 && isShort(node)) node.flow = true;
+        const isStep = isMap(node) && node.items.length === 1 && isSeq(path.at(-1));
+        if (path.length > 5 && !isStep && isShort(node)) node.flow = true;
       },
     });
     visit(document, { Pair: (_, pair) => tidy(pair) });
@@ -91,7 +92,7 @@ export class Draft {
     const rank = ({ key }: Pair<Scalar>) => ORDER.indexOf(String(key.value)) + 1 || ORDER.length + 1;
     pairs.sort((a, b) => rank(a) - rank(b));
     for (const { key, value } of pairs) key.spaceBefore = !isScalar(value);
-    document.commentBefore = this.preface.map(wrapped).join('\n');
+    document.commentBefore = this.preface.map(wrapped).join('\n \n');
     return document.toString({ lineWidth: 0 });
   }
 }

@@ -34,7 +34,7 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   draft.set(['runs'], 5);
   if (system.traces > 0) {
     draft.preface.push(
-      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
+      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
     found.warnings.push(...lossesIn(system));
   }

@@ -114,6 +114,7 @@ class Analysis {
   }
 
   private addCall(edge: Edge, { attempts, callee: operation }: Call): void {
+    edge.calls++;
     if (attempts.length > edge.attempts)
       Object.assign(edge, { attempts: attempts.length, isExhausted: false });
     edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);

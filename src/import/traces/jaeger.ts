@@ -44,7 +44,7 @@ function readTrace({ spans, processes }: Trace, store: SpanStore): void {
     const attributes = new Attributes();
     for (const { key, value } of tags ?? []) attributes.set(key, value);
     if (tagOf(tags, 'sampler.type') === 'probabilistic')
-      store.sampling = Number(tagOf(tags, 'sampler.param'));
+      attributes.sampling = Number(tagOf(tags, 'sampler.param'));
     const reference = span.references?.find(({ refType }) => refType === 'CHILD_OF') ?? span.references?.[0];
     if (reference?.refType === 'FOLLOWS_FROM') attributes.kind ??= 'consumer';
     const instance = INSTANCE_KEYS.map((key) => tagOf(process.tags, key)).find((each) => each !== undefined);

@@ -7,6 +7,7 @@ interface KeyValue {
   readonly value?: {
     readonly stringValue?: string;
     readonly intValue?: unknown;
+    readonly doubleValue?: number;
     readonly boolValue?: boolean;
   };
 }
@@ -60,12 +61,12 @@ function readResource(
 function readSpan(span: OtlpSpan, service: string, instance: string, store: SpanStore): void {
   const attributes = new Attributes();
   for (const { key, value } of span.attributes ?? [])
-    attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.boolValue);
+    attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.doubleValue ?? value?.boolValue);
   attributes.kind = kindOf(span.kind ?? 1);
   attributes.isError ||= span.status?.code === 2 || span.status?.code === 'STATUS_CODE_ERROR';
   // The rejection threshold of consistent probability sampling is a fraction in hexadecimal.
   const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
-  if (threshold) store.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
+  if (threshold) attributes.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
   // A double cannot hold the nanoseconds since 1970.
   const [start, end] = [String(span.startTimeUnixNano), String(span.endTimeUnixNano)];
   const [seconds, nanos] = [Number(start.slice(0, -9)), Number(start.slice(-9))];

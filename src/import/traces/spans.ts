@@ -36,6 +36,7 @@ export class Attributes {
   database: string | undefined;
   peer: string | undefined;
   host: string | undefined;
+  sampling: number | undefined;
   isHttp = false;
   hasStatusCode = false;
   isError = false;
@@ -83,8 +84,8 @@ export class Attributes {
       case 'otel.status_code':
         this.isError ||= value === 'ERROR';
         break;
-      case 'foretell.outcome':
-        this.isError ||= value === 'unknown';
+      case 'foretell.sampling':
+        this.sampling = Number(value);
         break;
     }
   }
@@ -150,6 +151,7 @@ export class SpanStore {
         kind: isCall && kind === 'internal' ? 'client' : kind,
       });
     this.firstSecond ??= seconds;
+    if (attributes.sampling !== undefined && attributes.sampling > 0) this.sampling = attributes.sampling;
     (this.traces.get(trace) ?? put(this.traces, trace, [])).push({
       id: idOf(id),
       parent: parent === undefined || /^0*$/.test(parent) ? 0 : idOf(parent),

@@ -76,6 +76,7 @@ export class Slot {
 
 /** The calls of one service, or of clients, to another service. */
 export class Edge {
+  calls = 0;
   /** The time by which a client span exceeded its server span. */
   readonly overheads: Duration[] = [];
   readonly succeeded: Duration[] = [];

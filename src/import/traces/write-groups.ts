@@ -43,16 +43,14 @@ export function writeGroups(draft: Draft, system: System, sampling: number | und
   draft.set(['warmUp'], `${6 * minutes}s`);
 }
 
-/** A pool span may name a system to which no call was traced. */
-export const servicesOf = ({ services }: System) =>
-  [...services.values()].filter(({ operations }) => operations.size > 0);
+/** Callers come before their callees. A pool span may name a system to which no call was traced, which is left out. */
+export function servicesOf({ entries }: System): readonly Service[] {
+  const reached = new Set(entries.keys());
+  for (const service of reached) for (const [callee] of edgesOf(service)) reached.add(callee);
+  return [...reached];
+}
 
-const edgesOf = ({ edges }: Service) =>
-  [...edges].filter(
-    ([callee, edge]) =>
-      callee.operations.size > 0 &&
-      edge.succeeded.length + edge.unanswered.length + Number(edge.isExhausted) > 0,
-  );
+const edgesOf = ({ edges }: Service) => [...edges].filter(([, { calls }]) => calls > 0);
 
 /** An error in one step does not matter if it is below 1 % of a typical request. */
 export const toleranceOf = ({ entries }: System): Duration =>
@@ -101,14 +99,14 @@ export function timeoutOf({
   return count >= 2 && 2 * count > long.length ? { time: Number(typical.toPrecision(2)), count } : undefined;
 }
 
-function policyOf(edge: Edge, assumed: string): Readonly<Record<string, Written>> {
+function policyOf(edge: Edge, assumed: Written): Readonly<Record<string, Written>> {
   const { attempts, isExhausted, pauses } = edge;
   const [timeout, pause] = [timeoutOf(edge), quantileOf(pauses, 0.5)];
   const retries = `${formatCount(pauses.length)} ${pauses.length === 1 ? 'retry' : 'retries'} seen`;
   return {
     timeout: timeout
       ? new Commented(timeText(timeout.time), `${formatCount(timeout.count, 'attempt')} ended at this time`)
-      : new Commented(assumed, 'assumed; no timeout was seen'),
+      : assumed,
     attempts:
       attempts > 1
         ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`)
@@ -150,7 +148,7 @@ function writeClients(
       remarks?.join(', ') ?? 'assumed; one trace shows no rate',
     ),
     operations: Object.fromEntries(shares.map(([operation, share]) => [operation, `${share / 100}%`])),
-    ...policyOf(edge, '60s'),
+    ...policyOf(edge, new Commented('60s', 'assumed; no timeout was seen')),
     history: false,
   });
   if (latencies.length === 0) return rate;

@@ -40,9 +40,9 @@ export interface Followed {
   withFocus(focus: Focus): System;
   /**
    * The traces to export, in `spans` mode only. The example operations of the report come first, followed by an evenly
-   * spaced sample of all operations.
+   * spaced sample of all operations. `sampling` is the share of the operations that it holds.
    */
-  readonly traces: readonly OperationTrace[] | undefined;
+  readonly traces: readonly (OperationTrace & { readonly sampling: number })[] | undefined;
 }
 
 /** The parts of a scenario that spans need. */
@@ -110,7 +110,8 @@ export class Spans implements Observer {
     for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);
     const chosen = new Map(clients.flatMap((client) => [...chosenOf(client)]));
     const exported = sample && [...new Set([...chosen.keys(), ...sample.kept])];
-    const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
+    const sampling = 1 / (sample?.every ?? 1);
+    const traces = exported?.map((span) => ({ ...traceOf(span, chosen.get(span) ?? [], endedAt), sampling }));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
     const samplers = [
       ...[...edges, ...groups].map(({ sampler }) => sampler),

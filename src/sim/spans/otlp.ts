@@ -15,8 +15,10 @@ const EPOCH = 1_735_689_600_000_000_000n;
 const KINDS = { call: 1, step: 1, attempt: 3, visit: 2 };
 const ERROR = 2;
 
+type Exported = OperationTrace & { readonly sampling?: number };
+
 /** @param digest The run's digest of 16 hex digits, which becomes the first half of every trace id. */
-export function otlpJson(traces: readonly OperationTrace[], digest: string, version: string): string {
+export function otlpJson(traces: readonly Exported[], digest: string, version: string): string {
   const all = traces.flatMap((trace, i) => spansOf(trace, i + 1, digest));
   const resourceSpans = [...groupedBy(all, ({ node }) => node)].map(([node, own]) => ({
     resource: {
@@ -30,7 +32,7 @@ export function otlpJson(traces: readonly OperationTrace[], digest: string, vers
   return `${JSON.stringify({ resourceSpans })}\n`;
 }
 
-function spansOf({ spans, start_s, roles }: OperationTrace, number: number, digest: string) {
+function spansOf({ spans, start_s, roles, sampling = 1 }: Exported, number: number, digest: string) {
   const id = (index: number) => `${hex(number, 8)}${hex(index + 1, 8)}`;
   const start = EPOCH + BigInt(Math.round(start_s * SECOND));
   const time = (ms: number) => String(start + BigInt(Math.round(ms * MILLISECOND)));
@@ -47,6 +49,7 @@ function spansOf({ spans, start_s, roles }: OperationTrace, number: number, dige
       attributes: attributes({
         'foretell.outcome': outcome,
         ...(critical.length > 0 && { 'foretell.critical_ms': sumOf(critical, (each) => each.duration_ms) }),
+        ...(i === 0 && sampling < 1 && { 'foretell.sampling': sampling }),
         ...(i === 0 && roles.length > 0 && { 'foretell.role': roles.join(', ') }),
       }),
       ...(error !== undefined && { status: { code: ERROR, message: error } }),

@@ -7,7 +7,7 @@ export const SPANS_MAX = 30_000;
 
 export class Sample {
   kept: Span[] = [];
-  private every = 1;
+  every = 1;
   private offered = 0;
   private spans = 0;
 
