@@ -40,10 +40,16 @@ export interface Sketch {
 /** The traces begin 100 ms apart. The offset of 1 µs shows that their times are not rounded. */
 function flat(traces: readonly Sketch[]) {
   let count = 0;
-  const walk = (span: Sketch, trace: number, parent?: string): (Sketch & Record<'id' | 'trace', string> & { parent: string | undefined; us: number })[] => {
+  const walk = (
+    span: Sketch,
+    trace: number,
+    parent?: string,
+  ): (Sketch & Record<'id' | 'trace', string> & { parent: string | undefined; us: number })[] => {
     const id = (++count).toString(16).padStart(16, '0');
     const us = 1.7e15 + 1 + Math.round(1000 * (100 * trace + span.at));
-    const own = span.isLost ? [] : [{ ...span, name: span.name ?? 'get', id, trace: `a${trace}`, parent, us }];
+    const own = span.isLost
+      ? []
+      : [{ ...span, name: span.name ?? 'get', id, trace: `a${trace}`, parent, us }];
     return [...own, ...(span.below ?? []).flatMap((each) => walk(each, trace, id))];
   };
   return traces.map((root, i) => walk(root, i));
@@ -59,10 +65,19 @@ export const asOtlp = (traces: readonly Sketch[]): string =>
             {
               spans: [
                 {
-                  ...{ traceId: trace, spanId: id, parentSpanId: parent, name, kind: `SPAN_KIND_${kind?.toUpperCase()}` },
+                  ...{
+                    traceId: trace,
+                    spanId: id,
+                    parentSpanId: parent,
+                    name,
+                    kind: `SPAN_KIND_${kind?.toUpperCase()}`,
+                  },
                   ...{ startTimeUnixNano: `${us}000`, endTimeUnixNano: `${us + Math.round(1000 * ms)}000` },
                   status: { code: tags.error ? 2 : 0 },
-                  attributes: Object.entries(tags).map(([key, value]) => ({ key, value: { stringValue: String(value) } })),
+                  attributes: Object.entries(tags).map(([key, value]) => ({
+                    key,
+                    value: { stringValue: String(value) },
+                  })),
                 },
               ],
             },
@@ -76,9 +91,19 @@ export function asJaeger(traces: readonly Sketch[]): string {
   const data = flat(traces).map((spans) => ({
     processes: Object.fromEntries(spans.map(({ service }) => [service, { serviceName: service }])),
     spans: spans.map(({ service, trace, id, parent, name, kind, us, ms, tags }) => ({
-      ...{ traceID: trace, spanID: id, operationName: name, processID: service, startTime: us, duration: Math.round(1000 * ms) },
+      ...{
+        traceID: trace,
+        spanID: id,
+        operationName: name,
+        processID: service,
+        startTime: us,
+        duration: Math.round(1000 * ms),
+      },
       references: parent === undefined ? null : [{ refType: 'CHILD_OF', spanID: parent }],
-      tags: Object.entries({ ...tags, ...(kind && { 'span.kind': kind }) }).map(([key, value]) => ({ key, value })),
+      tags: Object.entries({ ...tags, ...(kind && { 'span.kind': kind }) }).map(([key, value]) => ({
+        key,
+        value,
+      })),
     })),
   }));
   return JSON.stringify({ data }, null, 1);
@@ -96,7 +121,12 @@ export function asZipkin(traces: readonly Sketch[]): string {
     const client = sharedWith(id);
     const above = client === undefined ? parent : client.parent;
     return {
-      ...{ traceId: trace, id: client?.id ?? id, parentId: sharedWith(above)?.id ?? above, shared: client && true },
+      ...{
+        traceId: trace,
+        id: client?.id ?? id,
+        parentId: sharedWith(above)?.id ?? above,
+        shared: client && true,
+      },
       ...{ name, kind: kind?.toUpperCase(), timestamp: us, duration: Math.round(1000 * ms), tags },
       localEndpoint: { serviceName: service },
     };

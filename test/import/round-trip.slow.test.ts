@@ -1,7 +1,7 @@
 /** Importing Foretell's own traces recovers the scenario, and fits keep the mean and the tail of a sample. */
 import { expect, test } from 'vitest';
-import { fitDistribution } from '../../src/import/fit.js';
 import { simulateAndFollow } from '../../src/experiment/follow.js';
+import { fitDistribution } from '../../src/import/fit.js';
 import { lawOf, parseDistribution } from '../../src/language/distributions/index.js';
 import { NOTHING_OUTSIDE } from '../../src/language/outside.js';
 import { otlpJson } from '../../src/sim/spans/otlp.js';
@@ -11,7 +11,10 @@ import { models } from '../support/small-scenario.js';
 import { imported } from './imported.js';
 
 function lawIn(text: string) {
-  const read = parseDistribution(text.replace(/^(compute|wait) /, ''), { ...NOTHING_OUTSIDE, of: 'duration' });
+  const read = parseDistribution(text.replace(/^(compute|wait) /, ''), {
+    ...NOTHING_OUTSIDE,
+    of: 'duration',
+  });
   if (!read.ok) throw new Error(text);
   return lawOf(read.value);
 }
@@ -44,7 +47,11 @@ test('a busy system is recovered without its waiting', () => {
     expect(Math.abs(value - truth)).toBeLessThan(3 * standardError);
   expect(buy).toEqual(['compute 2ms', { 'repeat 2': ['call db.buy'] }]);
   expect(view[1].together.sort()).toEqual(['call prices', 'call stock']);
-  expect([tree.nodes.api.count, stepsOf('db').view, tree.network.links[0].latency]).toEqual([2, ['compute 12ms'], '1ms']);
+  expect([tree.nodes.api.count, stepsOf('db').view, tree.network.links[0].latency]).toEqual([
+    2,
+    ['compute 12ms'],
+    '1ms',
+  ]);
   // The export holds about 1,200 operations, of which 840 are views.
   isNear(lawIn(view[0]).mean / MS, 4, 4 / 29);
   isNear(lawIn(stepsOf('stock')[0]).mean / MS, 10, 2.9 / 29);
@@ -52,10 +59,13 @@ test('a busy system is recovered without its waiting', () => {
   isNear(Number.parseFloat(stepsOf('prices')[1].slice('fail '.length)), 5, 22 / 29);
   isNear(Number(/[\d.]+/.exec(tree.clients.users.arrivals)), 80, 80 / 69);
   expect(tree.clients.users.arrivals).toMatch(/^poisson/);
-  expect(tree.unknown).toEqual(expect.arrayContaining(['nodes.api.params.threads', 'nodes.api.calls.db.limit']));
+  expect(tree.unknown).toEqual(
+    expect.arrayContaining(['nodes.api.params.threads', 'nodes.api.calls.db.limit']),
+  );
 });
 
-const sampleOf = (text: string) => Array.from({ length: 4000 }, (_, i) => lawIn(text).quantile((i + 0.5) / 4000));
+const sampleOf = (text: string) =>
+  Array.from({ length: 4000 }, (_, i) => lawIn(text).quantile((i + 0.5) / 4000));
 
 test.each([
   ['exponential(5ms)', 'exponential'],

@@ -14,7 +14,8 @@ const query = (at: number, ms: number, tags = {}): Sketch => ({
 const request = (ms: number, below: readonly Sketch[], more: Partial<Sketch> = {}): Sketch => ({
   ...{ service: 'api', kind: 'server', at: 0, ms, below, ...more },
 });
-const times = (count: number, make: (i: number) => Sketch) => Array.from({ length: count }, (_, i) => make(i));
+const times = (count: number, make: (i: number) => Sketch) =>
+  Array.from({ length: count }, (_, i) => make(i));
 
 const SHOP = times(40, (i) =>
   request(i % 4 === 0 ? 33 : 25, [
@@ -36,14 +37,25 @@ test.each([
     { together: ['call stock', 'call prices'] },
     { 'by chance': { '25% of 40': ['call mysql'] } },
   ]);
-  expect(['stock', 'prices', 'mysql'].map(stepsOf)).toEqual([['compute 10ms'], ['compute 20ms'], ['wait 8ms']]);
+  expect(['stock', 'prices', 'mysql'].map(stepsOf)).toEqual([
+    ['compute 10ms'],
+    ['compute 20ms'],
+    ['wait 8ms'],
+  ]);
   expect(tree.network.links[0]).toEqual({ from: 'api', to: 'stock', latency: '1ms' });
   expect(tree.clients.users.arrivals).toBe('constant(10/s)');
   expect(text).not.toContain('secret');
 });
 
 test('a sequence inside a parallel branch, and a repeated call, are kept', () => {
-  const calls = [call('a', 1, 4), call('b', 7, 4), call('c', 1, 10), query(13, 2), query(15, 2), query(17, 2)];
+  const calls = [
+    call('a', 1, 4),
+    call('b', 7, 4),
+    call('c', 1, 10),
+    query(13, 2),
+    query(15, 2),
+    query(17, 2),
+  ];
   expect(imported(asOtlp(times(5, () => request(19, calls)))).stepsOf('api')).toEqual([
     'compute 1ms',
     { together: [['call a', 'call b'], 'call c'] },
@@ -82,7 +94,9 @@ test('an error is charged to the service in which it began, and a 404 is none', 
 });
 
 test('the wait for a pool is not work, and the pool is listed until it is given', () => {
-  const traces = asOtlp(times(20, (i) => request(9 + i, [{ ...query(1, i), name: 'pg-pool.connect' }, query(1 + i, 8)])));
+  const traces = asOtlp(
+    times(20, (i) => request(9 + i, [{ ...query(1, i), name: 'pg-pool.connect' }, query(1 + i, 8)])),
+  );
   const { stepsOf, tree } = imported(traces);
   expect([stepsOf('api'), stepsOf('mysql')]).toEqual([['compute 1ms', 'call mysql'], ['wait 8ms']]);
   expect(tree.unknown).toEqual(['nodes.api.params.cores', 'nodes.api.calls.mysql.limit']);
@@ -99,7 +113,9 @@ test('work that overlaps on one core without slowing down is waiting', () => {
 });
 
 test('lost spans change neither the calls nor the services, and cause a warning', () => {
-  const traces = times(40, (i) => request(13, [call('pay', 1, 10, { isLost: i % 10 === 1 })], { isLost: i === 7 }));
+  const traces = times(40, (i) =>
+    request(13, [call('pay', 1, 10, { isLost: i % 10 === 1 })], { isLost: i === 7 }),
+  );
   const { tree, stepsOf, found } = imported(asOtlp(traces));
   expect(Object.keys(tree.nodes)).toEqual(['api', 'pay']);
   expect([stepsOf('api'), stepsOf('pay')]).toEqual([['compute 1ms', 'call pay'], ['compute 10ms']]);
@@ -109,14 +125,19 @@ test('lost spans change neither the calls nor the services, and cause a warning'
 test('sampling multiplies the rate', () => {
   const tags = { 'sampler.type': 'probabilistic', 'sampler.param': 0.1 };
   const traces = asJaeger(times(30, () => request(5, [], { tags })));
-  expect([undefined, 0.5].map((sampling) => imported(traces, { sampling }).tree.clients.users.arrivals)).toEqual([
-    'constant(100/s)',
-    'constant(20/s)',
-  ]);
+  expect(
+    [undefined, 0.5].map((sampling) => imported(traces, { sampling }).tree.clients.users.arrivals),
+  ).toEqual(['constant(100/s)', 'constant(20/s)']);
 });
 
 test('a message is not awaited, and a recursive call becomes a wait', () => {
-  const published: Sketch = { service: 'api', kind: 'producer', at: 1, ms: 1, below: [{ service: 'mail', kind: 'consumer', at: 30, ms: 50 }] };
+  const published: Sketch = {
+    service: 'api',
+    kind: 'producer',
+    at: 1,
+    ms: 1,
+    below: [{ service: 'mail', kind: 'consumer', at: 30, ms: 50 }],
+  };
   const steps = imported(asOtlp([request(12, [published, call('api', 2, 5)])])).stepsOf('api');
   expect(steps).toContainEqual({ 'first 1 of': ['call mail', 'wait 0s'] });
   expect(JSON.stringify(steps)).toContain('wait 7ms');

@@ -24,7 +24,24 @@ export function analyse(store: SpanStore): System {
   let index = 0;
   for (const spans of store.traces.values()) if (index++ % step === 0) analysis.survey(treesOf(spans));
   for (const spans of store.traces.values()) analysis.add(treesOf(spans));
+  breakCycles(analysis.system);
   return analysis.system;
+}
+
+function breakCycles({ entries }: System): void {
+  const [done, open] = [new Set<Operation>(), new Set<Operation>()];
+  const search = (operation: Operation): void => {
+    if (done.has(operation)) return;
+    open.add(operation);
+    for (const slot of operation.slots) {
+      slot.isRecursive = open.has(slot.callee);
+      if (slot.isRecursive) operation.service.edgeTo(slot.callee.service).calls -= slot.calls;
+      else search(slot.callee);
+    }
+    open.delete(operation);
+    done.add(operation);
+  };
+  for (const { mix } of entries.values()) for (const operation of mix.keys()) search(operation);
 }
 
 class Analysis {
@@ -83,9 +100,8 @@ class Analysis {
 
   /** The usual server of a client, if the client's spans usually have one. */
   private serverOf(client: Site): Site | undefined {
-    const counts = [...(this.servers.get(client) ?? [])];
-    const usual = greatest(counts, ([site, count]) => (site === undefined ? count / 10 : count));
-    return usual?.[0];
+    const counts = this.servers.get(client) ?? [];
+    return greatest(counts, ([site, count]) => (site === undefined ? count / 10 : count))?.[0];
   }
 
   private calleeOf({ client, callee }: Attempt): Operation {

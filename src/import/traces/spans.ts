@@ -12,7 +12,6 @@ export interface Site {
   readonly kind: SpanKind;
   /** For a span that calls another system, the name of that system, if the span has it. */
   readonly peer: string | undefined;
-  readonly isDatabase: boolean;
 }
 
 export interface Span {
@@ -130,7 +129,7 @@ export class SpanStore {
   count = 0;
   /** The share of the requests that were traced, if spans state it. */
   sampling: number | undefined;
-  private readonly sites = new Map<string, Site>();
+  private readonly sites = new Map<string, Site[]>();
   private readonly instances = new Map<string, number>();
   private firstSecond: number | undefined;
 
@@ -143,13 +142,7 @@ export class SpanStore {
       kind === 'client' || kind === 'producer' || (kind === 'internal' && database !== undefined);
     const peer = isCall ? (attributes.peer ?? database ?? attributes.host) : undefined;
     const full = operation ?? (route === undefined || name.includes(route) ? name : `${name} ${route}`);
-    const key = `${service}\n${kind}\n${peer}\n${full}`;
-    const site =
-      this.sites.get(key) ??
-      put(this.sites, key, {
-        ...{ service, name: full, peer, isDatabase: database !== undefined },
-        kind: isCall && kind === 'internal' ? 'client' : kind,
-      });
+    const site = this.siteOf(service, full, isCall && kind === 'internal' ? 'client' : kind, peer);
     this.firstSecond ??= seconds;
     if (attributes.sampling !== undefined && attributes.sampling > 0) this.sampling = attributes.sampling;
     (this.traces.get(trace) ?? put(this.traces, trace, [])).push({
@@ -167,6 +160,13 @@ export class SpanStore {
             : 'ok',
     });
     this.count++;
+  }
+
+  private siteOf(service: string, name: string, kind: SpanKind, peer: string | undefined): Site {
+    const named = this.sites.get(name) ?? put(this.sites, name, []);
+    for (const site of named)
+      if (site.service === service && site.kind === kind && site.peer === peer) return site;
+    return named[named.push({ service, name, kind, peer }) - 1]!;
   }
 }
 

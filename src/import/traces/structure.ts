@@ -150,5 +150,5 @@ function components<T>(items: readonly T[], areLinked: (a: T, b: T) => boolean):
     const linked = groups.filter((group) => group.some((other) => areLinked(other, item)));
     groups = [...groups.filter((group) => !linked.includes(group)), [...linked.flat(), item]];
   }
-  return groups;
+  return groups.sort((a, b) => items.indexOf(a[0]!) - items.indexOf(b[0]!));
 }

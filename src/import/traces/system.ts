@@ -60,6 +60,8 @@ export class Operation {
 export class Slot {
   calls = 0;
   async = 0;
+  /** Whether the calls close a cycle, which steps cannot express. */
+  isRecursive = false;
   time: Duration = 0;
   /** The calls that failed in the end, and those of them after which the caller succeeded. */
   failed = 0;

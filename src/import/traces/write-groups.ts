@@ -93,7 +93,9 @@ export function timeoutOf({
   unanswered,
   succeeded,
 }: Edge): { readonly time: Duration; readonly count: number } | undefined {
-  const long = unanswered.filter((time) => time >= 0.95 * (quantileOf(succeeded, 0.998) ?? 0));
+  if (unanswered.length < 2) return undefined;
+  const slowest = quantileOf(succeeded, 0.998) ?? 0;
+  const long = unanswered.filter((time) => time >= 0.95 * slowest);
   const typical = quantileOf(long, 0.5);
   const count = long.filter((time) => Math.abs(time - typical) <= 0.05 * typical).length;
   return count >= 2 && 2 * count > long.length ? { time: Number(typical.toPrecision(2)), count } : undefined;

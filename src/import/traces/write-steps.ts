@@ -11,14 +11,11 @@ import { servicesOf, timeoutOf, toleranceOf } from './write-groups.js';
 const meanOf = (values: readonly number[]) => sumOf(values, (value) => value) / values.length;
 
 export function writeSteps(draft: Draft, system: System): void {
-  const recursive = recursiveSlots(system);
   for (const service of servicesOf(system)) {
     const cores = Number(draft.get(['nodes', service.name, 'params', 'cores']));
     const all = Array.from(service.operations.values(), (operation) => {
       const isTraced = operation.selfTimes.length + operation.censored.length > 0;
-      const steps = isTraced
-        ? tracedSteps(operation, cores, recursive, system)
-        : untracedSteps(operation, system);
+      const steps = isTraced ? tracedSteps(operation, cores, system) : untracedSteps(operation, system);
       return [operation.name, steps] as const;
     });
     draft.set(
@@ -31,12 +28,7 @@ export function writeSteps(draft: Draft, system: System): void {
 const failing = (failed: number, total: number): readonly string[] =>
   failed === 0 ? [] : [`fail ${Number(((100 * failed) / total).toPrecision(3))}% of ${total}`];
 
-function tracedSteps(
-  operation: Operation,
-  cores: number,
-  recursive: ReadonlySet<Slot>,
-  system: System,
-): Written[] {
+function tracedSteps(operation: Operation, cores: number, system: System): Written[] {
   const { selfTimes, censored, failed, unharmed, slots } = operation;
   const isIdle = isWaiting(operation, cores);
   const remarks = [
@@ -49,7 +41,7 @@ function tracedSteps(
   const stepsOf = (slot: Slot): readonly Written[] => {
     const { service, name } = slot.callee;
     const call = `call ${service.name}${service.operations.size > 1 ? `.${name}` : ''}`;
-    if (recursive.has(slot))
+    if (slot.isRecursive)
       return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
     if (2 * slot.async > slot.calls)
       return [new Commented({ 'first 1 of': [call, 'wait 0s'] }, 'the call is not awaited')];
@@ -94,20 +86,4 @@ function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores
     }
   }
   return crowded.length >= 20 && meanOf(crowded) < 1.25 * meanOf(alone);
-}
-
-/** The calls that close a cycle, which steps cannot express. */
-function recursiveSlots(system: System): ReadonlySet<Slot> {
-  const [recursive, done, open] = [new Set<Slot>(), new Set<Operation>(), new Set<Operation>()];
-  const search = (operation: Operation): void => {
-    if (done.has(operation)) return;
-    open.add(operation);
-    for (const slot of operation.slots)
-      if (open.has(slot.callee)) recursive.add(slot);
-      else search(slot.callee);
-    open.delete(operation);
-    done.add(operation);
-  };
-  for (const { mix } of system.entries.values()) for (const operation of mix.keys()) search(operation);
-  return recursive;
 }
