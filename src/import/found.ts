@@ -17,7 +17,16 @@ export interface Measurement {
   readonly includesFailures: boolean;
   readonly mean: Duration | undefined;
   /** The known quantiles in ascending order. */
-  readonly quantiles: readonly { readonly quantile: number; readonly value: Duration }[];
+  readonly quantiles: readonly Quantile[];
+  /** Evenly spaced quantiles, if the data holds more than `quantiles`. */
+  readonly sample?: readonly Duration[];
+  /** Set if a fixed number of clients each waited for a response before sending the next request. */
+  readonly closed?: { readonly clients: number; readonly think: Duration };
+}
+
+export interface Quantile {
+  readonly quantile: number;
+  readonly value: Duration;
 }
 
 export class Found {

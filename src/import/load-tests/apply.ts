@@ -1,0 +1,85 @@
+/** Writes what load tests have measured into a draft: the arrivals, and without traces also a service. */
+import { formatCount, formatRate } from '../../analysis/format.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import { Commented, type Draft } from '../draft.js';
+import { fitDistribution } from '../fit.js';
+import type { Found, Measurement } from '../found.js';
+import { addPlaceholder, entryName, hasTraces } from '../placeholder.js';
+import { latencyText, sampleFrom } from './latencies.js';
+
+const rounded = (value: number): number => Number(value.toPrecision(3));
+const nameOf = ({ source, tool }: Measurement): string => `${source.split(/[\\/]/).at(-1)} (${tool})`;
+
+export function applyLoadTests(draft: Draft, found: Found): void {
+  const { measurements } = found;
+  if (measurements.length === 0) return;
+  draft.preface.push(...measurements.map(described));
+  // The lowest load has the least waiting in its latencies.
+  const load = ({ rate }: Measurement) => rounded(rate ?? Number.MAX_SAFE_INTEGER);
+  const [lowest] = measurements.toSorted(
+    (a, b) => load(a) - load(b) || b.quantiles.length - a.quantiles.length,
+  );
+  if (!hasTraces(found)) addService(draft, entryName(found), lowest!);
+  if (lowest!.rate !== undefined) setArrivals(draft, lowest!, lowest!.rate);
+  if (new Set(measurements.map(load)).size > 1)
+    draft.preface.push(
+      'The arrivals are those of the lowest load. Use foretell calibrate to compare with the other loads.',
+    );
+}
+
+function described(measurement: Measurement): string {
+  const { requests, rate, failed, includesFailures } = measurement;
+  const load = rate === undefined ? '' : ` at ${formatRate(rate)}`;
+  const failures = failed ? `, of which ${formatCount(failed)} failed` : '';
+  const included = failed && includesFailures ? ', including the failures' : '';
+  return `Measured in ${nameOf(measurement)}: ${formatCount(requests, 'request')}${load}${failures}; ${latencyText(measurement)}${included}.`;
+}
+
+function addService(draft: Draft, name: string, measurement: Measurement): void {
+  const { requests, failed = 0, quantiles, mean } = measurement;
+  addPlaceholder(draft, name);
+  const known = quantiles.length > 0 || mean === undefined ? quantiles : [{ quantile: 0.5, value: mean }];
+  if (known.length === 0) return;
+  const time = fitDistribution(measurement.sample ?? sampleFrom(known, requests));
+  const wait = new Commented(
+    `wait measured(${time}, n=${requests})`,
+    'the whole latency, with any waiting at the measured load',
+  );
+  const fail = failed > 0 ? [`fail ${rounded((100 * failed) / requests)}% of ${requests}`] : [];
+  draft.set(['nodes', name, 'params', 'operations'], [wait, ...fail]);
+  const path = `nodes.${name}.params.threads`;
+  if (draft.get(path.split('.')) === undefined)
+    draft.unknown.set(path, {
+      what: `the requests that each node of ${name} can serve at once`,
+      option: `--set ${path}=N`,
+    });
+  draft.preface.push(
+    `A load test does not show what happens inside the system, so ${name} only reproduces the measured latency.`,
+  );
+}
+
+/** Several client groups keep their shares of the load. */
+function setArrivals(draft: Draft, measurement: Measurement, rate: number): void {
+  const { spacing, closed } = measurement;
+  const groups = draft.keys(['clients']).map((name) => {
+    const [, kind = 'poisson', own = 1] =
+      /^(poisson|constant)\(\D*([\d.]+)\/s/.exec(String(draft.get(['clients', name, 'arrivals']))) ?? [];
+    return { path: ['clients', name], kind, rate: Number(own) };
+  });
+  const total = groups.reduce((sum, group) => sum + group.rate, 0);
+  const from = nameOf(measurement);
+  for (const { path, kind, rate: own } of groups) {
+    if (closed !== undefined) {
+      draft.set([...path, 'count'], Math.max(1, Math.round((closed.clients * own) / total)));
+      const think = durationNotation(Math.round(rounded(closed.think)));
+      draft.set([...path, 'arrivals'], `closed(think=${think})`, `a closed loop, as in ${from}`);
+      continue;
+    }
+    const comment = {
+      constant: `evenly spaced, as in ${from}; independent users are poisson(…), and wait longer`,
+      poisson: `the rate and the random spacing of ${from}`,
+      assumed: `the rate of ${from}; the spacing is assumed`,
+    }[spacing ?? 'assumed'];
+    draft.set([...path, 'arrivals'], `${spacing ?? kind}(${rounded((rate * own) / total)}/s)`, comment);
+  }
+}

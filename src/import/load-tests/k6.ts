@@ -1,0 +1,237 @@
+/** Reads the results of k6: the summary, and the points that `--out csv` and `--out json` write. */
+import { formatCount, formatDuration } from '../../analysis/format.js';
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { Format, Found, Measurement } from '../found.js';
+import { arrivalsOf, fieldsOf, Latencies, sampleFrom, unsteady } from './latencies.js';
+
+type Values = Readonly<Record<string, number | undefined>>;
+type Tags = Readonly<Record<string, string | undefined>>;
+
+/** What k6 says about its virtual users (VUs) and their iterations. */
+interface Iterations {
+  count: number;
+  /** The time that all finished iterations took together. */
+  busySeconds: number;
+  dropped: number;
+  usersMax: number;
+  usersAtEnd: number;
+}
+
+const TIMEOUT_CODE = '1050';
+
+/** `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. */
+export const k6Summary: Format<unknown> = {
+  name: 'k6 summary',
+  matches: (first) => (first as { metrics?: Values } | null)?.metrics?.http_req_duration !== undefined,
+  start: (file, found) => ({
+    add(item) {
+      const { metrics } = item as { metrics: Record<string, { values?: Values } | undefined> };
+      const of = (name: string) => (metrics[name]?.values ?? metrics[name] ?? {}) as Values;
+      const [duration, { count: requests = 0, rate = 0 }] = [of('http_req_duration'), of('http_reqs')];
+      const known = new Map<number, number>();
+      for (const [key, value] of Object.entries(duration)) {
+        const percent = Number(key === 'med' ? 50 : /^p\(([\d.]+)\)$/.exec(key)?.[1]);
+        if (percent > 0 && percent < 100) known.set(Number(`${percent}e-2`), value! * MILLISECOND);
+      }
+      const quantiles = [...known]
+        .map(([quantile, value]) => ({ quantile, value }))
+        .sort((a, b) => a.quantile - b.quantile);
+      if (!(requests > 0 && rate > 0 && known.size > 0))
+        throw new Error('the summary holds no requests or no percentiles');
+      // The metric counts whether a request failed, so its "passes" are the failures.
+      const failed = of('http_req_failed').passes;
+      const { count = 0 } = of('iterations');
+      const { min, max = 0, avg } = duration;
+      const ends = [
+        { quantile: 0.25 / requests, value: min },
+        { quantile: 1 - 0.25 / requests, value: duration.max },
+      ].flatMap(({ quantile, value }) =>
+        value === undefined ? [] : { quantile, value: value * MILLISECOND },
+      );
+      const sample = sampleFrom(
+        [...quantiles, ...ends].sort((a, b) => a.quantile - b.quantile),
+        requests,
+      );
+      const mean = avg === undefined ? undefined : avg * MILLISECOND;
+      add(
+        found,
+        {
+          source: file,
+          tool: 'k6 summary',
+          rate,
+          spacing: 'constant',
+          requests,
+          failed,
+          includesFailures: true,
+          mean,
+          quantiles,
+          sample,
+        },
+        {
+          count,
+          busySeconds: (count * (of('iteration_duration').avg ?? 0)) / 1000,
+          dropped: of('dropped_iterations').count ?? 0,
+          usersMax: of('vus').max ?? 0,
+          usersAtEnd: of('vus').value ?? 0,
+        },
+      );
+      const warn = (text: string) => found.warnings.push(`${file}: ${text}`);
+      const longest = formatDuration(max * MILLISECOND);
+      if (max / 1000 > (0.05 * requests) / rate)
+        warn(
+          `k6 divides by a time that includes the wait for the last responses (up to ${longest}), so the real rate may be higher.`,
+        );
+      const isRound = max >= 100 && max % 100 < 1 + max / 1000;
+      if (isRound && max > (of('http_req_duration{expected_response:true}').max ?? Infinity))
+        warn(
+          `the slowest request failed after ${longest}, which looks like a timeout. k6 counts a timeout with that latency.`,
+        );
+      if (quantiles.at(-1)!.quantile < 0.99)
+        warn('the summary holds no p99 and no start times. For both, run k6 with --out json.');
+    },
+  }),
+};
+
+export const k6Points: Format<unknown> = {
+  name: 'k6 JSON',
+  matches(first) {
+    const { type, metric } = (first ?? {}) as Tags;
+    return (type === 'Metric' || type === 'Point') && metric !== undefined;
+  },
+  start(file, found) {
+    const points = new Points(file, 'k6 JSON', found);
+    return {
+      add(item) {
+        const { type, metric, data } = item as {
+          type: string;
+          metric: string;
+          data: { time: string; value: number; tags: Tags | null };
+        };
+        if (type === 'Point') points.add(metric, data.value, () => [secondsOf(data.time), data.tags ?? {}]);
+      },
+      end: () => points.end(),
+    };
+  },
+};
+
+export const k6Csv: Format<string> = {
+  name: 'k6 CSV',
+  matches: (head) => head.startsWith('metric_name,timestamp,metric_value'),
+  start(file, found) {
+    const points = new Points(file, 'k6 CSV', found);
+    let header: readonly string[] | undefined;
+    return {
+      add(line) {
+        const fields = fieldsOf(line);
+        header ??= fields;
+        const tags = () => Object.fromEntries(header!.map((name, i) => [name, fields[i]]));
+        points.add(fields[0]!, Number(fields[2] || Number.NaN), () => [secondsOf(fields[1]!), tags()]);
+      },
+      end: () => points.end(),
+    };
+  },
+};
+
+/** Reads RFC 3339, or Unix time in seconds, milliseconds, microseconds or nanoseconds. */
+function secondsOf(text: string): number {
+  const fraction = /\.\d+/.exec(text)?.[0] ?? '';
+  let seconds = text.includes('T')
+    ? Date.parse(text.replace(fraction, '')) / 1000 + Number(fraction)
+    : Number(text);
+  if (!Number.isFinite(seconds)) throw new Error('the time cannot be read');
+  while (seconds > 1e11) seconds /= 1000;
+  return seconds;
+}
+
+class Points {
+  private readonly latencies = new Latencies();
+  private readonly ends: number[] = [];
+  private readonly starts: number[] = [];
+  private readonly iterations: Iterations = {
+    count: 0,
+    busySeconds: 0,
+    dropped: 0,
+    usersMax: 0,
+    usersAtEnd: 0,
+  };
+  private failed = 0;
+  private timeouts = 0;
+
+  constructor(
+    private readonly file: string,
+    private readonly tool: string,
+    private readonly found: Found,
+  ) {}
+
+  /** `rest` returns the time and the tags, which most points do not need. */
+  add(metric: string, value: number, rest: () => readonly [number, Tags]): void {
+    const { iterations } = this;
+    if (metric === 'http_req_duration') {
+      const [end, tags] = rest();
+      this.latencies.add(value * MILLISECOND);
+      this.ends.push(end);
+      this.starts.push(end - value / 1000);
+      if (tags.expected_response === 'false') this.failed++;
+      if (tags.error_code === TIMEOUT_CODE) this.timeouts++;
+    } else if (metric === 'iteration_duration') {
+      iterations.count++;
+      iterations.busySeconds += value / 1000;
+    } else if (metric === 'dropped_iterations') iterations.dropped += value;
+    else if (metric === 'vus') {
+      iterations.usersMax = Math.max(iterations.usersMax, value);
+      iterations.usersAtEnd = value;
+    }
+  }
+
+  end(): void {
+    const { file, tool, found, failed, timeouts, starts } = this;
+    const summary = this.latencies.summary();
+    // Whole seconds do not show the spacing, but no executor of k6 has random arrivals.
+    const isCoarse = this.ends.every(Number.isInteger);
+    const { isSteady, rate, spacing } = arrivalsOf(
+      isCoarse ? starts.map((time) => Math.round(time)) : starts,
+    );
+    add(
+      found,
+      {
+        source: file,
+        tool,
+        rate,
+        spacing: isCoarse ? 'constant' : spacing,
+        failed,
+        includesFailures: true,
+        ...summary,
+      },
+      this.iterations,
+    );
+    if (!isSteady) found.warnings.push(unsteady(file));
+    if (timeouts > 0)
+      found.warnings.push(
+        `${file}: ${formatCount(timeouts, 'request')} timed out. k6 counts a timeout with its length, so the real latencies are longer.`,
+      );
+  }
+}
+
+/** Adds the measurement, and warns about the requests that k6 left out of it. */
+function add(found: Found, measurement: Measurement, iterations: Iterations): void {
+  const { source, rate, requests, mean = 0 } = measurement;
+  const { count, busySeconds, dropped, usersMax, usersAtEnd } = iterations;
+  const warn = (text: string) => found.warnings.push(`${source}: ${text}`);
+  // By Little's law, this is the mean number of busy users.
+  const busy = rate === undefined ? 0 : (busySeconds * rate) / requests;
+  const isClosed = usersMax > 0 && busy > 0.9 * usersMax;
+  const closed = { clients: usersMax, think: Math.max(0, (usersMax / rate!) * SECOND - mean) };
+  found.measurements.push(isClosed ? { ...measurement, spacing: undefined, closed } : measurement);
+  if (dropped > 0)
+    warn(
+      `k6 dropped ${formatCount(dropped)} of ${formatCount(count + dropped, 'iteration')} for lack of a free VU. They are in no latency and no error rate, so the results are too good. Raise preAllocatedVUs.`,
+    );
+  if (isClosed)
+    warn(
+      `all ${formatCount(usersMax, 'VU')} were always busy, so the test was a closed loop, which sends less when responses are slow.`,
+    );
+  else if (usersAtEnd > busy + 4 * Math.sqrt(busy) + 2)
+    warn(
+      `${formatCount(usersAtEnd, 'VU')} were still busy at the end. Requests that are open after gracefulStop are in no metric, so the slowest may be missing.`,
+    );
+}

@@ -1,0 +1,120 @@
+/** Collects latencies and start times, and reduces them to the numbers of a measurement. */
+import { formatDuration, formatQuantile } from '../../analysis/format.js';
+import { valuesNeeded } from '../../analysis/metrics/histogram.js';
+import { exp, log, normalQuantile } from '../../kernel/math.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Measurement, Quantile } from '../found.js';
+
+const QUANTILES = [0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999];
+const SAMPLE_MAX = 2000;
+
+/** The usual quantiles, as far as so many requests determine them. */
+export const quantilesFor = (requests: number): number[] =>
+  QUANTILES.filter((q) => q === 0.5 || requests >= valuesNeeded(q));
+
+/** The midpoints of equal parts of 0 to 1, one for each request up to a maximum. */
+function evenQuantiles(requests: number): number[] {
+  const length = Math.min(requests, SAMPLE_MAX);
+  return Array.from({ length }, (_, i) => (i + 0.5) / length);
+}
+
+/** Counts latencies by their first four digits, so that memory does not grow with the number of requests. */
+export class Latencies {
+  private readonly counts = new Map<Duration, number>();
+  private sum = 0;
+  requests = 0;
+
+  add(value: Duration, count = 1): void {
+    if (!(value >= 0 && value < Infinity)) throw new Error('the latency is not a number of at least 0');
+    const key = Number(value.toPrecision(4));
+    this.counts.set(key, (this.counts.get(key) ?? 0) + count);
+    this.sum += value * count;
+    this.requests += count;
+  }
+
+  summary(): Pick<Measurement, 'requests' | 'mean' | 'quantiles' | 'sample'> {
+    const { requests } = this;
+    if (requests === 0) throw new Error('the file holds no requests');
+    const bins = [...this.counts].sort(([a], [b]) => a - b);
+    const valuesAt = (ascending: readonly number[]) => {
+      let [next, seen] = [0, 0];
+      return ascending.map((q) => {
+        while (seen < q * requests - 1e-6) seen += bins[next++]![1];
+        return bins[next - 1]![0];
+      });
+    };
+    const usual = quantilesFor(requests);
+    const quantiles = valuesAt(usual).map((value, i) => ({ quantile: usual[i]!, value }));
+    return { requests, mean: this.sum / requests, quantiles, sample: valuesAt(evenQuantiles(requests)) };
+  }
+}
+
+/** Estimates a quantile from at least one known quantile, with a lognormal curve through the nearest two. */
+export function interpolated(known: readonly Quantile[], q: number): Duration {
+  if (known.length === 1) return known[0]!.value;
+  const above = known.findIndex(({ quantile }) => quantile >= q);
+  const i = above < 0 ? known.length - 1 : Math.max(1, above);
+  const [a, b] = [known[i - 1]!, known[i]!];
+  const [from, to] = [normalQuantile(a.quantile), normalQuantile(b.quantile)];
+  const [low, high] = [log(Math.max(1, a.value)), log(Math.max(1, b.value))];
+  return Math.round(exp(low + ((high - low) * (normalQuantile(q) - from)) / (to - from)));
+}
+
+export const sampleFrom = (known: readonly Quantile[], requests: number): Duration[] =>
+  evenQuantiles(requests).map((q) => interpolated(known, q));
+
+/**
+ * The rate and the spacing of requests that started at these times, in seconds. The variance of the gaps, relative to
+ * their squared mean, is 0 for even spacing and 1 for a Poisson process. So is that of the counts per second, relative
+ * to their mean, which is used if the times are whole seconds.
+ */
+export function arrivalsOf(
+  times: readonly number[],
+): Pick<Measurement, 'rate' | 'spacing'> & { isSteady: boolean } {
+  const sorted = Float64Array.from(times).sort();
+  const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
+  const isCoarse = sorted.every(Number.isInteger);
+  if (last - first < (isCoarse ? 3 : 1e-9)) return { rate: undefined, spacing: undefined, isSteady: true };
+  // The first and the last second are incomplete.
+  const values = isCoarse
+    ? countsOf(sorted, (time) => time - first).slice(1, -1)
+    : Array.from(sorted.subarray(1), (time, i) => time - sorted[i]!);
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const variance = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / values.length;
+  const dispersion = variance / (isCoarse ? mean : mean * mean);
+  const fifths = countsOf(sorted, (time) => Math.min(4, Math.floor((5 * (time - first)) / (last - first))));
+  const expected = sorted.length / 5;
+  return {
+    rate: isCoarse ? mean : 1 / mean,
+    spacing: dispersion < 0.4 ? 'constant' : dispersion < 2 ? 'poisson' : undefined,
+    isSteady: fifths.every((count) => Math.abs(count - expected) < 0.25 * expected + 4 * Math.sqrt(expected)),
+  };
+}
+
+function countsOf(sorted: Float64Array, binOf: (time: number) => number): number[] {
+  const length = binOf(sorted.at(-1)!) + 1;
+  if (!(length < 1e7)) throw new Error('the start times span more than 100 days');
+  const counts = new Array<number>(length).fill(0);
+  for (const time of sorted) counts[binOf(time)]!++;
+  return counts;
+}
+
+export const unsteady = (file: string): string =>
+  `${file}: the load changed during the test, so its rate and its latencies are averages over several loads.`;
+
+/** The mean and the main quantiles, as in `mean 46.2 ms, p50 32.3 ms, p99 217 ms`. */
+export function latencyText({ mean, quantiles }: Measurement): string {
+  const main = quantiles.filter(({ quantile }) => [0.5, 0.9, 0.99].includes(quantile));
+  const parts = (main.length > 0 ? main : quantiles).map(
+    ({ quantile, value }) => `${formatQuantile(quantile)} ${formatDuration(value)}`,
+  );
+  return [...(mean === undefined ? [] : [`mean ${formatDuration(mean)}`]), ...parts].join(', ');
+}
+
+/** Splits a line of CSV. A quoted field may hold commas, but no line break. */
+export function fieldsOf(line: string): string[] {
+  if (!line.includes('"')) return line.split(',');
+  return [...`,${line}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
+    ([, quoted, plain]) => quoted ?? plain!,
+  );
+}

@@ -1,0 +1,183 @@
+/** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
+import { listed } from '../kernel/text.js';
+import { Commented, type Draft, nameOf } from './draft.js';
+import type { Found } from './found.js';
+import {
+  type Autoscaler,
+  autoscalersOf,
+  type Container,
+  type Workload,
+  workloadsOf,
+} from './manifests/read.js';
+import { addPlaceholder, hasTraces } from './placeholder.js';
+
+const NAME_LABELS = ['app.kubernetes.io/name', 'app', 'service', 'app.kubernetes.io/component', 'k8s-app'];
+
+/** A workload with the group that it matches. */
+interface Match {
+  readonly workload: Workload;
+  readonly containers: readonly Container[];
+  /** The container that has the workload's name, or else the first. */
+  readonly main: Container;
+  readonly group: string;
+  readonly draft: Draft;
+  readonly warn: (text: string) => void;
+}
+
+export function applyManifests(draft: Draft, found: Found): void {
+  const workloads = workloadsOf(found);
+  if (!hasTraces(found)) for (const each of workloads) addPlaceholder(draft, namesOf(each)[0]!);
+  const groups = draft.keys(['nodes']);
+  const free = new Set(groups);
+  const autoscalers = new Set(autoscalersOf(found));
+  const isNamed = (workload: Workload) => Number(groups.includes(namesOf(workload)[0]!));
+  // A name takes precedence over the label of another workload.
+  for (const workload of workloads.toSorted((a, b) => isNamed(b) - isNamed(a))) {
+    const name = workload.metadata?.name;
+    const warn = (text: string) => void found.warnings.push(`${workload.kind} ${name} ${text}`);
+    const group = namesOf(workload).find((each) => free.delete(each));
+    if (group === undefined) {
+      warn(
+        `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`,
+      );
+      continue;
+    }
+    const containers = workload.spec?.template?.spec?.containers ?? [];
+    const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
+    const match = { workload, containers, main, group, draft, warn };
+    const autoscaler = [...autoscalers].find(({ spec }) => spec?.scaleTargetRef?.name === name);
+    autoscalers.delete(autoscaler!);
+    setSize(match, autoscaler);
+    const isScaled = autoscaler !== undefined && addAutoscaler(match, autoscaler);
+    if (addRollout(match) || isScaled) setLifecycle(match);
+  }
+  for (const { metadata } of autoscalers)
+    found.warnings.push(
+      `HorizontalPodAutoscaler ${metadata?.name} is ignored, because its target is not among the imported workloads.`,
+    );
+}
+
+function namesOf({ metadata, spec }: Workload): string[] {
+  const labels = { ...metadata?.labels, ...spec?.template?.metadata?.labels };
+  return [metadata?.name ?? 'service', ...NAME_LABELS.flatMap((key) => labels[key] ?? [])].map((each) =>
+    nameOf(String(each)),
+  );
+}
+
+/** Reads `500m` or `2`. Returns 0 if there is no such quantity. */
+const coresOf = (cpu: string | number = 0): number => Number(String(cpu).replace(/m$/, 'e-3')) || 0;
+
+function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Autoscaler | undefined): void {
+  const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
+  const stated = workload.spec?.replicas ?? 1;
+  const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
+  const before = draft.get(['nodes', group, 'count']) ?? count;
+  const traced = before === count ? '' : `; the traces show ${before}`;
+  const origin =
+    count === stated ? `the replicas of the ${workload.kind}` : 'the nearest size that is allowed';
+  draft.set(['nodes', group, 'count'], count, origin + traced);
+  const limit = coresOf(main.resources?.limits?.cpu);
+  const path = ['nodes', group, 'params', 'cores'];
+  const cores = Math.ceil(limit);
+  if (limit > 0)
+    draft.set(
+      path,
+      cores,
+      cores === limit
+        ? 'the CPU limit; a single-threaded process can use only 1'
+        : `the CPU limit of ${limit}, rounded up`,
+    );
+  else if (draft.get(path) === undefined && !draft.unknown.has(path.join('.')))
+    draft.unknown.set(path.join('.'), {
+      what: `the cores of each node of ${group}, which has no CPU limit`,
+      option: `--set ${path.join('.')}=N`,
+    });
+  if (cores > limit)
+    warn(
+      `has a CPU limit of ${limit}, which is rounded up to ${cores}. Throttling is not simulated, so the real CPU capacity is ${Math.round((100 * limit) / cores)} % of the simulated one.`,
+    );
+}
+
+function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }: Autoscaler): boolean {
+  const { minReplicas, maxReplicas, targetCPUUtilizationPercentage, behavior, metrics: all = [] } = spec;
+  const metrics = all.flatMap(({ resource, containerResource }) => {
+    const { name, target } = resource ?? containerResource ?? {};
+    return name === 'cpu' && target !== undefined ? { type: 'Resource', resource: { name, target } } : [];
+  });
+  if (metrics.length < all.length)
+    warn(
+      `is also scaled by metrics other than CPU, which are left out${metrics.length === 0 ? ' with the autoscaler' : ''}.`,
+    );
+  if (metrics.length === 0 && all.length > 0) return false;
+  // Kubernetes takes the limit as the request if there is none.
+  const request = containers.reduce(
+    (sum, { resources }) => sum + coresOf(resources?.requests?.cpu ?? resources?.limits?.cpu),
+    0,
+  );
+  if (request === 0)
+    warn('requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.');
+  draft.set(['nodes', `${group}-autoscaler`], {
+    model: 'scaling/autoscaler',
+    params: {
+      cpuRequest: request > 0 ? `${Number((100 * request).toFixed(1))}%` : undefined,
+      spec: {
+        scaleTargetRef: { name: group },
+        minReplicas,
+        maxReplicas,
+        targetCPUUtilizationPercentage,
+        metrics: metrics.length > 0 ? metrics : undefined,
+        behavior,
+      },
+    },
+  });
+  return true;
+}
+
+const seconds = (value: number | undefined): string | undefined => (value ? `${value}s` : undefined);
+
+/** Adds a release that lies after the end of the run, if the Deployment has any setting for releases. */
+function addRollout({ workload: { kind, spec = {} }, main, group, draft }: Match): boolean {
+  const { strategy, minReadySeconds, progressDeadlineSeconds, template } = spec;
+  const settings = [
+    strategy?.type,
+    strategy?.rollingUpdate,
+    minReadySeconds,
+    template?.spec?.terminationGracePeriodSeconds,
+    main.lifecycle?.preStop,
+    main.readinessProbe,
+  ];
+  if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return false;
+  const name = `${group}-rollout`;
+  const { maxSurge, maxUnavailable } = strategy?.rollingUpdate ?? {};
+  draft.set(['nodes', group, 'versions'], { v2: {} });
+  draft.set(['nodes', name], {
+    model: 'releases/rollout',
+    params: {
+      ...{ like: 'kubernetes@1.34', group, version: 'v2' },
+      at: new Commented(
+        '24h',
+        `after the end of the run; to see a release, use --set nodes.${name}.params.at=1min`,
+      ),
+      ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
+      minReady: seconds(minReadySeconds),
+      progressDeadline: seconds(progressDeadlineSeconds),
+    },
+  });
+  return true;
+}
+
+function setLifecycle({ workload, main, group, draft, warn }: Match): void {
+  const hook = main.lifecycle?.preStop;
+  const sleep = hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
+  if (hook !== undefined && sleep === undefined)
+    warn('has a preStop hook of unknown length, which is taken as 0 s.');
+  const delay = Math.max(
+    main.readinessProbe?.initialDelaySeconds ?? 0,
+    main.startupProbe?.initialDelaySeconds ?? 0,
+  );
+  draft.set(['nodes', group, 'lifecycle'], {
+    ready: new Commented(`${delay}s`, 'the initial delay of the probes; the real start may take longer'),
+    preStop: `${sleep ?? 0}s`,
+    gracePeriod: `${workload.spec?.template?.spec?.terminationGracePeriodSeconds ?? 30}s`,
+  });
+}

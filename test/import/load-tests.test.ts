@@ -1,0 +1,155 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
+import { readMeasurements } from '../../src/host/files/measurements.js';
+import { Draft } from '../../src/import/draft.js';
+import { Found } from '../../src/import/found.js';
+import { applyLoadTests } from '../../src/import/load-tests/apply.js';
+import { applyManifests } from '../../src/import/manifests.js';
+import { FileReader } from '../../src/import/read-file.js';
+import { models } from '../support/small-scenario.js';
+
+const pathOf = (name: string) => new URL(`data/${name}`, import.meta.url).pathname;
+const measured = async (name: string) => (await readMeasurements([pathOf(name)])).measurements[0]!;
+const SUMMARY = readFileSync(pathOf('k6-summary.txt'), 'utf8');
+
+function read(...texts: string[]): Found {
+  const found = new Found();
+  for (const [i, text] of texts.entries()) {
+    const reader = new FileReader(`file-${i}`, found);
+    for (const line of text.split('\n')) reader.line(line);
+    reader.end();
+  }
+  return found;
+}
+
+/** Returns the scenario that the files give, after checking that it is valid. */
+function imported(found: Found): string {
+  const draft = new Draft();
+  draft.set(['name'], 'test');
+  draft.set(['duration'], '1min');
+  applyManifests(draft, found);
+  applyLoadTests(draft, found);
+  const text = draft.text();
+  expect(parseScenario(text, { file: 'test.yaml', models })).not.toHaveProperty('problems');
+  return text;
+}
+
+const summaryWith = (metrics: object) =>
+  read(JSON.stringify({ metrics: { ...JSON.parse(SUMMARY).metrics, ...metrics } }));
+
+test('the summary and the points of one k6 run agree', async () => {
+  const [summary, csv] = [await measured('k6-summary.txt'), await measured('k6.csv.gz')];
+  for (const each of [summary, csv]) {
+    expect(each).toMatchObject({ requests: 1351, failed: 1, spacing: 'constant', includesFailures: true });
+    expect(each.rate).toBeCloseTo(30, 0);
+    expect(each.mean! / 1e6).toBeCloseTo(46.215, 2);
+    expect(each.quantiles.find(({ quantile }) => quantile === 0.5)!.value / 1e6).toBeCloseTo(32.34, 1);
+  }
+  const metrics = Object.entries(JSON.parse(SUMMARY).metrics).map(([name, values]) => [name, { values }]);
+  expect(summaryWith(Object.fromEntries(metrics)).measurements[0]).toEqual({ ...summary, source: 'file-0' });
+});
+
+test('start times show whether arrivals were even or random', async () => {
+  expect((await measured('k6.jsonl.gz')).spacing).toBe('constant');
+  expect((await measured('requests.csv.gz')).spacing).toBe('poisson');
+});
+
+test.each([
+  [{ dropped_iterations: { count: 49 } }, 'dropped 49 of 1,400'],
+  [{ vus: { value: 41, max: 50 } }, 'gracefulStop'],
+  [{ vus: { value: 1, max: 1 } }, 'closed loop'],
+  [{ http_req_duration: { med: 30, max: 1000.6 } }, 'looks like a timeout'],
+  [{ http_req_duration: { med: 30, max: 4321 } }, 'real rate may be higher'],
+])('k6 with %j gives a warning that a clean run does not', (metrics, warning) => {
+  expect(summaryWith(metrics).warnings.join()).toContain(warning);
+  expect(summaryWith({}).warnings.join()).not.toContain(warning);
+});
+
+test('an HdrHistogram log decodes to the values that the library prints', async () => {
+  for (const name of ['hdrhistogram-js.hlog', 'hdrhistogram-percentiles-us.txt']) {
+    const { requests, mean, quantiles } = await measured(name);
+    expect(requests).toBe(5000);
+    expect(mean! / 1e6).toBeCloseTo(40.19, 2);
+    expect(quantiles[2]!.value / 1e6).toBeCloseTo(20.35, 1);
+  }
+});
+
+const scrape = (at: number, [fast, all, sum]: number[]) =>
+  [`_bucket{code="200",le="0.1"} ${fast}`, `_bucket{code="200",le="+Inf"} ${all}`, `_sum{code="200"} ${sum}`]
+    .map((rest) => `http_request_duration_seconds${rest} ${1.7e12 + at * 1000}`)
+    .join('\n');
+
+test('two scrapes give their difference, and a restart is reported', () => {
+  const [first, second] = [scrape(0, [100, 1000, 500]), scrape(10, [1000, 2000, 550])];
+  for (const found of [read(first, second), read(`${first}\n${second}`)])
+    expect(found.measurements).toMatchObject([
+      { requests: 1000, rate: 100, mean: 50e6, quantiles: [{ quantile: 0.9, value: 100e6 }] },
+    ]);
+  expect(read(second, first).problems[0]!.reason).toContain('restarted');
+});
+
+test('a load test alone gives a valid scenario with even arrivals and an unknown capacity', () => {
+  expect(imported(read(SUMMARY))).toMatch(
+    /unknown:\s+- nodes.service.params.threads[\s\S]*constant\(30\/s\)/,
+  );
+  expect(imported(summaryWith({ vus: { value: 1, max: 1 } }))).toContain('closed(think=');
+});
+
+const MANIFESTS = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop-api, labels: { app: api }, annotations: { note: SECRET } }
+spec:
+  replicas: 3
+  minReadySeconds: 5
+  strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+  template:
+    spec:
+      containers:
+        - image: SECRET
+          env: [{ name: KEY, value: SECRET }]
+          resources: { limits: { cpu: 1500m }, requests: { cpu: 250m } }
+          lifecycle: { preStop: { exec: { command: [sh, -c, sleep 7] } } }
+---
+apiVersion: v1
+kind: List
+items:
+  - kind: HorizontalPodAutoscaler
+    spec:
+      scaleTargetRef: { name: shop-api }
+      maxReplicas: 9
+      metrics:
+        - { type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 60 } } }
+        - { type: Resource, resource: { name: memory, target: { type: Utilization, averageUtilization: 60 } } }
+---
+kind: [broken`;
+
+test('manifests give a valid scenario with their settings and without their secrets', () => {
+  const found = read(MANIFESTS);
+  const text = imported(found);
+  for (const part of [
+    'count: 3',
+    'cores: 2',
+    'cpuRequest: 25%',
+    'maxReplicas: 9',
+    'preStop: 7s',
+    'minReady: 5s',
+  ])
+    expect(text).toContain(part);
+  expect(text).not.toContain('SECRET');
+  expect(found.warnings.join()).toMatch(/75 % of the simulated.*other than CPU/);
+  expect(found.problems).toMatchObject([{ line: 27, reason: 'the YAML is invalid' }]);
+  expect(imported(read(MANIFESTS, SUMMARY))).toContain('target: shop-api');
+});
+
+test.each([
+  ['api', 3],
+  ['billing', undefined],
+])('a traced group %s gets the replicas only if a label matches', (group, count) => {
+  const [found, draft] = [read(MANIFESTS), new Draft()];
+  found.spans.count = 1;
+  draft.set(['nodes', group], { model: 'service' });
+  applyManifests(draft, found);
+  expect(draft.get(['nodes', group, 'count'])).toBe(count);
+  expect(found.warnings.join().includes('match no service')).toBe(count === undefined);
+});
