@@ -4,6 +4,8 @@ import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { Draft } from './draft.js';
 import type { Found } from './found.js';
+import { applyLoadTests } from './load-tests/apply.js';
+import { applyManifests } from './manifests.js';
 import { analyse } from './traces/analyse.js';
 import type { System } from './traces/system.js';
 import { writeGroups } from './traces/write-groups.js';
@@ -39,6 +41,8 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
     found.warnings.push(...lossesIn(system));
   }
   if (system.entries.size > 0) writeGroups(draft, system, options.sampling ?? found.spans.sampling);
+  applyManifests(draft, found);
+  applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
   if (system.entries.size > 0) writeSteps(draft, system);

@@ -90,7 +90,7 @@ function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Auto
   else if (draft.get(path) === undefined && !draft.unknown.has(path.join('.')))
     draft.unknown.set(path.join('.'), {
       what: `the cores of each node of ${group}, which has no CPU limit`,
-      option: `--set ${path.join('.')}=N`,
+      option: `--cores ${group}=N`,
     });
   if (cores > limit)
     warn(

@@ -51,7 +51,7 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
   if (draft.get(path.split('.')) === undefined)
     draft.unknown.set(path, {
       what: `the requests that each node of ${name} can serve at once`,
-      option: `--set ${path}=N`,
+      option: `--threads ${name}=N`,
     });
   draft.preface.push(
     `A load test does not show what happens inside the system, so ${name} only reproduces the measured latency.`,
