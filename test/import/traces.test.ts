@@ -138,9 +138,9 @@ test('a message is not awaited, and a recursive call becomes a wait', () => {
     ms: 1,
     below: [{ service: 'mail', kind: 'consumer', at: 30, ms: 50 }],
   };
-  const steps = imported(asOtlp([request(12, [published, call('api', 2, 5)])])).stepsOf('api');
-  expect(steps).toContainEqual({ 'first 1 of': ['call mail', 'wait 0s'] });
-  expect(JSON.stringify(steps)).toContain('wait 7ms');
+  const stepsWith = (below: Sketch) => imported(asOtlp([request(12, [below])])).stepsOf('api');
+  expect(stepsWith(published)).toEqual(['compute 12ms', { 'first 1 of': ['call mail', 'wait 0s'] }]);
+  expect(stepsWith(call('api', 2, 5))).toEqual(['compute 5ms', { 'by chance': { '50% of 2': ['wait 7ms'] } }]);
 });
 
 test('a broken line is reported, and the other lines are read', () => {
