@@ -8,6 +8,7 @@ import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import { calibrationCharts } from '../charts/calibration.js';
 import {
   type Choice,
   cheapestCharts,
@@ -25,6 +26,7 @@ import type { Variant } from '../charts/system/text.js';
 import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
+import { calibrationCsv, composeCalibration } from './calibration-page.js';
 import { cheapestCsv, composeCheapest } from './cheapest-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
@@ -126,6 +128,7 @@ export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingC
 export const renderCheapest = reportOf(outOf(cheapestCharts), composeCheapest, cheapestCsv);
 export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
 export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
+export const renderCalibration = reportOf(outOf(calibrationCharts), composeCalibration, calibrationCsv);
 /** Each failure has its own report, which the hunt's report links to. */
 export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
 

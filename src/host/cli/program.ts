@@ -18,6 +18,7 @@ import {
   wholeNumber,
 } from './option-values.js';
 import {
+  calibrates,
   common,
   history,
   JOBS_MAX,
@@ -207,6 +208,11 @@ program
     ),
   )
   .action(lazily(async () => (await import('./commands/import.js')).importFiles));
+
+calibrates(program.command('calibrate'))
+  .description('compare a scenario with measurements, and fit its unknown parameters')
+  .argument('<file>', 'scenario file')
+  .action(lazily(async () => (await import('./commands/calibrate.js')).calibrate));
 
 program
   .command('worker')

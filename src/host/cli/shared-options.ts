@@ -49,6 +49,24 @@ export function runs(command: Command): Command {
     .option('--png', 'also write the charts as PNG');
 }
 
+/** Adds the options of `foretell calibrate`. It needs several runs, because their spread is its estimate of the noise. */
+export function calibrates(command: Command): Command {
+  return common(command)
+    .requiredOption(
+      '--measured <level...>',
+      'one for each load: a load test or traces, as PATH or PATH@135/s, or numbers such as rate=135/s,mean=130ms,p99=728ms',
+    )
+    .option(
+      '--fit <path=low..high>',
+      'a whole number or a duration to fit, such as nodes.api.params.cores=1..16; repeatable',
+      several('--fit'),
+    )
+    .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
+    .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
+    .option('--runs <n>', 'number of runs at each load', wholeNumber('--runs', 3, RUNS_MAX), 10)
+    .option('--png', 'also write the chart as PNG');
+}
+
 /** Adds the options of every command that runs scenarios. */
 export function common(command: Command): Command {
   return command

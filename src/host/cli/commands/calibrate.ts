@@ -1,0 +1,67 @@
+/** `foretell calibrate`: compares a scenario with measurements, and fits the parameters that the user marks. */
+import { calibrationSummary } from '../../../../reports/pages/calibration-page.js';
+import type { CalibrationResult } from '../../../analysis/results/calibration.js';
+import type { Level } from '../../../experiment/calibrate/level.js';
+import { calibrateScenario } from '../../../experiment/calibrate/run.js';
+import { flagsText, quoted, settingText } from '../../../experiment/seeds.js';
+import { seedsOf } from '../../../experiment/simulate.js';
+import { listed } from '../../../kernel/text.js';
+import { tryFolder } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { version } from '../../files/version.js';
+import { levelOf, unknownOf } from '../calibrate/arguments.js';
+import { UsageError } from '../exit.js';
+import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
+import { settingsOf } from '../settings.js';
+
+interface CalibrateOptions extends OutputOptions, RunnerOptions {
+  readonly measured: readonly string[];
+  readonly fit?: readonly string[];
+  readonly set?: readonly string[];
+  readonly seed?: string;
+  readonly runs: number;
+}
+
+const UNKNOWNS_MAX = 3;
+
+/** Returns the exit code, which is that of an inconclusive result if a parameter is not identified. */
+export async function calibrate(file: string, options: CalibrateOptions): Promise<number> {
+  const { measured, fit = [], set = [], runs } = options;
+  const [settings, unknowns] = [settingsOf(set), fit.map(unknownOf)];
+  if (unknowns.length > UNKNOWNS_MAX || new Set(unknowns.map(({ path }) => path)).size < unknowns.length)
+    throw new UsageError(`--fit takes at most ${UNKNOWNS_MAX} parameters, and each only once`);
+  const source = openScenario(file);
+  const firstValues = unknowns.map(({ path, values }) => ({ path, value: values[0]!, before: '--fit ' }));
+  const { scenario } = await source.load([...settings, ...firstValues]);
+  const home = homeOf(options.out, file);
+  tryFolder(home);
+  const [warnings, levels] = [[] as string[], [] as Level[]];
+  for (const text of measured) levels.push(await levelOf(text, warnings));
+  const seeds = seedsOf(options.seed ?? scenario.seed, runs);
+  const calibration = await withRunner(options, (runner) =>
+    calibrateScenario(source, { settings, levels, unknowns, seeds }, runner),
+  );
+  if (calibration === undefined) return exitUnlessInterrupted('inconclusive');
+  if (fit.length > 0 && calibration.levels.every(({ role }) => role === 'fitted'))
+    warnings.push('With one load level, none can be left out, so the fit is untested. Add a higher load.');
+  if (scenario.unknown !== undefined)
+    warnings.push(`The simulation ignores ${listed(scenario.unknown, 3)}, which the file lists as unknown.`);
+  const { fitted, refitted } = calibration;
+  const identified = (refitted.length > 0 ? refitted : fitted).filter(({ limited }) => limited === 'both');
+  const fits = fit.map((each) => ` --fit ${quoted(each)}`).join('');
+  const result: CalibrationResult = {
+    ...{ kind: 'calibration', scenario: scenario.name, version: version(), seeds, ...calibration, warnings },
+    set: flagsText({ settings: identified.map(settingText) }).trim(),
+    rerun: `foretell calibrate ${quoted(file)} --measured ${measured.map(quoted).join(' ')}${fits} --seed ${quoted(seeds[0]!)} --runs ${runs}${flagsText({ ...options, settings: set })}`,
+    files: {},
+  };
+  await keepAndPrint(
+    result,
+    { home, name: `calibrate-${hashOf([result])}` },
+    () => withReport(new Map(), options, (of) => of.renderCalibration(result, options)),
+    calibrationSummary,
+    options,
+  );
+  return exitUnlessInterrupted(identified.length < unknowns.length ? 'inconclusive' : 'pass');
+}
