@@ -12,7 +12,6 @@ export interface Site {
   readonly kind: SpanKind;
   /** For a span that calls another system, the name of that system, if the span has it. */
   readonly peer: string | undefined;
-  readonly isDatabase: boolean;
 }
 
 export interface Span {
@@ -36,6 +35,7 @@ export class Attributes {
   database: string | undefined;
   peer: string | undefined;
   host: string | undefined;
+  sampling: number | undefined;
   isHttp = false;
   hasStatusCode = false;
   isError = false;
@@ -83,8 +83,8 @@ export class Attributes {
       case 'otel.status_code':
         this.isError ||= value === 'ERROR';
         break;
-      case 'foretell.outcome':
-        this.isError ||= value === 'unknown';
+      case 'foretell.sampling':
+        this.sampling = Number(value);
         break;
     }
   }
@@ -129,7 +129,7 @@ export class SpanStore {
   count = 0;
   /** The share of the requests that were traced, if spans state it. */
   sampling: number | undefined;
-  private readonly sites = new Map<string, Site>();
+  private readonly sites = new Map<string, Site[]>();
   private readonly instances = new Map<string, number>();
   private firstSecond: number | undefined;
 
@@ -142,14 +142,9 @@ export class SpanStore {
       kind === 'client' || kind === 'producer' || (kind === 'internal' && database !== undefined);
     const peer = isCall ? (attributes.peer ?? database ?? attributes.host) : undefined;
     const full = operation ?? (route === undefined || name.includes(route) ? name : `${name} ${route}`);
-    const key = `${service}\n${kind}\n${peer}\n${full}`;
-    const site =
-      this.sites.get(key) ??
-      put(this.sites, key, {
-        ...{ service, name: full, peer, isDatabase: database !== undefined },
-        kind: isCall && kind === 'internal' ? 'client' : kind,
-      });
+    const site = this.siteOf(service, full, isCall && kind === 'internal' ? 'client' : kind, peer);
     this.firstSecond ??= seconds;
+    if (attributes.sampling !== undefined && attributes.sampling > 0) this.sampling = attributes.sampling;
     (this.traces.get(trace) ?? put(this.traces, trace, [])).push({
       id: idOf(id),
       parent: parent === undefined || /^0*$/.test(parent) ? 0 : idOf(parent),
@@ -165,6 +160,13 @@ export class SpanStore {
             : 'ok',
     });
     this.count++;
+  }
+
+  private siteOf(service: string, name: string, kind: SpanKind, peer: string | undefined): Site {
+    const named = this.sites.get(name) ?? put(this.sites, name, []);
+    for (const site of named)
+      if (site.service === service && site.kind === kind && site.peer === peer) return site;
+    return named[named.push({ service, name, kind, peer }) - 1]!;
   }
 }
 
