@@ -6,7 +6,7 @@
  * FOLDER is `data/media_microservices` of https://github.com/Sachin-A/TraceWeaver, with `media_load25` and so on.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -17,14 +17,20 @@ const file = join(out, 'media.yaml');
 const at = (load) => join(data, `media_load${load}`);
 const cli = new URL('../dist/bundle/cli.js', import.meta.url).pathname;
 const foretell = (...args) => spawnSync(process.execPath, [cli, ...args], { stdio: 'inherit' });
-const calibrate = (...args) => foretell('calibrate', file, '--jobs', '1', '--out', out, ...args);
+const calibrate = (...args) =>
+  foretell('calibrate', file, '--jobs', '1', '--runs', '5', '--out', out, ...args);
 
 foretell('import', at(25), '--out', file);
 calibrate('--measured', at(25), at(150));
 // This service does the most work.
-calibrate(
+const cores = [
   '--measured',
   ...[25, 50, 75, 150].map(at),
   '--fit',
   'nodes.compose-review-service.params.cores=1..8',
-);
+];
+calibrate(...cores);
+// A fixed overhead first takes up the error at the lowest load, so that the cores need not explain it.
+calibrate('--measured', at(25), '--fit', 'network.latency=50us..1ms');
+const [{ path, value }] = JSON.parse(readFileSync(join(out, 'media/latest/result.json'), 'utf8')).fitted;
+calibrate(...cores, '--set', `${path}=${value}`);

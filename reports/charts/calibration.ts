@@ -43,9 +43,9 @@ export function findingOf({ levels }: CalibrationResult): string {
   const outside = main.filter((row) => !isWithinNoise(row)).map(({ statistic }) => statistic);
   const noise =
     outside.length === 0
-      ? 'this is within the noise'
-      : `noise does not explain the error of ${listed(outside)}`;
-  return `${load}, the simulated ${errors.join(' and ')}; ${noise}`;
+      ? 'This is within the noise'
+      : `Noise does not explain the error of ${listed(outside)}`;
+  return `${load}, the simulated ${errors.join(' and ')}. ${noise}`;
 }
 
 function spec(result: CalibrationResult): Spec {
@@ -88,7 +88,11 @@ function spec(result: CalibrationResult): Spec {
     ...group(rows, encoding, [dots]),
   ];
   const subtitle = ['Dots: measured. Lines: simulated. Bands: where 95 % of such measurements would lie.'];
-  return frame(result, { title: findingOf(result), subtitle }, { width: WIDTH, height: 320, layer });
+  return frame(
+    result,
+    { title: findingOf(result).split('. ')[0]!, subtitle },
+    { width: WIDTH, height: 320, layer },
+  );
 }
 
 export const calibrationCharts: readonly Chart<CalibrationResult>[] = [

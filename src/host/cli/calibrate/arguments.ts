@@ -1,10 +1,12 @@
 /** Reads the values of `--measured` and `--fit`. */
 import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { Level } from '../../../experiment/calibrate/level.js';
 import type { Unknown } from '../../../experiment/calibrate/run.js';
 import type { Measurement } from '../../../import/found.js';
 import { measurementOfTraces } from '../../../import/traces/measurement.js';
 import { log, pow } from '../../../kernel/math.js';
+import { listed } from '../../../kernel/text.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { readMeasurements } from '../../files/measurements.js';
@@ -42,7 +44,10 @@ export async function levelOf(text: string, warnings: string[]): Promise<Level> 
   const rate = stated === undefined ? measurement.rate : quantity('rate', stated, where);
   if (rate === undefined)
     throw new UsageError(`${where}: the data holds no rate; add it as in ${path}@135/s`);
-  warnings.push(...problems, ...found.warnings);
+  const files = [...new Set(found.problems.map(({ file }) => basename(file)))];
+  if (files.length > 0)
+    warnings.push(`${listed(files, 3)} could not be read in full; foretell import says why.`);
+  warnings.push(...found.warnings);
   if (others.length > 0)
     warnings.push(
       `${path} holds several load tests, but is one load level. Only ${measurement.source} is used.`,
