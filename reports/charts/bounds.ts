@@ -32,7 +32,7 @@ function spec(data: ReportData): Spec {
     data,
     {
       title: verdictTitle(all[0]!),
-      subtitle: [intervalText(all[0]!.metric, data.result.seeds.length)],
+      subtitle: [intervalText(all[0]!.metric, data.result)],
       notes: [
         drawn.some(({ metric }) => metric.maximum) && MAXIMUM_REPORTED,
         notDrawn(all.length - drawn.length, 'more bound'),

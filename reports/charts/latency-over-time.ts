@@ -110,7 +110,7 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
           `The ${statistic} of the worst window is ${brief(peak.value, 'ms')}, ${atTime(peak)}.`,
         errorText(errors),
       ),
-      intervalText(metric, data.result.seeds.length),
+      intervalText(metric, data.result),
     ],
   };
 }

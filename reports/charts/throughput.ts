@@ -76,7 +76,7 @@ function spec(data: ReportData): Spec {
             hasErrors(errors) &&
             'The bound applies to all requests together.',
         ),
-        lead !== undefined && intervalText(lead.metric, data.result.seeds.length),
+        lead !== undefined && intervalText(lead.metric, data.result),
       ],
       notes: [
         `Each point covers ${seconds(step)}.`,

@@ -1,7 +1,12 @@
 /** Ranks the bounded expectations of a run, and states each one's verdict as the title of a chart. */
 
 import type { BoundSeries } from '../../src/analysis/results/bound-series.js';
-import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
+import type {
+  ExpectationResult,
+  MetricResult,
+  ReportData,
+  Result,
+} from '../../src/analysis/results/result.js';
 import { tightestFirst } from '../../src/analysis/results/subject.js';
 import { brief, capital, counted, quantileName, range } from './text.js';
 
@@ -80,9 +85,12 @@ export function verdictTitle(bounded: Bounded): string {
 }
 
 /** States the confidence interval of a metric, if it has one. */
-export function intervalText({ ciLow, ciHigh, unit, maximum }: MetricResult, runs: number): string | false {
+export function intervalText(
+  { ciLow, ciHigh, unit, maximum }: MetricResult,
+  { seeds, uncertainty }: Pick<Result, 'seeds' | 'uncertainty'>,
+): string | false {
   if (ciLow === null || ciHigh === null || maximum || ciLow === ciHigh) return false;
-  return `The 95 % confidence interval over ${counted(runs, 'run')} is ${range(ciLow, ciHigh, unit)}.`;
+  return `The 95 % confidence interval over ${counted(seeds.length, 'run')}${uncertainty ? ' and the measured inputs' : ''} is ${range(ciLow, ciHigh, unit)}.`;
 }
 
 function subjectOf({ metric, series }: Bounded): string {

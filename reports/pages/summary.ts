@@ -33,7 +33,7 @@ const FAILURES_MAX = 5;
 const MEASURE_QUANTILES = [0.5, 0.9, 0.99];
 
 type Data = Pick<ReportData, 'measures' | 'theories'> & {
-  readonly result: Pick<ReportData['result'], 'rows' | 'seeds'>;
+  readonly result: Pick<ReportData['result'], 'rows' | 'seeds' | 'uncertainty'>;
 };
 
 export function summaryTables(data: Data): Block[] {
@@ -46,7 +46,11 @@ export function summaryTables(data: Data): Block[] {
   ].flat();
   if (tables.length === 0) return [paragraph('No metrics were measured.')];
   const runs = seeds.length;
-  const interval = runs > 1 ? ` Parentheses show the 95 % confidence interval over ${runs} runs.` : '';
+  const inputs = data.result.uncertainty
+    ? ' For clients and bounded metrics, it includes the uncertainty of the measured inputs.'
+    : '';
+  const interval =
+    runs > 1 ? ` Parentheses show the 95 % confidence interval over ${runs} runs.${inputs}` : '';
   return [...tables, note(`rows.csv lists every metric with its confidence interval.${interval}`, 'pages')];
 }
 

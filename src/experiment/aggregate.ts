@@ -53,6 +53,14 @@ import { trackSteadiness } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 import { NO_THEORY, type ScenarioTheory } from './theory.js';
 import { describeTraffic } from './traffic.js';
+import type { InputEffects } from './uncertainty/effects.js';
+import { inputNotes, unknownNotes } from './uncertainty/notes.js';
+import { widen } from './uncertainty/widen.js';
+
+const INCOMPLETE = {
+  verdict: 'inconclusive',
+  text: 'the intervals leave out the uncertainty of the inputs, because a run with varied inputs did not finish',
+} as const;
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -66,8 +74,8 @@ export interface Aggregate {
   add(run: RunSummary): void;
   /** Adds a run that crashed, in the order of seeds. */
   lose(run: LostRun): void;
-  /** Returns the result of all runs so far. At least one run must have been added. */
-  result(): Result;
+  /** Returns the result of all runs so far. At least one run must have been added. Intervals include `inputs`. */
+  result(inputs?: InputEffects | 'incomplete'): Result;
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
@@ -112,7 +120,7 @@ export function createAggregate(
   const evaluationsOf = (i: number) =>
     runs.map(({ seed, evaluations }): SeedEvaluation => ({ seed, evaluation: evaluations[i]! }));
 
-  const result = (): Result => {
+  const result: Aggregate['result'] = (inputs) => {
     invariant(runs.length > 0, 'a result has at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const isAborted = runs.some(({ aborted }) => aborted !== undefined);
@@ -126,15 +134,6 @@ export function createAggregate(
         };
       return behindBacklog(expectation, own, steadiness.steadiness, scenario);
     });
-    const { verdict, reasons } = outcomeOf(
-      scenario,
-      pooled,
-      runs,
-      lost,
-      isAborted
-        ? []
-        : [...backlogReasons(steadiness.steadiness, scenario), ...neverSucceeded(scenario, pooled, merged)],
-    );
     const rows = rowsOf(estimate(statistics, runs, all), runs);
     const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
       const perRun = runs.map(({ evaluations }) => evaluations[i]!);
@@ -154,22 +153,10 @@ export function createAggregate(
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     const ofMeasures = tableRows(measured(), runs.length);
     const costs = costRows(scenario, runs);
-    const notes = families.notes(ofMeasures);
-    return {
-      scenario: scenario.name,
-      question: scenario.question,
-      version,
-      seeds: runs.map(({ seed }) => seed),
-      verdict,
-      reasons: reasons.map(({ text }) => text),
-      digest: combineDigests(runs.map(({ digest }) => digest)),
+    const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
+    const notes = [...families.notes(ofMeasures), ...warnings.map((text) => ({ text: `${text}.` }))];
+    const nominal = {
       expectations,
-      informational: scenario.observe.map((expectation, i) => {
-        const perRun = runs.map(
-          ({ seed, informational }): SeedEvaluation => ({ seed, evaluation: informational[i]! }),
-        );
-        return poolObserved(expectation, perRun, all);
-      }),
       rows: [
         ...rows,
         ...peakRows(scenario, merged),
@@ -188,10 +175,43 @@ export function createAggregate(
         ...boundedRows(metrics, [...rows, ...costs], runs.length),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => withTheory(row, theory)),
+    };
+    const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
+    const final = widened ?? nominal;
+    const { verdict, reasons } = outcomeOf(
+      scenario,
+      final.expectations.map((each) => ({ result: each, reason: each.reason })),
+      runs,
+      lost,
+      isAborted
+        ? []
+        : [
+            ...backlogReasons(steadiness.steadiness, scenario),
+            ...neverSucceeded(scenario, pooled, merged),
+            ...(inputs === 'incomplete' ? [INCOMPLETE] : []),
+          ],
+    );
+    return {
+      scenario: scenario.name,
+      question: scenario.question,
+      version,
+      seeds: runs.map(({ seed }) => seed),
+      verdict,
+      reasons: reasons.map(({ text }) => text),
+      digest: combineDigests(runs.map(({ digest }) => digest)),
+      expectations: final.expectations,
+      informational: scenario.observe.map((expectation, i) => {
+        const perRun = runs.map(
+          ({ seed, informational }): SeedEvaluation => ({ seed, evaluation: informational[i]! }),
+        );
+        return poolObserved(expectation, perRun, all);
+      }),
+      rows: final.rows,
       resources: resourceResults(scenario, merged),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
       ...(notes.length > 0 && { notes }),
       ...(traffic !== undefined && { traffic }),
+      ...(widened && { uncertainty: widened.uncertainty }),
       ...sizes.fields(),
       ...extensionOf(scenario, runs),
       faults: faultsOf(runs),

@@ -11,7 +11,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/statistics.js';
-import { createAggregate } from './aggregate.js';
+import { type Aggregate, createAggregate } from './aggregate.js';
 import { createCauseFinder, withCause } from './cause.js';
 import { type ChainJournal, journalFor } from './chain.js';
 import { reportWithDatasets } from './datasets.js';
@@ -62,8 +62,13 @@ export interface Collector {
    *
    * @param interrupted whether the experiment was stopped before all runs were done
    * @param findsCause whether to search for the faults that caused the failure; the default is true unless interrupted
+   * @param inputs the effects of input uncertainty, which the intervals then include
    */
-  conclude(interrupted?: boolean, findsCause?: boolean): Experiment;
+  conclude(
+    interrupted?: boolean,
+    findsCause?: boolean,
+    inputs?: Parameters<Aggregate['result']>[0],
+  ): Experiment;
 }
 
 /** What is kept of each run, in case the report shows that run. */
@@ -136,8 +141,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
-    conclude(interrupted = false, findsCause = !interrupted) {
-      const all = { ...aggregate.result(), ...(settings.length > 0 && { settings }) };
+    conclude(interrupted = false, findsCause = !interrupted, inputs = undefined) {
+      const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
       const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
       const { seed, why } = aggregate.runToShow();
       const { summary, subject } = kept.get(seed)!;

@@ -11,7 +11,10 @@ import { runShortened } from './run-shortened.js';
 import { type Runner, runAll } from './runs.js';
 import { settingText } from './seeds.js';
 import { type ClockListener, withClockListener } from './simulate/clock-listener.js';
+import type { RunSummary } from './summary.js';
 import { theoryOf } from './theory.js';
+import { END_SEEDS_MAX, inputEffects } from './uncertainty/effects.js';
+import { measuredInputs } from './uncertainty/inputs.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './until-ci.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
@@ -55,16 +58,21 @@ export async function runScenario(
   if (isCutShort) runner.report(`interrupted after ${done} of ${seeds} runs`);
   else if (precision && untilCi) runner.report(precisionNote(file, done, untilCi, precision));
   if (finished > 0) {
+    const point = { ...loaded, scenario, name: file };
+    const inputs =
+      ran.nominal.length === 0 || isCutShort
+        ? undefined
+        : ((await inputEffects(point, ran.nominal, runner)) ?? 'incomplete');
     const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
     const concluded = withClockListener(
       (clock) => progress.update(0, '', [clock]),
-      () => experiment.conclude(isCutShort, !runner.stopped),
+      () => experiment.conclude(isCutShort, !runner.stopped, inputs),
     );
     progress.end();
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./yearly.js');
-      const yearly = await lossPerYear({ ...loaded, scenario, name: file }, result.seeds, runner);
+      const yearly = await lossPerYear(point, result.seeds, runner);
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {
@@ -85,6 +93,8 @@ interface Runs {
   readonly experiment: Collector;
   readonly precision: PrecisionTracker | undefined;
   readonly options: ExperimentOptions;
+  /** The first runs, if the scenario has measured inputs. */
+  readonly nominal: readonly RunSummary[];
   /** The latest simulated time that a long run has reported. */
   readonly reached: Instant;
 }
@@ -110,6 +120,8 @@ async function runSeeds(
   const isBuiltIn = codeOf(modelFiles).length === 0;
   const point = { ...warm!, simulateHere: isBuiltIn ? experiment.simulate : undefined };
   const jobs = seeds.map((seed) => ({ point, seed }));
+  const nominal: RunSummary[] = [];
+  const nominalMax = measuredInputs(scenario).length > 0 ? END_SEEDS_MAX : 0;
   let reached = 0;
   const advanced: ClockListener = ({ now }) => {
     reached = Math.max(reached, now);
@@ -118,7 +130,9 @@ async function runSeeds(
   for await (const { outcome } of runAll('finished', work, runner)) {
     experiment.add(outcome);
     if (outcome.kind === 'finished') precision?.add(outcome.summary);
+    if (outcome.kind === 'finished' && outcome.summary.stopped === undefined && nominal.length < nominalMax)
+      nominal.push(outcome.summary);
     if (precision?.over) break;
   }
-  return { scenario, seeds: seeds.length, experiment, precision, options, reached };
+  return { scenario, seeds: seeds.length, experiment, precision, options, nominal, reached };
 }

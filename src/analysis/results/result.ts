@@ -31,6 +31,7 @@ import { resource } from './resource.js';
 import { sensitivity } from './sensitivity.js';
 import { type SizeCourse, sizeFields } from './sizes.js';
 import { system } from './system.js';
+import { uncertainty } from './uncertainty.js';
 import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
 
@@ -185,6 +186,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   ),
   cause: cause.exactOptional(),
   ...sizeFields,
+  uncertainty: uncertainty.exactOptional(),
   yearly: yearly.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   system: system.exactOptional(),

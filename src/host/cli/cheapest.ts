@@ -5,6 +5,7 @@ import { findCheapest } from '../../experiment/cheapest/run.js';
 import { axisOf } from '../../experiment/size/axis.js';
 import type { Sizing } from '../../experiment/size/run.js';
 import { labelsOf } from '../../experiment/sweep.js';
+import { withInputNotes } from '../../experiment/uncertainty/notes.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
 import { tryFolder } from '../files/read-write.js';
@@ -38,8 +39,9 @@ export async function sizeSeveral(
   const axes = axesOf(search, varied);
   const home = homeOf(options.out, source.file);
   tryFolder(home);
-  const result = await withRunner(options, (runner) => findCheapest({ ...search, axes, varied }, runner));
-  if (result === undefined) return exitUnlessInterrupted('inconclusive');
+  const found = await withRunner(options, (runner) => findCheapest({ ...search, axes, varied }, runner));
+  if (found === undefined) return exitUnlessInterrupted('inconclusive');
+  const result = withInputNotes(found, loaded.scenario, varied);
   const assumptions = assumptionsOf(
     loaded,
     `The search varies ${axes.map(({ parameter }) => parameter.label).join(', ')}`,

@@ -3,6 +3,7 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { runLimit } from '../../../experiment/limit/run.js';
+import { withInputNotes } from '../../../experiment/uncertainty/notes.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -37,7 +38,11 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   tryFolder(home);
   const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, request }, runner));
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const result = { ...found.result, notes: [...notes, ...found.result.notes!] };
+  const result = withInputNotes(
+    { ...found.result, notes: [...notes, ...found.result.notes!] },
+    scenario,
+    vary === undefined ? [] : [vary],
+  );
   const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
   await keepAndPrint(
     result,

@@ -3,6 +3,7 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { runSizing } from '../../../experiment/size/run.js';
+import { withInputNotes } from '../../../experiment/uncertainty/notes.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -21,7 +22,7 @@ export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions,
 export async function size(file: string, { vary: varied, ...others }: SizeOptions): Promise<number> {
   const options = { ...others, vary: varied[0] };
   const source = openScenario(file);
-  const { slo, expected, unevaluated } = await requirementsOf(source, options);
+  const { scenario, slo, expected, unevaluated } = await requirementsOf(source, options);
   if (slo.length === 0)
     throw new UsageError(
       `${file} has no bound under expect that can serve as an SLO; specify an SLO, as in --slo "p99(app) < 200ms"`,
@@ -42,7 +43,8 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
     return { ...found, result, interrupted: runner.stopped };
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
-  const { result, undecided, interrupted } = sized;
+  const { undecided, interrupted } = sized;
+  const result = withInputNotes(sized.result, scenario, varied);
   const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
   await keepAndPrint(
     result,
