@@ -4,6 +4,8 @@ import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { Draft } from './draft.js';
 import type { Found } from './found.js';
+import { applyLoadTests } from './load-tests/apply.js';
+import { applyManifests } from './manifests.js';
 import { analyse } from './traces/analyse.js';
 import type { System } from './traces/system.js';
 import { writeGroups } from './traces/write-groups.js';
@@ -34,11 +36,13 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   draft.set(['runs'], 5);
   if (system.traces > 0) {
     draft.preface.push(
-      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
+      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
     found.warnings.push(...lossesIn(system));
   }
   if (system.entries.size > 0) writeGroups(draft, system, options.sampling ?? found.spans.sampling);
+  applyManifests(draft, found);
+  applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
   if (system.entries.size > 0) writeSteps(draft, system);
