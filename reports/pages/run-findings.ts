@@ -86,10 +86,13 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
-  // Show the result of `--sensitivity` and the cost early, but never in place of the cause of a failure.
+  // Show input uncertainty, the result of `--sensitivity` and the cost early, but never in place of the cause of a failure.
   return found.toSpliced(
     isFailed ? 1 : 0,
     0,
+    ...(result.uncertainty
+      ? [remark('Inputs', `${result.uncertainty.text} ${result.uncertainty.advice ?? ''}`.trim())]
+      : []),
     ...sensitivityRemarks(result.sensitivity),
     ...costRemarks(result.rows),
   );

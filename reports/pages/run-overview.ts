@@ -39,8 +39,6 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     numbers: clientTable(data),
     findings: [
       ...findingsOf(data, isAdvice ? '' : (isWitnessed && context) || rest || context),
-      ...(result.uncertainty === undefined ? [] : [remark('Inputs', result.uncertainty.text)]),
-      ...(result.uncertainty?.advice === undefined ? [] : [remark('Measure', result.uncertainty.advice)]),
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: verdict === 'fail' && isViolation(data) ? failure?.chain : undefined,

@@ -127,8 +127,11 @@ function describe(
     effect.isRelative && high < Infinity ? ` The ${metric} is between ${time(low)} and ${time(high)}.` : '';
   const causes = ranked
     .filter(({ share }, i) => i === 0 || (i < NAMED_MAX && share >= 0.1))
-    .map(({ label, share }) => `${label} (about ${Math.round(100 * share)} %)`);
+    .map(
+      ({ label, share }, i) =>
+        `${label} (about ${Math.round(100 * share)} %${i === 0 ? ' of the inputs’ variance' : ''})`,
+    );
   const { samples } = ranked[0]!;
-  const advice = `The inputs that add most to the variance of the ${metric}: ${causes.join(' and ')}. Four times as many samples of every input (${formatCount(MORE_TO_HALVE * samples)} more of the first) would halve the inputs’ part of the interval.`;
+  const advice = `To narrow the interval of the ${metric}, collect more samples of ${causes.join(' and ')}. Four times as many samples of every input (${formatCount(MORE_TO_HALVE * samples)} more of the first) would halve the inputs’ part of the interval.`;
   return { ...facts, metric, text: head + range + ENDS[ends], advice };
 }
