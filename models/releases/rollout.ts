@@ -1,12 +1,11 @@
 /** A controller that releases new versions of a group. See docs/how-to/rollouts.md. */
 import { FIRST_VERSION, type Model, resizes, SECOND } from '../../src/model/index.js';
 import { versionCounts } from './channels.js';
-import { appliesWhen, checkParams, params } from './rollout/params.js';
+import { appliesWhen, checkParams, FIRST_RELEASE, params } from './rollout/params.js';
 import { advance, begin, check, measure } from './rollout/release.js';
 import { type Ctx, type Durable, measures, type Rollout, type State } from './rollout/state.js';
 import { deliver, liveIn } from './rollout/strategies.js';
 
-const FIRST_RELEASE = [60 * SECOND];
 /** While a release is in progress, the controller looks at the group at least this often. */
 const POLL = SECOND;
 
@@ -28,7 +27,7 @@ export const rollout: Model<Rollout> = {
   traits: [
     resizes((_, groupOf) => {
       const group = groupOf('group');
-      return group === undefined ? undefined : { group, max: 1 };
+      return group === undefined ? undefined : { group, max: 1, isRollout: true };
     }),
   ],
   init(kept, ctx) {
@@ -72,7 +71,7 @@ function wakeFor(group: string, state: State, ctx: Ctx): void {
 
 function reconcile(state: State, ctx: Ctx): void {
   const { durable } = state;
-  const { version, at = FIRST_RELEASE, minReady } = ctx.params;
+  const { version, at = [FIRST_RELEASE], minReady } = ctx.params;
   const control = ctx.controlPlane();
   const now = control.now();
   const dueAt = () => ((at[durable.begun] ?? Infinity) < control.endsAt() ? at[durable.begun]! : Infinity);

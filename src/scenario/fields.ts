@@ -319,4 +319,6 @@ export interface ScenarioContext extends ParseContext {
   readonly fields: AllFields;
   /** The paths that settings, the sweep or the hunt change. */
   readonly varied: readonly string[];
+  /** The duration of the run in ns, once it has been read. */
+  readonly duration?: number | undefined;
 }

@@ -203,8 +203,8 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
     });
   const operations = readDeclaredOperations(context, node('operations'));
   const known = { models: options.models, families: options.families, kinds: new OperationKinds(operations) };
-  const sketch = sketchGroups(context, node('nodes'), node('clients'), known, root.offset);
-  const nodes = readNodes(context, sketch);
+  const sketch = sketchGroups({ ...context, duration }, node('nodes'), node('clients'), known, root.offset);
+  const nodes = readNodes({ ...context, duration }, sketch);
   const stated = readClients(context, sketch, duration);
   const clients =
     duration && warmUp ? readClock(context, sketch, stated, { duration, warmUp, warmUpNode }) : stated;

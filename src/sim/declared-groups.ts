@@ -16,7 +16,11 @@ export interface Group {
   readonly count: number | undefined;
   readonly changesSize?: true;
   /** The groups whose models change its size. */
-  readonly resizers?: readonly { readonly name: string; readonly isOnDemand: boolean }[];
+  readonly resizers?: readonly {
+    readonly name: string;
+    readonly isOnDemand: boolean;
+    readonly isRollout: boolean;
+  }[];
   readonly initialCount?: number | undefined;
   /** The names of all versions, if there are several. */
   readonly versions?: readonly string[] | undefined;

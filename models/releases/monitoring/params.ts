@@ -118,9 +118,16 @@ export const params = {
 
 export type Params = ParamsOf<typeof params>;
 
-export const checkParams = (p: Params) => [
+export const checkParams = (p: Params, _groupsOf: unknown, _changesSize: boolean, end: Duration) => [
   rule(p.targets === undefined || p.targets.length === 0, 'targets', 'the groups to scrape, such as [api]'),
   rule(p.scrapeInterval === 0, 'scrapeInterval', 'a duration above 0'),
   rule(p.evaluationInterval === 0, 'evaluationInterval', 'a duration above 0'),
+  ...(p.alerts ?? []).map(({ name, pending }) =>
+    rule(
+      p.evaluationOffset + pending >= end,
+      'alerts',
+      `alerts that can fire, but ${name} would still be pending at the end of the run`,
+    ),
+  ),
   rule(p.slo === 1, 'slo', 'less than 100%, which leaves no error budget'),
 ];

@@ -17,6 +17,9 @@ const [SUCCESSES, ERRORS, LATENCY_SUM, BUCKETS] = [0, 1, 2, 3];
 interface Exporter {
   readonly incarnation: number;
   readonly counters: Map<string, Float64Array>;
+  /** The version that the process runs now, and its counters. */
+  readonly version: string;
+  readonly current: Float64Array;
 }
 
 /** The series with one set of labels. A restart keeps the labels, but a new instance or version has new ones. */
@@ -29,7 +32,7 @@ interface Labelled {
 const PRUNING_INTERVAL = 3600 * SECOND;
 
 export class Scraper {
-  private readonly exporters = new Map<NodeId, Exporter>();
+  private readonly exporters: (Exporter | undefined)[] = [];
   private readonly stored = new Map<string, Labelled>();
   /** The versions of the nodes that responded to the last scrape. */
   private up: readonly string[] = [];
@@ -52,18 +55,14 @@ export class Scraper {
   }
 
   private countersOf(node: NodeId): Float64Array {
-    const [incarnation, version] = [this.control.incarnationOf(node), this.control.versionOf(node)];
-    let exporter = this.exporters.get(node);
-    if (exporter?.incarnation !== incarnation) {
-      exporter = { incarnation, counters: new Map() };
-      this.exporters.set(node, exporter);
-    }
-    let counters = exporter.counters.get(version);
-    if (counters === undefined) {
-      counters = new Float64Array(BUCKETS + this.bounds.length + 1);
-      exporter.counters.set(version, counters);
-    }
-    return counters;
+    const incarnation = this.control.incarnationOf(node);
+    const version = this.control.versionOf(node);
+    const known = this.exporters[node];
+    if (known?.incarnation === incarnation && known.version === version) return known.current;
+    const counters = known?.incarnation === incarnation ? known.counters : new Map<string, Float64Array>();
+    const current = counters.get(version) ?? new Float64Array(BUCKETS + this.bounds.length + 1);
+    this.exporters[node] = { incarnation, counters: counters.set(version, current), version, current };
+    return current;
   }
 
   scrape(now: Instant): void {
@@ -74,7 +73,7 @@ export class Scraper {
     this.up = up.map((node) => control.versionOf(node));
     for (const node of up) {
       this.countersOf(node);
-      for (const [version, counters] of this.exporters.get(node)!.counters)
+      for (const [version, counters] of this.exporters[node]!.counters)
         this.store(`${node} ${created.get(node)} ${version}`, version, counters, now);
     }
     if (now - this.prunedAt >= PRUNING_INTERVAL) this.prune(now);

@@ -23,14 +23,15 @@ const EXAMPLES =
 /** What the conditions depend on. `window` is the parameter that sets the length of their window. */
 export interface GateScope {
   readonly group: string;
-  readonly hasBaseline: boolean;
+  /** For how long the baseline has run when the last of its nodes may be replaced. */
+  readonly before: Duration;
   readonly window: { readonly given: Given; readonly length: Duration };
 }
 
-export function readGate(given: Given, { group, hasBaseline, window }: GateScope): readonly Condition[] {
+export function readGate(given: Given, { group, before, window }: GateScope): readonly Condition[] {
   const named = given.param('monitoring');
   const expected = `a group of the model ${MONITORING}, which the gate reads`;
-  const source = named.json === undefined ? named.fail(expected) : named.group(named.text());
+  const source = groupIn(named, expected);
   if (source.model !== MONITORING) named.fail(expected);
   const { targets, alerts = [], buckets, scrapeInterval } = source.params() as MonitoringParams;
   return given.items().map((each): Condition => {
@@ -47,8 +48,11 @@ export function readGate(given: Given, { group, hasBaseline, window }: GateScope
     const [isRelative, factor = isRelative ? '1' : '0', added = isRelative ? undefined : limit] =
       RELATIVE.exec(limit) ?? [];
     if (!isRelative && limit.includes('baseline')) each.fail(EXAMPLES);
-    if (isRelative && !hasBaseline)
-      each.fail('a fixed threshold', 'only a canary or a configuration with steps runs beside a baseline');
+    if (isRelative && before < 2 * scrapeInterval)
+      each.fail(
+        'a fixed threshold, or a later release',
+        `without steps, the baseline must run for ${formatDuration(2 * scrapeInterval)} before the release`,
+      );
     const margin = added === undefined ? 0 : readThreshold(each.with(added), metric, bucketsOf(buckets));
     const isInclusive = sign === '<=' || isRelative !== undefined;
     if (!isInclusive && margin === 0) each.fail('a condition that can be true', `write ${name} <= ${limit}`);
@@ -57,26 +61,32 @@ export function readGate(given: Given, { group, hasBaseline, window }: GateScope
   });
 }
 
+/** The group in a parameter of the kind `nodes`, which may be written as a list. */
+export function groupIn(param: Given, expected: string) {
+  const [first = param.fail(expected)] = param.items();
+  return first.group(first.text());
+}
+
 export interface Check {
   readonly group: string;
   readonly version: string;
   readonly baseline: string;
   readonly window: Duration;
-  /** Whether the baseline still serves requests. */
-  readonly hasBaseline: boolean;
+  /** If the baseline is being replaced, its window begins before the release. */
+  readonly baselineWindow: Duration;
 }
-
-const applicable = (conditions: readonly Condition[], { hasBaseline }: Check) =>
-  conditions.filter((each) => each === 'no alerts' || each.factor === 0 || hasBaseline);
 
 /** Returns two calls for each condition that compares with the baseline, and one for any other. */
 export const queriesOf = (conditions: readonly Condition[], check: Check, to: Callee): Call[] =>
-  applicable(conditions, check).flatMap((each): Call[] => {
+  conditions.flatMap((each): Call[] => {
     if (each === 'no alerts') return [{ to, request: { f: 'alerts' } }];
-    const { group, window } = check;
-    return [check.version, ...(each.factor > 0 ? [check.baseline] : [])].map((version) => ({
+    const { group, window, baselineWindow } = check;
+    return [check.version, ...(each.factor > 0 ? [check.baseline] : [])].map((version, i) => ({
       to,
-      request: { f: 'query', value: { metric: each.metric, group, version, window } },
+      request: {
+        f: 'query',
+        value: { metric: each.metric, group, version, window: i === 0 ? window : baselineWindow },
+      },
     }));
   });
 
@@ -86,13 +96,9 @@ export interface Decision {
 }
 
 /** `results` are those of the calls from `queriesOf`. */
-export function decide(
-  conditions: readonly Condition[],
-  check: Check,
-  results: readonly CallResult[],
-): Decision {
+export function decide(conditions: readonly Condition[], results: readonly CallResult[]): Decision {
   const values = results.map((result) => (result.ok ? result.value : null));
-  const decisions = applicable(conditions, check).map((each): Decision => {
+  const decisions = conditions.map((each): Decision => {
     if (each === 'no alerts') {
       const firing = values.shift() as string[] | null;
       if (firing === null) return { verdict: 'no data', detail: '' };

@@ -1,6 +1,8 @@
 /** The parameters of a rollout. */
+import { formatDuration } from '../../../src/analysis/toolkit.js';
 import {
   choice,
+  type Duration,
   delay,
   duration,
   FIRST_VERSION,
@@ -9,26 +11,26 @@ import {
   nodes,
   orNone,
   type ParamsOf,
+  SECOND,
   structured,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { sloParam } from '../monitoring/params.js';
 import { durationOf } from '../monitoring/query.js';
-import { readGate } from './gate.js';
+import { groupIn, readGate } from './gate.js';
 import { type Amount, partOf } from './replica-sets.js';
 
 export const KUBERNETES = 'kubernetes@1.34';
+export const FIRST_RELEASE = 60 * SECOND;
 const BAKE = '5min';
+const STEPPED = ['canary', 'config'];
 
 /** The default of `maxSurge` and `maxUnavailable`. */
 export const QUARTER: Amount = { value: 0.25, isShare: true };
 
 function groupOf(given: Given) {
-  const named = given.param('group');
-  return named.json === undefined
-    ? named.fail('the name of the group to release to')
-    : named.group(named.text());
+  return groupIn(given.param('group'), 'the name of the group to release to');
 }
 
 function readVersions(given: Given): readonly string[] {
@@ -74,8 +76,11 @@ function readConditions(given: Given) {
   const isRepeated = (given.param('interval').json ?? 'none') !== 'none';
   const name = isRepeated ? 'interval' : 'bake';
   const window = { given: given.param(name), length: durationOf(given, name, BAKE) };
-  const hasBaseline = given.param('steps').items().length > 0;
-  return readGate(given, { group: groupOf(given).name, hasBaseline, window });
+  const hasSteps =
+    STEPPED.includes(String(given.param('strategy').json)) && given.param('steps').items().length > 0;
+  const [first] = given.param('at').items();
+  const before = hasSteps ? Infinity : (first?.quantity('duration') ?? FIRST_RELEASE);
+  return readGate(given, { group: groupOf(given).name, before, window });
 }
 
 const AMOUNT = 'as a number or as a share of the desired size';
@@ -113,7 +118,7 @@ export const params = {
     'The time for which each step runs. Without steps, it is the time after the rollout for which the gate watches, and for which blue-green keeps the old nodes',
   ),
   gate: structured(
-    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`. If one is false, the release is rolled back',
+    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`. If one is false, the release is rolled back. The baseline is the previous version; without steps, that includes its requests before the release',
     readConditions,
   ),
   monitoring: nodes('The monitoring that the gate queries'),
@@ -138,9 +143,14 @@ const REPLACING = ['rolling', 'recreate', 'blue-green', 'canary'];
 
 export const appliesWhen = { propagation: { strategy: ['config'] }, minReady: { strategy: REPLACING } };
 
-export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+export function checkParams(
+  p: Params,
+  groupsOf: (param: string) => readonly NamedGroup[],
+  _: boolean,
+  end: Duration,
+) {
   const [group, ...more] = groupsOf('group');
-  const { strategy, version = [], at = [0], steps = [], gate = [] } = p;
+  const { strategy, version = [], at = [FIRST_RELEASE], steps = [], gate = [] } = p;
   const isRolling = strategy === 'rolling' || strategy === 'canary';
   const onlyFor = (applies: boolean, name: 'maxSurge' | 'maxUnavailable' | 'steps', where: string) =>
     rule(
@@ -150,6 +160,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'strategy',
     );
   const bakes = gate.length + steps.length > 0 || strategy === 'blue-green';
+  const left = end - at.at(-1)!;
   return [
     rule(group === undefined || more.length > 0 || group.isOwn, 'group', 'the name of one other node group'),
     rule(version.length === 0, 'version', 'the version to release, such as v2'),
@@ -163,6 +174,12 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'at',
       'times in ascending order',
     ),
+    rule(left <= 0, 'at', `a time before the end of the run, which lasts ${formatDuration(end)}`),
+    rule(
+      gate.length > 0 && left > 0 && Math.min(p.bake, p.interval) >= left,
+      p.interval < Infinity ? 'interval' : 'bake',
+      `a duration below the ${formatDuration(left)} from the release to the end of the run; otherwise the gate never decides`,
+    ),
     rule(
       p.like === KUBERNETES && strategy !== 'rolling' && strategy !== 'recreate',
       'strategy',
@@ -175,7 +192,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     ),
     onlyFor(isRolling, 'maxSurge', 'rolling and canary'),
     onlyFor(isRolling, 'maxUnavailable', 'rolling and canary'),
-    onlyFor(strategy === 'canary' || strategy === 'config', 'steps', 'canary and config'),
+    onlyFor(STEPPED.includes(strategy), 'steps', 'canary and config'),
     rule(
       !bakes && p.bake !== 300e9,
       'bake',

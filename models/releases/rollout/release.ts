@@ -114,9 +114,10 @@ export function* check(state: State, release: Release, ctx: Ctx): Process {
   const now = ctx.controlPlane().now();
   const bakeEndsAt = (bakeBeganAt ?? Infinity) + bake;
   const window = interval < Infinity ? interval : now - bakeBeganAt!;
-  const scope = { group: state.group, version, baseline, window, hasBaseline: shareOf(release, ctx) < 1 };
+  const baselineWindow = shareOf(release, ctx) < 1 ? window : window + now - release.beganAt;
+  const scope = { group: state.group, version, baseline, window, baselineWindow };
   const calls = queriesOf(gate, scope, monitoring);
-  const { verdict, detail } = decide(gate, scope, calls.length === 0 ? [] : yield* ctx.callAll(calls));
+  const { verdict, detail } = decide(gate, yield* ctx.callAll(calls));
   const isObsolete = (release.abortedAt ?? release.endedAt) !== undefined || release.step !== step;
   if (isObsolete || state.durable.release !== release) return;
   const isLast = now >= bakeEndsAt;

@@ -28,16 +28,26 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
     (scenario) =>
       runCase(calmed(scenario), models).failures.every((failure) => failure.signature !== signature),
   ];
-  const held =
-    isSystem(first) || waitsOf(first).length > 0 ? controls.filter((control) => control(first)) : [];
+  const isEntangled = isSystem(first) || waitsOf(first).length > 0;
+  const wanted = controls.slice(0, isEntangled ? 2 : structuresOf(first).length > 0 ? 1 : 0);
+  const held = wanted.filter((control) => control(first));
   return (candidate) => held.every((control) => control(candidate));
 }
 
-/** Whether the scenario can be written as a valid file. */
+/** Whether the scenario can be written as a valid file, in which its structured parameters mean the same. */
 export function isReadable(scenario: Scenario, models: Models): boolean {
   const reading = { file: 'minimal.yaml', models, families: scenario.families, readFile: () => undefined };
-  return parseScenario(printScenario(scenario, models), reading).ok;
+  const read = parseScenario(printScenario(scenario, models), reading);
+  return read.ok && JSON.stringify(structuresOf(read.scenario)) === JSON.stringify(structuresOf(scenario));
 }
+
+/** The values of structured parameters. They may depend on other parameters and groups, which shrinking changes. */
+const structuresOf = ({ nodes }: Scenario): readonly unknown[] =>
+  nodes
+    .flatMap(({ params }) => Object.values(params))
+    .flatMap((each) =>
+      typeof each === 'object' && 'written' in each && each.written !== undefined ? [each.value] : [],
+    );
 
 const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
   expect.flatMap((expectation) => {

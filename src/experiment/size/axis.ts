@@ -6,14 +6,19 @@ import { sweptNumbers } from '../../scenario/swept-number.js';
 import { textOf, type Varied } from '../../scenario/vary.js';
 import { labelsOf } from '../sweep.js';
 import type { Describe } from './outcome.js';
-import type { Range } from './search.js';
+import { between, type Range } from './search.js';
 
 export interface Axis {
   readonly parameter: SizingResult['parameter'];
   readonly range: Omit<Range, 'precision'>;
   readonly settingsAt: (number: number) => readonly Setting[];
   readonly describe: Describe;
+  /** Why the range is narrower than the one that was requested. */
+  readonly notes?: readonly string[];
 }
+
+/** A relative precision is never reached if only 0 is invalid. */
+const BISECTIONS_MAX = 12;
 
 /** Creates the search axis that varies one number in the scenario file. */
 export function axisOf(varied: Varied, groups: Scenario['nodes'] = []): Axis {
@@ -25,6 +30,21 @@ export function axisOf(varied: Varied, groups: Scenario['nodes'] = []): Axis {
     settingsAt: (number) => [{ path, value: textOf(varied, number), before: '--vary ' }],
     describe: (number) => ({ text: textOf(varied, number), number: unitAt(number).numbers[0] ?? number }),
   };
+}
+
+/** Returns the valid value that is nearest to `end`, within 1 %. The value `inside` must be valid. */
+export function lastValid(inside: number, end: number, isValid: (number: number) => boolean): number {
+  if (isValid(end)) return end;
+  for (let [valid, invalid, tries] = [inside, end, 0]; ; tries++) {
+    const middle = between(
+      { whole: false, precision: 0.01 },
+      Math.min(valid, invalid),
+      Math.max(valid, invalid),
+    );
+    if (middle === undefined || tries === BISECTIONS_MAX) return valid;
+    if (isValid(middle)) valid = middle;
+    else invalid = middle;
+  }
 }
 
 /**

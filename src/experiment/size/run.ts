@@ -125,6 +125,7 @@ export async function runSizing(
   const cautions = [
     ...(interrupted ? [`${after}, before the search finished`] : []),
     ...notes!,
+    ...(axis.notes ?? []),
     ...(isCutOff ? [CUT_OFF] : []),
   ];
   const expected = base.scenario.expect.slice(slo.length).map(({ text }) => text);

@@ -269,7 +269,11 @@ function* probeAround(
 const WIDE = 4;
 
 /** A value strictly between two others, or `undefined` if they are neighbours. */
-function between({ whole, precision }: Range, low: number, high: number): number | undefined {
+export function between(
+  { whole, precision }: Pick<Range, 'whole' | 'precision'>,
+  low: number,
+  high: number,
+): number | undefined {
   if (high - low <= precision * Math.abs(high)) return undefined;
   const middle = low > 0 && high / low > WIDE ? Math.sqrt(low * high) : (low + high) / 2;
   if (whole) return high - low <= 1 ? undefined : Math.min(high - 1, Math.max(low + 1, Math.round(middle)));

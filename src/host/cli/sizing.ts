@@ -1,5 +1,5 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
-import { type Axis, axisOf } from '../../experiment/size/axis.js';
+import { type Axis, axisOf, lastValid } from '../../experiment/size/axis.js';
 import type { SizingRequest } from '../../experiment/size/run.js';
 import { isLoad, requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
@@ -9,7 +9,7 @@ import { resizerOf } from '../../scenario/resized.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
-import { type Current, parseVary, type Varied } from '../../scenario/vary.js';
+import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
 
@@ -88,13 +88,19 @@ export function readVaried(source: ScenarioFile, vary: string, fixed: readonly S
 /** Parses `--vary` and determines the range of values to search. Throws {@link UsageError}. */
 export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
   const varied = readVaried(source, vary, fixed);
-  const { whole, open, to } = varied;
+  const { whole, open } = varied;
   const at = (number: number) => [...fixed, ...axisOf(varied).settingsAt(number)];
+  const isValid = (number: number) => accepts(source, at(number));
+  // The default range of a quantity is centred on its present value, and may reach beyond the valid ones.
+  const inside = open ? Math.sqrt(varied.from * varied.to) : varied.to;
+  const to = open && !whole ? lastValid(inside, varied.to, isValid) : varied.to;
   source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
   // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
-  let { from } = varied;
-  while (whole && open && !accepts(source, at(from))) from++;
-  return axisOf({ ...varied, from }, source.loadAgain(fixed).scenario.nodes);
+  let from = whole ? varied.from : lastValid(inside, varied.from, isValid);
+  while (whole && open && !isValid(from)) from++;
+  const note = `The search began at ${textOf(varied, from)}, because ${textOf(varied, varied.from)} is not a valid value. To see why, set it with --set`;
+  const notes = open || from === varied.from ? [] : [note];
+  return { ...axisOf({ ...varied, from, to }, source.loadAgain(fixed).scenario.nodes), notes };
 }
 
 /** A search over the initial size of a group that a model resizes would not answer how large the group must be. */

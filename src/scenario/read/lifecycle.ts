@@ -67,7 +67,9 @@ export function completeGroups(
   const resizersOf = (group: string) =>
     stated.flatMap(({ name, model, params }) => {
       const resized = resizedBy(model, params);
-      return resized?.group === group ? { name, isOnDemand: resized.isOnDemand === true } : [];
+      return resized?.group === group
+        ? { name, isOnDemand: resized.isOnDemand === true, isRollout: resized.isRollout === true }
+        : [];
     });
   for (const [name, group] of groups)
     if (slots.has(name) || (isUnknown && scalable.of(group.model)))
@@ -76,7 +78,7 @@ export function completeGroups(
         count: slots.get(name),
         initialCount: group.count,
         changesSize: true,
-        resizers: resizersOf(name),
+        ...(!isUnknown && { resizers: resizersOf(name) }),
       });
 }
 
@@ -131,6 +133,13 @@ export function readLifecycle(
     for (const key of ['slowdown', 'warmUpCpu'] as const) unused(key, 'a warmUp above 0', ['warmUp']);
   else if (slowdown === 1 && warmUpCpu === 0)
     unused('warmUp', 'a slowdown above 1, or warmUpCpu', ['slowdown', 'warmUpCpu']);
+  const rollouts = groups.get(entry.key)!.resizers?.filter(({ isRollout }) => isRollout) ?? [];
+  if (rollouts.length > 1)
+    context.reportAt(entry.keyOffset, path, {
+      expected: 'one rollout for this group',
+      received: rollouts.map(({ name }) => name).join(' and '),
+      hint: 'one rollout can release several versions, one after another',
+    });
   checkOnDemand(context, { entry, section, path }, read, groups);
   const isComplete = Object.keys(context.fields.lifecycle).every((key) => key in read.values);
   return isComplete ? (read.values as Lifecycle) : undefined;

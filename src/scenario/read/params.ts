@@ -106,11 +106,11 @@ export function readParams(
     causes !== undefined &&
     !reset.includes(join(path, param)) &&
     (!given.has(param) || isCauseVaried(after(), join(path, param), pathsOf(causes)));
-  let problems = settingProblems(model, settings, own, named);
+  let problems = settingProblems(model, settings, own, named, context.duration);
   for (let next = problems.find(canReset); next !== undefined; next = problems.find(canReset)) {
     settings[next.param] = defaultOf(spec[next.param]!, context, groups)!;
     reset.push(join(path, next.param));
-    problems = settingProblems(model, settings, own, named);
+    problems = settingProblems(model, settings, own, named, context.duration);
   }
   reportProblems(context, problems, given, path, at);
   if (problems.length > 0) return undefined;
@@ -149,6 +149,7 @@ export function settingProblems(
   groups: readonly (Pick<Group, 'name' | 'count' | 'changesSize'> & {
     readonly known?: Omit<NamedGroup, 'name' | 'count' | 'isOwn'>;
   })[],
+  duration = Infinity,
 ): readonly ParamProblem[] {
   const groupsOf = (param: string) => {
     const names = groupsNamedBy(settings[param]);
@@ -171,7 +172,7 @@ export function settingProblems(
     return changing === undefined ? [] : { param, problem };
   });
   const changesSize = groups.some((group) => group.name === own && group.changesSize);
-  const found = model.checkParams?.(visible(settings), groupsOf, changesSize) ?? [];
+  const found = model.checkParams?.(visible(settings), groupsOf, changesSize, duration) ?? [];
   return [...unfollowed, ...found.filter((each) => each !== false)];
 }
 

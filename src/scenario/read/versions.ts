@@ -31,7 +31,8 @@ interface Base extends Pick<NodeGroup, 'name' | 'params'> {
 export function readVersions(context: ScenarioContext, base: Base, groups: Groups): readonly Version[] {
   const [node, path] = [base.section.node('versions'), join(base.path, 'versions')];
   if (node === undefined) return [];
-  if (groups.get(base.name)!.changesSize !== true) {
+  const { changesSize, resizers } = groups.get(base.name)!;
+  if (changesSize !== true || resizers?.some(({ isRollout }) => isRollout) === false) {
     const hint = `add a model that releases a version of ${base.name}, or remove versions`;
     reportNoEffect(context, node, path, { needs: 'a rollout', hint, causes: ['nodes'] });
     return [];

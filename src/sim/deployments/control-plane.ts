@@ -54,7 +54,8 @@ export class Control implements ControlPlane, DeploymentPort {
     };
     const listeners = this.listenersOf(group);
     listeners.add((node, _, status, latency) => record(node, isSuccess(status) ? latency : Infinity));
-    listeners.onLost = (node) => record(node, Infinity);
+    const onLost = (node: NodeId) => record(node, Infinity);
+    listeners.onLost = onLost;
   }
 
   private listenersOf(name: string): ResponseListeners {

@@ -1,6 +1,9 @@
 /** Monitoring reproduces the measurements of Prometheus 2.42. Times are in seconds from the start of the outage. */
 import { expect, test } from 'vitest';
+import { Scraper } from '../../../models/releases/monitoring/scraper.js';
 import { histogramQuantile, Series } from '../../../models/releases/monitoring/series.js';
+import type { ControlPlane, ResponseListener } from '../../../src/model/control-plane.js';
+import type { NodeId } from '../../../src/model/message.js';
 import { MS, S } from '../../support/scenario.js';
 import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js';
 
@@ -12,6 +15,8 @@ interface Case {
   readonly alert?: object;
   readonly monitoring?: object;
   readonly nodes?: number;
+  /** Successful requests per hour throughout the run, in place of the 10 per second before the outage. */
+  readonly perHour?: number;
   /** The traffic from each time on: the rate of all requests, and of those that fail. */
   readonly traffic: readonly (readonly [from: number, rate: number, failing: number])[];
   readonly faults?: (before: number) => readonly object[];
@@ -19,7 +24,7 @@ interface Case {
 
 /** Failing requests come from clients of their own, because the measured errors had no noise. */
 function alertTimes({ before = 3900, length = 1600, timing = [15, 15, 5], traffic, ...more }: Case) {
-  const phases = [[-before, 10, 0] as const, ...traffic];
+  const phases = [[-before, more.perHour ? 0 : 10, 0] as const, ...traffic];
   const clients = phases.flatMap(([from, rate, failing], i) =>
     Object.entries({ write: rate - failing, read: failing })
       .filter(([, each]) => each > 0)
@@ -31,6 +36,7 @@ function alertTimes({ before = 3900, length = 1600, timing = [15, 15, 5], traffi
         }),
       ]),
   );
+  if (more.perHour) clients.push(['steady', usersOf(`constant(${more.perHour}/h)`)]);
   const [scrapeInterval, evaluationInterval, evaluationOffset] = timing.map((each) => `${each}s`);
   const alerts = { page: { when: 'burn-rate(api) > 14.4', window: ['1h', '5min'], ...more.alert } };
   const { alerts: times } = released({
@@ -63,6 +69,10 @@ const BURST: Case['traffic'] = [
   [0, 1010, 1000],
   [1, 10, 0],
 ];
+const ONE_ERROR: Case['traffic'] = [
+  [0, 1, 1],
+  [1.5, 0, 0],
+];
 const LAZY = { initialised: false };
 const dying = (crash: string, at: number) => (before: number) => [{ at: `${before + at}s`, crash }];
 
@@ -91,6 +101,9 @@ test.each<[string, Case, number[]]>([
   ['A13', { traffic: [], length: 900, nodes: 2, faults: dying('api', 0) }, []],
   ['A13 with one of two', { traffic: [], length: 900, nodes: 2, faults: dying('api/1', 0) }, []],
   ['A14', { traffic: [[0, 10, 1]], faults: dying('api', 1201) }, [530, 1490]],
+  ['A15 among 60', { traffic: ONE_ERROR, perHour: 59, length: 400 }, [20, 305]],
+  ['A15 among 69', { traffic: ONE_ERROR, perHour: 68, length: 400 }, [20, 305]],
+  ['A15 among 71', { traffic: ONE_ERROR, perHour: 70, length: 400 }, []],
   ['A16', { traffic: outage(1, 600), before: 600 }, [20, 890]],
   [
     'A17',
@@ -123,6 +136,42 @@ test('A18: one step is extrapolated to the window', () => {
 test('A19: a new series is extrapolated by half a step, or to zero', () => {
   expect(seriesOf([150, 300]).increase(20 * S, 300 * S)).toBeCloseTo(350);
   expect(seriesOf([1000, 1001]).increase(20 * S, 300 * S)).toBeCloseTo(1.8333, 4);
+});
+
+/** The rate over an hour as a share of the truth, if a pod is replaced every `life` s and is first scraped at `age`. */
+function shareSeen(life: number, age: number, labels: 'same' | 'new'): number | undefined {
+  const node = 0 as NodeId;
+  let [pod, respond]: [number, ResponseListener] = [0, () => {}];
+  const control: Partial<ControlPlane> = {
+    ...{ nodesOf: () => [node], isUp: () => true, versionOf: () => 'v1', incarnationOf: () => pod },
+    deployment: () => ({ instances: () => [{ node, createdAt: labels === 'new' ? pod : 0 }] }) as never,
+    onResponse(_, listener) {
+      respond = listener;
+    },
+  };
+  const scraper = new Scraper(control as ControlPlane, 'api', [S], true);
+  // There is one response in each half second.
+  const end = 2 * (4500 + age);
+  for (let tick = 0; tick <= end; tick++) {
+    pod = Math.floor(tick / (2 * life));
+    if (tick % 30 === 2 * age) scraper.scrape((tick * S) / 2);
+    respond(node, 'read', 'ok', MS);
+  }
+  const rate = scraper.query({ metric: 'rate', version: null, window: 3600 * S }, (end / 2 + 5) * S);
+  return rate && rate / 2;
+}
+
+test.each([
+  [2, 71, 87],
+  [7.5, 83, 100],
+  [13, 96, 112],
+])('A20: pods of 45 s, first scraped at %d s, show %d and %d percent of the truth', (age, same, renamed) => {
+  expect(Math.abs(100 * shareSeen(45, age, 'same')! - same)).toBeLessThanOrEqual(1);
+  expect(Math.abs(100 * shareSeen(45, age, 'new')! - renamed)).toBeLessThanOrEqual(1);
+});
+
+test('A20: pods that are scraped once each show nothing under new labels', () => {
+  expect(shareSeen(15, 7.5, 'new')).toBeUndefined();
 });
 
 test.each([

@@ -76,6 +76,15 @@ test('a release continues after its controller has restarted', () => {
   expect(course(run)).toBe('10 begins, 15 bakes, 75 passes, 83 is complete');
 });
 
+test.each(['rolling', 'recreate', 'blue-green', 'config'])(
+  'without steps, %s compares with the baseline before the release',
+  (strategy) => {
+    const params = { strategy, at: '30s', ...GATE, gate: 'mean < 1.5 x baseline' };
+    const ends = [1, 2].map((slowdown) => release({ slowdown }, params).events.at(-1)!.what);
+    expect(ends).toEqual(['is complete', 'is rolled back']);
+  },
+);
+
 const AT_ONCE = { strategy: 'config', propagation: '0s' };
 
 test('metrics can be selected by version', () => {
