@@ -26,7 +26,6 @@ async function sized(errors: string, vary: string) {
   const axis = variedOf(source, `nodes.deploy.params.${vary}`, []);
   const request = { slo: [SLO], confidence: 0.95, precision: 0.1, runs: 200 };
   const { tried, result } = (await runSizing({ source, fixed: [], axis, request }, runnerOf()))!;
-  console.log(tried.map((t) => [t.number, t.evaluation.verdict, t.evaluation.runs, t.evaluation.bounds[0]!.value].join(' ')).join(' | '));
   const passed = tried.filter(({ evaluation }) => evaluation.verdict === 'pass');
   const [smallest] = passed.toSorted((a, b) => a.number - b.number);
   return { axis, result, answer: smallest!.number, estimate: smallest!.evaluation.bounds[0]! };
