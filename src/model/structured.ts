@@ -45,6 +45,8 @@ export interface ScopeGroup {
   params(): Readonly<Record<string, unknown>>;
   /** Whether its model stands for a queue or a log. */
   readonly isQueue: boolean;
+  /** Whether its nodes run the user's code. */
+  readonly isProgram: boolean;
 }
 
 export type StructuredSpec<Value = unknown> = {

@@ -85,10 +85,20 @@ function readBurnRate(given: Given): number {
     : given.fail('a number such as 14.4');
 }
 
+function readTarget(given: Given): string {
+  const { name, isProgram } = given.group(given.text());
+  if (isProgram)
+    given.fail(
+      'a group of clients or of models',
+      'the responses that a program writes to its connections are not counted; scrape its callers, and use gate: no alerts',
+    );
+  return name;
+}
+
 const readTargets = (given: Given) =>
   given.json === undefined
     ? given.fail('the groups to scrape, such as [api]')
-    : [...new Set(given.items().map((each) => each.group(each.text()).name))];
+    : [...new Set(given.items().map(readTarget))];
 
 export const sloParam = (more: string) =>
   ratio(DEFAULTS.slo, `The share of requests that must succeed. ${more}`);

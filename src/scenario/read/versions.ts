@@ -65,6 +65,12 @@ function readVersion(
         hint: `set errors or slowdown, or remove ${key}`,
         causes: [join(path, 'errors'), join(path, 'slowdown')],
       });
+  if (model!.program !== undefined)
+    reportNoEffect(context, read.node('above'), join(path, 'above'), {
+      needs: 'a model',
+      hint: 'the requests that a program reads from its connections are not counted',
+      causes: [],
+    });
   for (const key of name === FIRST_VERSION ? (['params', 'neverReady'] as const) : [])
     reportNoEffect(context, read.node(key), join(path, key), {
       needs: `another version than ${FIRST_VERSION}`,

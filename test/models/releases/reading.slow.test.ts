@@ -1,5 +1,8 @@
 /** A release that cannot work is an error with a position, and a valid one survives printing and settings. */
 import { expect, test } from 'vitest';
+import { isReadable } from '../../../src/experiment/hunt/controls.js';
+import { replies } from '../../../src/host/page/engine/replies.js';
+import type { AnyModel } from '../../../src/model/model.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
@@ -91,4 +94,36 @@ test('a setting changes a defect of a version', () => {
     errors: 0.01,
     slowdown: 2,
   });
+});
+
+test('the responses and the load of a program cannot be observed', () => {
+  const program = { ...models.get('service')!, name: './api.ts', params: {}, resources: undefined, program: {} };
+  const text = fileOf({ api: 'code: ./api.ts, versions: { v2: { errors: 1%, above: 5/s } }' });
+  const read = parsed(text, {}, new Map([...models, ['./api.ts', program as unknown as AnyModel]]));
+  expect(read.ok || read.problems.map(({ path }) => path)).toEqual(['nodes.api.versions.v2.above', 'nodes.prom.params.targets']);
+});
+
+test('shrinking rejects a scenario whose file would be invalid, or would have other alerts', () => {
+  const read = parsed(EVERYTHING);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { scenario } = read;
+  const changed = (name: string, change: (group: (typeof scenario.nodes)[number]) => object) => ({
+    ...scenario,
+    nodes: scenario.nodes.map((each) => (each.name === name ? { ...each, ...change(each) } : each)),
+  });
+  const candidates = [
+    scenario,
+    { ...scenario, duration: 30e9 },
+    changed('api', () => ({ count: 5 })),
+    changed('prom', ({ params }) => ({ params: { ...params, slo: 0.999 } })),
+  ];
+  expect(candidates.map((each) => isReadable(each, models))).toEqual([true, false, false, false]);
+});
+
+test.each(['preview', 'runs'] as const)('the page has metrics for a release: %s', (task) => {
+  const text = `${EVERYTHING}\nclients: { users: { target: api, arrivals: poisson(1/s) } }`;
+  const kinds: string[] = [];
+  for (const { kind } of replies({ file: 'a.yaml', text, data: [], task, fromLink: false, version: '0' }))
+    if (kinds.push(kind) && kind === 'metrics') break;
+  expect([kinds[0], kinds.at(-1)]).toEqual(['read', 'metrics']);
 });

@@ -142,13 +142,14 @@ class Value implements Given {
     if (kind === 'nodes' && model === undefined) throw REPORTED;
     named.add(name);
     const isQueue = enqueues.of(model) === true;
+    const isProgram = model?.program !== undefined;
     const params = () => {
       const read = group.params?.();
       if (read === undefined) throw REPORTED;
       return read;
     };
     const declared = { model: model?.name, gauges: model?.gauges ?? {}, measures: model?.measures ?? {} };
-    return { name, kind, count, resources, versions, params, isQueue, ...declared };
+    return { name, kind, count, resources, versions, params, isQueue, isProgram, ...declared };
   }
 
   param(name: string): Given {
