@@ -97,10 +97,19 @@ test('a setting changes a defect of a version', () => {
 });
 
 test('the responses and the load of a program cannot be observed', () => {
-  const program = { ...models.get('service')!, name: './api.ts', params: {}, resources: undefined, program: {} };
+  const program = {
+    ...models.get('service')!,
+    name: './api.ts',
+    params: {},
+    resources: undefined,
+    program: {},
+  };
   const text = fileOf({ api: 'code: ./api.ts, versions: { v2: { errors: 1%, above: 5/s } }' });
   const read = parsed(text, {}, new Map([...models, ['./api.ts', program as unknown as AnyModel]]));
-  expect(read.ok || read.problems.map(({ path }) => path)).toEqual(['nodes.api.versions.v2.above', 'nodes.prom.params.targets']);
+  expect(read.ok || read.problems.map(({ path }) => path)).toEqual([
+    'nodes.api.versions.v2.above',
+    'nodes.prom.params.targets',
+  ]);
 });
 
 test('shrinking rejects a scenario whose file would be invalid, or would have other alerts', () => {
