@@ -1,5 +1,5 @@
 /** The parameters of a rollout. */
-import { formatDuration } from '../../../src/analysis/toolkit.js';
+import { formatDuration } from '../format.js';
 import {
   choice,
   type Duration,

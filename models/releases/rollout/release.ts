@@ -1,5 +1,5 @@
 /** The course of a release: its steps, the checks of its gate, its rollback, and its measures. */
-import { formatRatio } from '../../../src/analysis/toolkit.js';
+import { formatRatio } from '../format.js';
 import { type Instant, type Process, SECOND } from '../../../src/model/index.js';
 import { type ReleaseEvent, releaseEvents } from '../channels.js';
 import { decide, queriesOf } from './gate.js';
