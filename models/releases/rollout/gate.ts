@@ -1,6 +1,7 @@
 /** The gate of a rollout: conditions on the new version, which it checks by querying the monitoring. */
-import { formatDuration, formatRatio } from '../format.js';
+
 import type { Call, Callee, CallResult, Duration, Given } from '../../../src/model/index.js';
+import { formatDuration, formatRatio } from '../format.js';
 import { bucketsOf, MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
 import { checkWindow, type Metric, readMetric, readThreshold } from '../monitoring/query.js';
 

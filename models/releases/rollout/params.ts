@@ -1,5 +1,5 @@
 /** The parameters of a rollout. */
-import { formatDuration } from '../format.js';
+
 import {
   choice,
   type Duration,
@@ -16,6 +16,7 @@ import {
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
+import { formatDuration } from '../format.js';
 import { sloParam } from '../monitoring/params.js';
 import { durationOf } from '../monitoring/query.js';
 import { groupIn, readGate } from './gate.js';

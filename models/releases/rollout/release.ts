@@ -1,7 +1,8 @@
 /** The course of a release: its steps, the checks of its gate, its rollback, and its measures. */
-import { formatRatio } from '../format.js';
+
 import { type Instant, type Process, SECOND } from '../../../src/model/index.js';
 import { type ReleaseEvent, releaseEvents } from '../channels.js';
+import { formatRatio } from '../format.js';
 import { decide, queriesOf } from './gate.js';
 import { KUBERNETES } from './params.js';
 import type { Ctx, Release, State } from './state.js';

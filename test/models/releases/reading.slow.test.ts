@@ -101,7 +101,9 @@ test('the responses and the load of a program cannot be observed', () => {
     ...models.get('service')!,
     name: './api.ts',
     params: {},
-    resources: undefined, checkParams: undefined, appliesWhen: undefined,
+    resources: undefined,
+    checkParams: undefined,
+    appliesWhen: undefined,
     program: {},
   };
   const text = fileOf({ api: 'code: ./api.ts, versions: { v2: { errors: 1%, above: 5/s } }' });
