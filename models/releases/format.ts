@@ -1,9 +1,10 @@
-/** Numbers in the events and the error messages of a release. */
+/** Numbers in the events and the error messages of a release, with three significant digits as in reports. */
 import { type Duration, MILLISECOND, SECOND } from '../../src/model/index.js';
 
-const rounded = (value: number): number => Number(value.toPrecision(3));
+const digits = (value: number): string =>
+  value === 0 || value >= 100 ? value.toFixed(0) : value.toPrecision(3);
 
-export const formatRatio = (ratio: number): string => `${rounded(100 * ratio)} %`;
+export const formatRatio = (ratio: number): string => `${digits(100 * ratio)} %`;
 
 export const formatDuration = (ns: Duration): string =>
-  ns < SECOND ? `${rounded(ns / MILLISECOND)} ms` : `${Number((ns / SECOND).toFixed(2))} s`;
+  ns < SECOND ? `${digits(ns / MILLISECOND)} ms` : `${digits(ns / SECOND)} s`;

@@ -71,7 +71,7 @@ function wakeFor(group: string, state: State, ctx: Ctx): void {
 
 function reconcile(state: State, ctx: Ctx): void {
   const { durable } = state;
-  const { version, at = [FIRST_RELEASE], minReady } = ctx.params;
+  const { version, at = FIRST_RELEASE, minReady } = ctx.params;
   const control = ctx.controlPlane();
   const now = control.now();
   const dueAt = () => ((at[durable.begun] ?? Infinity) < control.endsAt() ? at[durable.begun]! : Infinity);

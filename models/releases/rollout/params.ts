@@ -23,7 +23,7 @@ import { groupIn, readGate } from './gate.js';
 import { type Amount, partOf } from './replica-sets.js';
 
 export const KUBERNETES = 'kubernetes@1.34';
-export const FIRST_RELEASE = 60 * SECOND;
+export const FIRST_RELEASE = [60 * SECOND];
 const BAKE = '5min';
 const STEPPED = ['canary', 'config'];
 
@@ -80,7 +80,7 @@ function readConditions(given: Given) {
   const hasSteps =
     STEPPED.includes(String(given.param('strategy').json)) && given.param('steps').items().length > 0;
   const [first] = given.param('at').items();
-  const before = hasSteps ? Infinity : (first?.quantity('duration') ?? FIRST_RELEASE);
+  const before = hasSteps ? Infinity : (first?.quantity('duration') ?? FIRST_RELEASE[0]!);
   return readGate(given, { group: groupOf(given).name, before, window });
 }
 
@@ -151,7 +151,7 @@ export function checkParams(
   end: Duration,
 ) {
   const [group, ...more] = groupsOf('group');
-  const { strategy, version = [], at = [FIRST_RELEASE], steps = [], gate = [] } = p;
+  const { strategy, version = [], at = FIRST_RELEASE, steps = [], gate = [] } = p;
   const isRolling = strategy === 'rolling' || strategy === 'canary';
   const onlyFor = (applies: boolean, name: 'maxSurge' | 'maxUnavailable' | 'steps', where: string) =>
     rule(
