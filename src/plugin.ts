@@ -17,6 +17,7 @@ export type { ReportData, Row } from './analysis/results/result.js';
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { FaultRecord, RunRecord } from './analysis/run-record.js';
 export { groupsCalledBy, reachedFrom } from './experiment/hunt/called-groups.js';
+export { courseOf } from './experiment/sizes/course.js';
 export { changeOf } from './experiment/steadiness/constant-load.js';
 export { afterName } from './experiment/theory/row-key.js';
 export { cached } from './kernel/cached.js';
@@ -40,6 +41,7 @@ export { durationNotation } from './language/quantity-format.js';
 export { didYouMean, oneOf } from './language/suggest.js';
 export type { MeasuresSpec } from './model/params.js';
 export { transactionsAt, unseenWrites } from './scenario/expectations/client-keywords.js';
+export { withoutWindow } from './scenario/expectations/index.js';
 export {
   type BoundedMetric,
   type Evidence,
@@ -52,6 +54,7 @@ export {
 export { readWithin } from './scenario/expectations/within.js';
 export { defineDataset, defineFamily, defineKeyword, type FamilyDefinition } from './scenario/family.js';
 export type {
+  CauseFinder,
   Dataset,
   DatasetRun,
   Family,
@@ -66,6 +69,7 @@ export type {
   Scenario,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
+export { printDefects } from './sim/deployments/defects.js';
 export type { Active } from './sim/faults/action.js';
 export type { FaultKeyword } from './sim/faults/fault.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';

@@ -6,7 +6,7 @@ import { advance, begin, check, measure } from './rollout/release.js';
 import { type Ctx, type Durable, measures, type Rollout, type State } from './rollout/state.js';
 import { deliver, liveIn } from './rollout/strategies.js';
 
-const FIRST_RELEASE = [60 * SECOND];
+export const FIRST_RELEASE = [60 * SECOND];
 /** While a release is in progress, the controller looks at the group at least this often. */
 const POLL = SECOND;
 

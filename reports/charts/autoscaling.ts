@@ -98,7 +98,12 @@ function missedText(course: SizeCourse): string | false {
     : `The SLO is missed in the shaded periods, for ${seconds(missedTime(course))} in total.`;
 }
 
-const lineOf = (name: string, color: string, step: number, values: readonly (number | null)[]): Line => ({
+export const lineOf = (
+  name: string,
+  color: string,
+  step: number,
+  values: readonly (number | null)[],
+): Line => ({
   ...{ name, color, step },
   points: values.map((value, i) => ({ time_s: tidy(i * step, 12), value })),
 });
@@ -108,7 +113,7 @@ const shading = ({ missed, duration_s }: SizeCourse): Spec[] =>
     { mark: { type: 'rect', color: FAILING, opacity: 0.1, stroke: null } },
   ]);
 
-function loadPanel(all: readonly SizeCourse[]): Panel {
+export function loadPanel(all: readonly SizeCourse[]): Panel {
   const isSame = all.every(({ load }) => load.join() === all[0]!.load.join());
   const lines = (isSame ? all.slice(0, 1) : all).map(({ step_s, load }, i) =>
     lineOf('AB'[i]!, i === 0 ? INK.soft : OKABE_ITO.sky, step_s, load),
@@ -123,7 +128,12 @@ function loadPanel(all: readonly SizeCourse[]): Panel {
 }
 
 /** The panels of one design. They have the same scales as those of the other designs in `all`. */
-function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string, height: number): Panel[] {
+export function panelsOf(
+  course: SizeCourse,
+  all: readonly SizeCourse[],
+  prefix: string,
+  height: number,
+): Panel[] {
   const upTo = (values: readonly (number | null | undefined)[], most = Infinity): Span => [
     0,
     Math.min(most, tidy(1.15 * highest(values.map((each) => each ?? 0)), 3) || 1),

@@ -19,7 +19,14 @@ const NOTES_MAX = 5;
 
 type Fault = RunDetail['faults'][number];
 
+/** An event other than a fault. It is labelled above the panel, as a fault is. */
+export interface Mark {
+  readonly from_s: number;
+  readonly label: string;
+}
+
 export interface BandOptions {
+  readonly marks?: readonly Mark[];
   /** Width of the panel in pixels. */
   readonly width?: number;
   /** Whether the panel shows a single run, so that labels can name the nodes that were affected in that run. */
@@ -38,20 +45,25 @@ interface Label extends Spec {
 
 /** What a panel over time needs to know about the runs. */
 export interface Timed {
+  readonly marks?: readonly Mark[];
   readonly detail: Pick<RunDetail, 'faults'>;
   readonly result: Pick<ReportData['result'], 'seeds'>;
 }
 
 /** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' labels. */
 export function timePanel(
-  { detail, result }: Timed,
+  { detail, result, marks = [] }: Timed,
   span: Span,
   height: number,
   first: boolean,
   layers: readonly Spec[],
   { width = WIDTH, oneRun = result.seeds.length === 1 }: BandOptions = {},
 ): Spec {
-  return { width, height, layer: [...faultBands(detail.faults, span, first, { width, oneRun }), ...layers] };
+  return {
+    width,
+    height,
+    layer: [...faultBands(detail.faults, span, first, { width, oneRun, marks }), ...layers],
+  };
 }
 
 /** Describes the faults in full if there are too many for each to be sure of its own label. */
@@ -91,7 +103,8 @@ export function faultBands(
   options: BandOptions = {},
 ): Spec[] {
   const periods = faultsWithin(faults, span).map(({ from_s: from, to_s: to }) => ({ from, to }));
-  if (periods.length === 0) return [];
+  const { marks = [] } = options;
+  if (periods.length + marks.length === 0) return [];
   // Hundreds of overlapping bands would be opaque, so they are merged.
   const many = periods.length > BANDS_MAX;
   const values = (many ? joined(periods) : periods).map(({ from, to }) => ({ from_s: from, to_s: to }));
@@ -107,11 +120,17 @@ export function faultBands(
     },
     encoding: { x, x2: { field: 'to_s' } },
   };
-  if (!labels) return [band];
+  const rule = { type: 'rule', color: INK.line, strokeDash: [2, 3] };
+  const times = marks.map(({ from_s }) => ({ from_s }));
+  const behind = [
+    ...(periods.length > 0 ? [band] : []),
+    ...(marks.length > 0 ? [{ data: { values: times }, mark: rule, encoding: { x } }] : []),
+  ];
+  if (!labels) return behind;
   const data = { values: faultLabels(faults, span, options) };
   const above = (pixels: number) => ({ expr: `-${pixels} - ${LINE_HEIGHT} * datum.line` });
   return [
-    band,
+    ...behind,
     { data, mark: { type: 'rule', color: INK.line, y: 0, y2: above(LINE_HEIGHT) }, encoding: { x } },
     {
       data,
@@ -135,11 +154,16 @@ export function faultBands(
 export function faultLabels(
   faults: readonly Fault[],
   span: Span,
-  { width = WIDTH, oneRun = false }: BandOptions = {},
+  { width = WIDTH, oneRun = false, marks = [] }: BandOptions = {},
 ): Label[] {
   const seen = faultsWithin(faults, span);
   const pixel = (time_s: number) => Math.round(((time_s - span[0]) / (span[1] - span[0])) * width);
-  const groups = [...groupedBy(seen, (fault) => faultText(fault, oneRun && seen.length <= LINES_MAX))];
+  const named = seen.map((fault) => ({
+    ...fault,
+    label: faultText(fault, oneRun && seen.length <= LINES_MAX),
+  }));
+  const all = [...named, ...marks].sort((a, b) => a.from_s - b.from_s);
+  const groups = [...groupedBy(all, ({ label }) => label)];
   const placed: Label[] = [];
   // Labels are placed from right to left, so that earlier labels pass above the ticks of later ones.
   for (const [text, alike] of groups.slice(0, BANDS_MAX).reverse()) {

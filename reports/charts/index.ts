@@ -191,7 +191,8 @@ function proofsOf(
 ): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
-  const { metric, text } = leadBound(data) ?? {};
+  const bound = leadBound(data);
+  const { metric, text } = bound ?? {};
   const { kind } = result.steadiness;
   if (metric === undefined) {
     // Without a bound, the scenario's own choice of charts says best what it is about.
@@ -201,6 +202,8 @@ function proofsOf(
     return kind === 'growing' ? [...chosen, stationsOverTime] : chosen;
   }
   const isShortage = result.sizeCause !== undefined && result.sizeCause.kind !== 'other';
+  const leading = all.filter(({ applies, leads }) => applies(data) && leads?.(data, bound!));
+  if (!isShortage && leading.length > 0) return leading;
   if (isShortage || (isResized(data) && isDrawnIn(data, text))) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
   const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];

@@ -1,4 +1,6 @@
 /** Building blocks for the charts of model families, published as `foretell/plugin/charts`. Unstable. */
+
+export { lineOf, loadPanel, panelsOf } from './autoscaling.js';
 export {
   highest,
   metricsUpTo,
@@ -7,11 +9,13 @@ export {
   spreadsWidely,
   tidy,
   timeAxis,
+  timeScale,
   valueScale,
 } from './axes.js';
 export { barMarks, barTable } from './bar-table.js';
 export { boundLine, periodsOf } from './bound.js';
-export { faultBands, timePanel } from './fault-bands.js';
+export { leadBound } from './expectation.js';
+export { faultBands, type Mark, timePanel } from './fault-bands.js';
 export {
   byName,
   frame,
@@ -39,4 +43,5 @@ export {
 export { curvePanel } from './swept-panel.js';
 export { counted, listed, number, percent, quantity, seconds, wrap } from './text.js';
 export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH, widthBeside } from './theme.js';
-export { windowStep } from './windows.js';
+export { boundsOf, verdictTitle } from './verdicts.js';
+export { type Line, type Panel, windowPanels, windowStep } from './windows.js';

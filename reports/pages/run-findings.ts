@@ -26,7 +26,7 @@ const SPARE_MAX = 0.8;
 /** @param evidence what else is known about the failure that the answer states */
 export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const { result } = data;
-  const { verdict, cause, faults, yearly } = result;
+  const { verdict, cause, modelCause, faults, yearly } = result;
   const timeline = result.system?.timeline ?? [];
   const saturated = saturationOf(timeline);
   const impact = OF_CLIENTS.map((kind) => firstOf(timeline, [kind])).find((event) => event !== undefined);
@@ -53,8 +53,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const measured = measuresText(relevantMeasures(data));
   const all: readonly (readonly [string, string | false | undefined])[] = [
     // That no fault is the cause needs no mention if the cause is known.
-    ['Cause', isFailed && !(shortage && cause?.faults.length === 0) && cause?.text],
+    ['Cause', isFailed && !((shortage || modelCause?.text) && cause?.faults.length === 0) && cause?.text],
     ['Cause', isOfLoad && shortage?.text],
+    ['Cause', isOfLoad && modelCause?.text],
     ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [
@@ -111,8 +112,8 @@ function remedyOf(data: ReportData): Remark[] {
     return next(
       'Follow the steps that lead to the violation in the report. After you change the design, replay this run',
     );
-  const shortage = shortageOf(result);
-  if (shortage !== undefined) return next(shortage.next);
+  const known = result.modelCause ?? shortageOf(result);
+  if (known !== undefined) return next(known.next);
   if (currencyOf(failedBound(data)?.metric?.unit ?? '') !== undefined)
     return next(
       'Find the cheapest design that meets the other bounds: run foretell size with several --vary',

@@ -182,6 +182,8 @@ export interface MeasureRecord extends Sample {
   /** Description. */
   readonly name: string;
   readonly unit: 'duration' | 'share' | 'count';
+  /** See `MeasureSpec`. */
+  readonly isAmount?: true;
   /** For a measure declared `overTime`, the count and sum of its values in each time window, including the warm-up. */
   readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */

@@ -38,4 +38,6 @@ export { measureQuantile } from './metrics/measure.js';
 export { type Metrics, type OperationStats, windowsOf } from './metrics/metrics.js';
 export { wholeWindows, windowStep } from './metrics/windows.js';
 export { list, number, numberOrNull, record, type TypeOf, text } from './results/definition.js';
+export type { SizeCourse } from './results/sizes.js';
+export { shareInterval } from './stats/share-interval.js';
 export { kStaleness, missProbability, type Quorum, type WarsResult, wars } from './stats/theory.js';

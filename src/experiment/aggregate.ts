@@ -17,7 +17,6 @@ import type {
 } from '../analysis/results/result.js';
 import type { SizeCourse } from '../analysis/results/sizes.js';
 import { isIdle } from '../analysis/run-record.js';
-import { pushTo } from '../kernel/collect.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
 import { SECOND } from '../kernel/time.js';
@@ -102,7 +101,6 @@ export function createAggregate(
   const sizes = trackSizes(scenario);
 
   const traffic = describeTraffic(scenario);
-  const collected = new Map<string, unknown[]>();
   const measured = () =>
     measureRows(
       runs.map(({ measures }) => measures),
@@ -211,7 +209,6 @@ export function createAggregate(
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
         shares = createShares(all);
       }
-      for (const [name, data] of run.collected) pushTo(collected, name, data);
       tails.add(run.metrics);
       shares.add(run.metrics);
       steadiness.add(run.metrics, run.deployments);
@@ -239,7 +236,7 @@ export function createAggregate(
     datasets: (wanted) =>
       Object.fromEntries(
         wanted.flatMap((dataset) => {
-          const own = collected.get(dataset.name);
+          const own = families.collected.get(dataset.name);
           const data = own && dataset.merge?.(own, scenario, merged);
           return data === undefined ? [] : [[dataset.name, data]];
         }),

@@ -12,6 +12,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/statistics.js';
 import { createAggregate } from './aggregate.js';
+import { modelCauseOf } from './cause/models.js';
 import { createCauseFinder, withCause } from './cause.js';
 import { type ChainJournal, journalFor } from './chain.js';
 import { reportWithDatasets } from './datasets.js';
@@ -154,15 +155,13 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
           ...focusOf(scenario, aggregated.expectations, record),
           tested: explained?.tested(),
         });
-      const sizeCause =
-        findsCause &&
-        sizeCauseOf(
-          { scenario, models, options: { queue, shuffleTies } },
-          { record, evaluations: summary.evaluations },
-          aggregated,
-        );
+      const setup = { scenario, models, options: { queue, shuffleTies } };
+      const run = { record, evaluations: summary.evaluations };
+      const modelCause = findsCause && modelCauseOf(setup, run, aggregated);
+      const sizeCause = findsCause && !modelCause && sizeCauseOf(setup, run, aggregated);
       const result = {
         ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
+        ...(modelCause && { modelCause }),
         ...(sizeCause && { sizeCause }),
         ...(system && { system }),
       };
@@ -181,9 +180,15 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         window,
         chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
       });
-      const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
+      const metrics = metricsOfRun(scenario, record);
+      const report = reportWithDatasets(
+        aggregate.report(result, detail),
+        aggregate,
+        { scenario, record },
+        metrics,
+      );
       const diagram = diagramOf(scenario, models, {
-        ...{ record, metrics: metricsOfRun(scenario, record), expectations: result.expectations },
+        ...{ record, metrics, expectations: result.expectations },
         ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
         isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
       });

@@ -1,10 +1,12 @@
 /** Collects what the families need in order to comment on a result, and asks them for their notes. */
 import type { FamilyNote, Row } from '../analysis/results/result.js';
+import { pushTo } from '../kernel/collect.js';
 import type { RunFindings, Scenario } from '../scenario/scenario.js';
 import type { RunSummary } from './summary.js';
 
 export interface FamilyNotes {
-  add(run: Pick<RunSummary, 'measures' | 'faults' | 'prepared'>): void;
+  readonly collected: RunFindings['collected'];
+  add(run: Pick<RunSummary, 'measures' | 'faults' | 'prepared' | 'collected'>): void;
   /** The notes on all runs so far. Notes that quote a metric need the `rows` of the result. */
   notes(rows?: readonly Row[]): readonly FamilyNote[];
 }
@@ -12,9 +14,12 @@ export interface FamilyNotes {
 export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
   const series = new Map<string, RunFindings['series'][number]>();
   const crashed = new Set<string>();
+  const collected = new Map<string, unknown[]>();
   let prepared: RunFindings['prepared'] = new Map();
   return {
-    add({ measures, faults, prepared: own }) {
+    collected,
+    add({ measures, faults, prepared: own, collected: ofRun }) {
+      for (const [name, data] of ofRun) pushTo(collected, name, data);
       prepared = own ?? prepared;
       for (const { group, key, windows } of measures) {
         if (windows === undefined) continue;
@@ -29,7 +34,7 @@ export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
         if (kind === 'crash') for (const node of nodes) crashed.add(node.split('/')[0]!);
     },
     notes(rows = []) {
-      const found = { rows, series: [...series.values()], crashed, prepared };
+      const found = { rows, series: [...series.values()], crashed, prepared, collected };
       return scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found)));
     },
   };

@@ -4,9 +4,10 @@ import type { Result, Row } from '../analysis/results/result.js';
 import type { GroupSize, SizeCourse } from '../analysis/results/sizes.js';
 import { mean, meanInterval } from '../analysis/stats/interval.js';
 import { put } from '../kernel/collect.js';
-import { SECOND } from '../kernel/time.js';
+import { modelsOf } from '../scenario/family.js';
+import { resizerOf } from '../scenario/resized.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { loadOf, serviceLevelOf } from './sizes/course.js';
+import { courseOf } from './sizes/course.js';
 import { type Oscillation, oscillationIn } from './sizes/oscillation.js';
 import type { RunSummary } from './summary.js';
 
@@ -29,8 +30,13 @@ interface Sums {
 }
 
 export function trackSizes(scenario: Scenario): SizeTracker {
-  const { duration, warmUp } = scenario;
+  const { duration, warmUp, nodes, families } = scenario;
   const groups = new Map<string, Sums>();
+  // The size of a group whose nodes are only replaced by those of another version is of no interest.
+  const isResized = ([group]: readonly [string, Sums]) =>
+    nodes.some(({ name, versions }) => name === group && versions === undefined) ||
+    resizerOf(group, nodes, modelsOf(families)) !== undefined;
+  const resized = () => [...groups].filter(isResized);
   return {
     add(run) {
       for (const deployment of run.deployments ?? []) {
@@ -54,7 +60,7 @@ export function trackSizes(scenario: Scenario): SizeTracker {
           for (const key of ['desired', 'ready'] as const) sums[key][i] = (sums[key][i] ?? 0) + window[key];
       }
     },
-    fields: () => (groups.size === 0 ? {} : { sizes: Array.from(groups, sizeOf) }),
+    fields: () => (resized().length === 0 ? {} : { sizes: resized().map(sizeOf) }),
     rows: () =>
       Array.from(groups, ([of, { means }]) => {
         const interval = meanInterval(means);
@@ -72,14 +78,12 @@ export function trackSizes(scenario: Scenario): SizeTracker {
       const perTime = (sum: number, i: number) => sum / runs / Math.min(step, duration - i * step);
       const failed = scenario.expect.filter((_, i) => expectations[i]!.verdict === 'fail');
       return {
-        ...{ step_s: step / SECOND, duration_s: duration / SECOND },
-        load: loadOf(scenario.clients, merged).map((each) => each && (each.count * SECOND) / each.time),
-        groups: Array.from(groups, ([name, { desired, ready }]) => ({
+        ...courseOf(scenario, [...failed, ...scenario.expect], merged),
+        groups: resized().map(([name, { desired, ready }]) => ({
           name,
           desired: desired.map(perTime),
           ready: ready.map(perTime),
         })),
-        ...serviceLevelOf(scenario, [...failed, ...scenario.expect], merged),
       };
     },
   };

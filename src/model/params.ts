@@ -152,6 +152,10 @@ export interface MeasureSpec {
   readonly elapsed?: true;
   /** The resource whose queue the measure includes. If that queue grows without bound, the measure does too. */
   readonly growsWith?: string;
+  /** Marks a share whose values are parts of a whole, such as a budget, and not outcomes. They may exceed 100 %. */
+  readonly isAmount?: true;
+  /** What an infinite duration means, as a clause such as `the release was not stopped`. */
+  readonly never?: string;
 }
 
 /** Also aggregates a measure by time window, for charts. The windows end with the scenario's `duration`. */

@@ -8,6 +8,7 @@ import type { ZodType } from 'zod';
 import type { Explainer } from '../analysis/check/explainer.js';
 import type { Metrics } from '../analysis/metrics/metrics.js';
 import type { Recording } from '../analysis/observed.js';
+import type { ModelCause } from '../analysis/results/cause.js';
 import type { Chart } from '../analysis/results/chart.js';
 import type { DataTable } from '../analysis/results/data-table.js';
 import type { FamilyNote, ReportData, Row } from '../analysis/results/result.js';
@@ -67,6 +68,7 @@ export interface Family extends OwnKeyword {
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];
   readonly notes: readonly NoteWriter[];
+  readonly causes: readonly CauseFinder[];
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
   readonly products: readonly Product[];
@@ -74,6 +76,16 @@ export interface Family extends OwnKeyword {
 
 /** Writes a family's notes on the runs of a scenario. All commands show the warnings among them. */
 export type NoteWriter = (scenario: Scenario, found: RunFindings) => readonly FamilyNote[];
+
+/** Explains why a bound failed, or returns `undefined` if the family's models have no part in the failure. */
+export type CauseFinder = (failed: FailedBound) => ModelCause | undefined;
+
+export interface FailedBound extends DatasetRun {
+  /** The expectation that the report is about. */
+  readonly expectation: Expectation;
+  /** Repeats the run with other node groups and the same seed. True if the bound failed before, and now does not. */
+  isPreventedBy(nodes: readonly NodeGroup[]): boolean;
+}
 
 /** The merged data of all runs of a scenario. */
 export interface RunFindings {
@@ -85,6 +97,8 @@ export interface RunFindings {
   readonly crashed: ReadonlySet<string>;
   /** The `facts` of the preparations, by node group. */
   readonly prepared: Preparation['facts'];
+  /** What the datasets have collected from each run, by their names. */
+  readonly collected: ReadonlyMap<string, readonly unknown[]>;
 }
 
 /** One way to model a real product, as `foretell models redis` prints it. */
@@ -119,12 +133,14 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
   readonly name: string;
   /** The recordings that the dataset reads. A run makes them only if a chart under `report` or an expectation needs them. */
   readonly needs?: readonly Recording[];
+  /** A scenario with one of these models always makes those recordings, so that its chart is drawn by default. */
+  readonly models?: readonly string[];
   /** Reduces a run to a small summary, in that run's thread. Returns `undefined` if the run has no relevant data. */
   collect?(run: DatasetRun & { readonly metrics: Metrics }): OfRun | undefined;
   /** Combines the data of the runs, in the order of seeds. `metrics` are merged over all runs. */
   merge?(runs: readonly OfRun[], scenario: Scenario, metrics: Metrics): Data | undefined;
   /** Describes only the run that the report shows. Sweeps have no such run. */
-  detail?(run: DatasetRun): Data | undefined;
+  detail?(run: DatasetRun & { readonly metrics: Metrics }): Data | undefined;
   /** Builds a table for the report and the terminal. `seed` identifies the run that the report shows. */
   table?(data: Data, seed: string): DataTable;
   /** Returns extra files about the displayed run, with paths relative to the result folder. Content may be in chunks. */

@@ -80,7 +80,9 @@ describe('lifelines', () => {
   });
 
   test('are the first nodes if no node is involved', () => {
-    expect(chooseLifelines([...Array(NODES).keys()], [], trace([50, 60]))).toEqual(Array.from({ length: 12 }, (_, i) => i));
+    expect(chooseLifelines([...Array(NODES).keys()], [], trace([50, 60]))).toEqual(
+      Array.from({ length: 12 }, (_, i) => i),
+    );
   });
 });
 

@@ -67,11 +67,14 @@ export const measures = {
   'rolled-back': share('releases rolled back'),
   stalled: share('releases that stalled'),
   'failed-requests': count('failed requests per release'),
-  'budget-spent': share('error budget spent per release'),
-  'time-to-detect': duration('time to detect'),
-  'time-to-roll-back': duration('time to roll back'),
-  duration: duration('duration of the rollout'),
-};
+  'budget-spent': { ...share('error budget spent per release'), isAmount: true },
+  'time-to-detect': { ...duration('time to detect'), never: 'the release was not stopped' },
+  'time-to-roll-back': {
+    ...duration('time to roll back'),
+    never: 'the version was still serving at the end',
+  },
+  duration: { ...duration('duration of the rollout'), never: 'the release was not completed' },
+} as const;
 
 export interface Rollout {
   params: typeof params;

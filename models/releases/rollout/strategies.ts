@@ -20,7 +20,8 @@ export interface Progress {
 export const liveIn = (deployment: Deployment): readonly Instance[] =>
   deployment.instances().filter(({ phase }) => phase !== 'terminating');
 
-const nodesFor = (share: number, all: number) => Math.min(all, Math.max(1, Math.floor(partOf(share, all))));
+export const nodesFor = (share: number, all: number) =>
+  Math.min(all, Math.max(1, Math.floor(partOf(share, all))));
 
 export function pursue(state: State, goal: Goal, ctx: Ctx): Progress {
   const control = ctx.controlPlane();

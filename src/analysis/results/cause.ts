@@ -32,4 +32,15 @@ export const cause = record(
   },
 );
 
+export const modelCause = record(
+  'What a model family says about the bound that failed. Absent if no family has a part in the failure.',
+  {
+    text: text(
+      'The cause, and the experiment that confirms it. Absent if no experiment has confirmed a cause.',
+    ).exactOptional(),
+    next: text('The suggested remedy.'),
+  },
+);
+
+export type ModelCause = TypeOf<typeof modelCause>;
 export type Cause = TypeOf<typeof cause>;

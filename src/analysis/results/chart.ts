@@ -5,7 +5,7 @@
  */
 
 import type { Json } from '../../kernel/json.js';
-import type { ReportData } from './result.js';
+import type { ExpectationResult, ReportData } from './result.js';
 
 /** A Vega-Lite specification, or a part of one. */
 export type Spec = { readonly [key: string]: Json };
@@ -26,6 +26,8 @@ export interface Chart<Data = ReportData> {
   readonly finding?: (data: Data) => string;
   /** The text of the expectation whose verdict the chart shows, if the chart chooses among several. */
   readonly proves?: (data: Data) => string | undefined;
+  /** Whether the chart shows this bound better than the standard charts do. It then comes first. */
+  readonly leads?: (data: Data, bound: ExpectationResult) => boolean;
   /** Builds the Vega-Lite specification. Called only if the chart is applicable. */
   readonly spec: (data: Data) => Spec;
 }

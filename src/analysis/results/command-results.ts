@@ -139,6 +139,8 @@ const modelDescription = record('A model.', {
         overTime: z.literal(true).optional(),
         elapsed: z.literal(true).optional(),
         growsWith: z.string().optional(),
+        isAmount: z.literal(true).optional(),
+        never: z.string().optional(),
       }),
     )
     .describe('The model’s measures, by the names used in expectations such as max(db.rto) < 5s.'),

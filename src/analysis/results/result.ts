@@ -5,7 +5,7 @@
  */
 
 import type { BoundSeries } from './bound-series.js';
-import { cause } from './cause.js';
+import { cause, modelCause } from './cause.js';
 import type { Chain } from './chain.js';
 import type { DataTable } from './data-table.js';
 import {
@@ -168,6 +168,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   notes: familyNotes,
+  modelCause: modelCause.exactOptional(),
   traffic: text(
     'The time of day and the arrival rates that were simulated. Present only if the scenario has daily traffic.',
   ).exactOptional(),

@@ -27,7 +27,7 @@ export interface RunCounts extends Counts {
 }
 
 export interface ShareSample extends Counts {
-  /** The observed variance divided by that of independent events (the design effect). It is 0 if nothing varied. */
+  /** The observed variance divided by that of independent events (the design effect). It is 0 if nothing varied, or if the events are known to be independent. */
   readonly effect: number;
   /** Number of runs, or parts of runs, from which the design effect was estimated. */
   readonly batches: number;
@@ -62,6 +62,8 @@ export const totalOf = (all: readonly Counts[]): Counts => ({
 /** Pools independent runs, which must contain at least one event. */
 export function shareSample(runs: readonly RunCounts[]): ShareSample {
   const { part, count } = totalOf(runs);
+  // Runs are independent, so events are too if no run has more than one.
+  if (runs.every((run) => run.count <= 1)) return { part, count, effect: 0, batches: count };
   const [short, long] = [dispersionOf(runs, BATCHES), dispersionOf(runs, LONG_BATCHES)];
   const { effect, batches } = long.effect > LONG_RATIO * Math.max(1, short.effect) ? long : short;
   if (effect <= 1) return { part, count, effect, batches };

@@ -87,7 +87,8 @@ export function estimated(
   const interval = around(value);
   if (interval === undefined || interval.high === Infinity) return { ...NONE, value: value / scale };
   const floor = evaluations.some((each) => (each.value ?? 0) < 0) ? -Infinity : 0;
-  const ceiling = metric.unit === 'ratio' ? 1 : Infinity;
+  const ceiling =
+    metric.unit === 'ratio' && !evaluations.some((each) => (each.value ?? 0) > 1) ? 1 : Infinity;
   return {
     value: value / scale,
     ciLow: Math.min(value, Math.max(floor, interval.low)) / scale,

@@ -38,12 +38,12 @@ const NS_PER_MS = 1e6;
  * quantile. `isSteady` is true if neither faults nor load changes make the time windows of a run differ.
  */
 export function measureRows(runs: readonly Measured[], isSteady = true): readonly MeasureRow[] {
-  return series(runs).flatMap(({ of, key, measure, unit, perRun, theory, after }) => {
+  return series(runs).flatMap(({ of, key, measure, unit, isShare, perRun, theory, after }) => {
     const all = sorted(pooled(perRun));
     const size = sizeOf(all);
     if (size === 0) return [];
     const some = perRun.filter(({ values }) => values.length > 0);
-    const share = unit === 'ratio' && (isSteady || runs.length > 1) && sampleOfMeasure(perRun, isSteady);
+    const share = isShare && (isSteady || runs.length > 1) && sampleOfMeasure(perRun, isSteady);
     const row = (quantile: number | null, take: (sample: Sample) => number, each = some): MeasureRow => {
       const value = take(all);
       const values = each.map(take);
@@ -58,7 +58,7 @@ export function measureRows(runs: readonly Measured[], isSteady = true): readonl
         quantile,
         ...valueOrReason(all, quantile, value),
         ciLow: interval ? Math.max(0, interval.low) : null,
-        ciHigh: interval ? Math.min(unit === 'ratio' ? 1 : Infinity, interval.high) : null,
+        ciHigh: interval ? Math.min(isShare ? 1 : Infinity, interval.high) : null,
         samples: size,
         ...after,
       };
@@ -154,6 +154,8 @@ interface Series {
   readonly key: string;
   readonly measure: string;
   readonly unit: MeasureRow['unit'];
+  /** Whether the measure is a share that cannot exceed 100 %. */
+  readonly isShare: boolean;
   /** The values of each run, in `unit`. The sample is empty for a run that did not record the measure. */
   readonly perRun: readonly Sample[];
   /** Mean of the runs' theoretical values, if every run has one. */
@@ -165,11 +167,12 @@ interface Series {
 function series(runs: readonly Measured[]): readonly Series[] {
   const all = new Map(runs.flat().map((each) => [idOf(each), each]));
   const known = runs.map((measured) => new Map(measured.map((each) => [idOf(each), each])));
-  return [...all].map(([id, { group, key, name, unit, after }]) => ({
+  return [...all].map(([id, { group, key, name, unit, isAmount, after }]) => ({
     of: group,
     key,
     measure: after === undefined ? name : afterName(name, after),
     unit: unit === 'duration' ? 'ms' : unit === 'share' ? 'ratio' : 'count',
+    isShare: unit === 'share' && !isAmount,
     perRun: known.map((measured) => {
       const sample = measured.get(id) ?? { values: [] };
       return unit === 'duration' ? divided(sample, NS_PER_MS) : sample;

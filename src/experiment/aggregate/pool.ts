@@ -62,7 +62,8 @@ function poolMeasured(bound: Measured, bySeed: readonly SeedEvaluation[], all: A
   const { measures, merged, steadiness } = all;
   const values = bySeed.flatMap(({ evaluation }) => evaluation.value ?? []);
   const extent = { ...merged, isSteady: isSteady(steadiness) };
-  const perRun = bound.unit === 'ratio' ? measures.map((run) => metricsIn(bound, run)) : [];
+  const perRun =
+    bound.unit === 'ratio' && !bound.isAmount ? measures.map((run) => metricsIn(bound, run)) : [];
   const sample = sampleOfMeasure(perRun, extent.isSteady);
   const around = (estimate: number) => {
     if (isUniform(sample)) return undefined;

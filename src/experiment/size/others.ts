@@ -62,7 +62,7 @@ export function createOthers({ expect, observe: evaluate }: Scenario, strictness
         : `${expectation.text}: ${all[at]!.reason ?? all[at]!.observed} (seed ${runs[at]!.seed})`;
     });
   const shareOf: Others['shareOf'] = (bound, isSteady) => {
-    if (bound.unit !== 'ratio' || isAbsolute(bound)) return undefined;
+    if (bound.unit !== 'ratio' || bound.isAmount || isAbsolute(bound)) return undefined;
     return sampleOfMeasure(
       runs.map(({ measures }) => metricsIn(bound, measures)),
       isSteady,

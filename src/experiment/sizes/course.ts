@@ -18,6 +18,18 @@ type Panel = SizeCourse['metrics'][number];
 /** A bound on a client group. `stated` is the text of its expectation, if the bound applies at all times. */
 type Shown = Bound & { readonly stated: string | undefined };
 
+/** The load and the service level over time, without any group. */
+export const courseOf = (
+  scenario: Scenario,
+  expectations: readonly Expectation[],
+  merged: Metrics,
+): SizeCourse => ({
+  ...{ step_s: merged.step / SECOND, duration_s: scenario.duration / SECOND },
+  load: loadOf(scenario.clients, merged).map((each) => each && (each.count * SECOND) / each.time),
+  groups: [],
+  ...serviceLevelOf(scenario, expectations, merged),
+});
+
 /** The operations that the clients started in each window, and its measured time over all runs; `null` in the warm-up. */
 export function loadOf(clients: Scenario['clients'], metrics: Metrics) {
   const { step, duration, warmUp, runs } = metrics;

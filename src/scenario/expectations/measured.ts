@@ -42,8 +42,10 @@ export interface Measured extends Compared {
   /** Key of the measure. */
   readonly measure: string;
   readonly unit: 'duration' | 'ratio' | 'count';
-  /** See `MeasureSpec.growsWith`. */
+  /** See `MeasureSpec`. */
   readonly growsWith?: string;
+  readonly isAmount?: true;
+  readonly never?: string;
 }
 
 const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
@@ -65,7 +67,10 @@ export function evaluateMeasured(
   if (missing !== undefined)
     return holds(expectation, Infinity)
       ? evaluation('pass', missing, count, { value: Infinity })
-      : evaluation('fail', missing, count, { value: Infinity, reason: `there is ${missing}` });
+      : evaluation('fail', missing, count, {
+          value: Infinity,
+          reason: expectation.never ? missing : `there is ${missing}`,
+        });
   if (metric.kind === 'quantile' && count < valuesNeeded(metric.quantile)) {
     const reason = tooFewText('samples', count, metric.quantile);
     return evaluation('inconclusive', reason, count, { reason });
@@ -76,7 +81,12 @@ export function evaluateMeasured(
     metrics.values.every((each) => each >= 0) && !metrics.bins?.some(({ max }) => max < 0);
   const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
   const statistic = formatBeside(value, bound, format);
-  const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
+  const spread = spreadText(
+    value,
+    intervalOf(value),
+    unit === 'ratio' && !expectation.isAmount ? SHARES : others,
+    format,
+  );
   const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
   return holds(expectation, value)
     ? evaluation('pass', observed, count, { value })
@@ -90,17 +100,21 @@ const unfinishedText = ({ unfinished = 0 }: Sample): string =>
  * Explains why a statistic is undefined because some measured work never finished. A mean is defined only if at least
  * the fraction `SUCCEEDED_MIN` of the work finished.
  */
-function whyMissing({ metric, unit }: Measured, metrics: Sample): string | undefined {
+function whyMissing({ metric, unit, never }: Measured, metrics: Sample): string | undefined {
   const { unfinished = 0 } = metrics;
   const [count, finished] = [sizeOf(metrics), sizeOf(finishedOf(metrics))];
   const quantile = metric.kind === 'quantile' ? metric.quantile : 1;
   if (metric.kind === 'mean' ? finished / count >= SUCCEEDED_MIN : !isUnfinished(metrics, quantile))
     return undefined;
   const name = metric.kind === 'quantile' ? formatQuantile(quantile) : metric.kind;
-  const why = `no ${name}, as ${formatCount(unfinished)} of ${formatCount(count)} never finished`;
+  const some = `${formatCount(unfinished)} of ${formatCount(count)}`;
+  const why =
+    never === undefined
+      ? `no ${name}, as ${some} never finished`
+      : `${never}${count === 1 ? '' : ` in ${some} cases`}`;
   if (finished === 0) return why;
   const value = metric.kind === 'mean' ? sampleMean(metrics) : finishedQuantile(sorted(metrics), quantile);
-  return `${why}; ${name} of the successful ones: ${value === undefined ? 'too few' : FORMATS[unit](value)}`;
+  return `${why}; ${name} of the ${never ? 'others' : 'successful ones'}: ${value === undefined ? 'too few' : FORMATS[unit](value)}`;
 }
 
 function metricOf(metric: Measured['metric'], metrics: Sample): number {

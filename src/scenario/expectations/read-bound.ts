@@ -179,7 +179,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   }
   const { text, comparison, bound, metric } = read;
   const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
-  const { growsWith } = measure;
+  const { growsWith, isAmount, never } = measure;
   const example = `mean(${group.name}.${wanted})`;
   if (!isOfMeasure(metric))
     return { keyword: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
@@ -207,6 +207,8 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     comparison,
     bound,
     ...(growsWith && { growsWith }),
+    ...(isAmount && { isAmount }),
+    ...(never && { never }),
   };
 }
 

@@ -31,12 +31,13 @@ export class MeasureRegistry {
 
   /** Registers measures, so that measures that are never recorded can be reported. */
   declare(group: string, measures: MeasuresSpec): void {
-    const measure = (key: string, { kind, doc, overTime }: MeasureSpec): Measure => ({
+    const measure = (key: string, { kind, doc, overTime, isAmount }: MeasureSpec): Measure => ({
       group,
       key,
       name: doc,
       unit: kind,
       values: [],
+      ...(isAmount && { isAmount }),
       ...(overTime &&
         this.timing && {
           windows: Array.from({ length: windowCount(this.timing) }, () => ({ count: 0, sum: 0 })),

@@ -1,0 +1,128 @@
+/** Charts what a dashboard would show beside what users experienced, with the periods in which alerts fire, for one run. */
+import {
+  boundsOf,
+  FAILING,
+  group,
+  type Line,
+  lineOf,
+  loadPanel,
+  notDrawn,
+  OKABE_ITO,
+  type Panel,
+  panelsOf,
+  runFrame,
+  timeScale,
+  verdictTitle,
+  windowPanels,
+} from '../../../reports/charts/toolkit.js';
+import type { SizeCourse } from '../../../src/analysis/toolkit.js';
+import { MILLISECOND, SECOND } from '../../../src/model/index.js';
+import {
+  courseOf,
+  defineDataset,
+  eventsOf,
+  type FamilyChart,
+  groupedBy,
+  type Span,
+} from '../../../src/plugin.js';
+import { dashboard } from '../channels.js';
+import { MONITORING } from '../monitoring/params.js';
+import { COURSE, type Course, courseIn } from './course.js';
+import { timeText } from './groups.js';
+import { marksOf } from './rollout-chart.js';
+
+const COLORS = [OKABE_ITO.blue, OKABE_ITO.green, OKABE_ITO.sky];
+const POINTS_MAX = 600;
+
+interface Data {
+  readonly course: Course;
+  /** For each target, its lines by the unit of their panel. */
+  readonly targets: readonly Readonly<Record<'1/s' | 'ratio' | 'ms', Omit<Line, 'color'>>>[];
+  readonly level: SizeCourse;
+}
+
+export const dashboardData = defineDataset<Data, Course>({
+  ...COURSE,
+  name: 'dashboard',
+  needs: [...COURSE.needs, dashboard],
+  models: [MONITORING],
+  detail({ scenario, record, metrics }) {
+    const shown = eventsOf(record, dashboard).filter(({ at }) => at <= scenario.duration);
+    const byTarget = [...groupedBy(shown, ({ group: by, event }) => `${by} ${event.of}`).values()];
+    const targets = byTarget.map((all) => {
+      const kept = all.filter((_, i) => i % Math.ceil(all.length / POINTS_MAX) === 0);
+      const step = ((kept[1]?.at ?? scenario.duration) - kept[0]!.at) / SECOND;
+      const line = (metric: 'rate' | 'errors' | 'p99', scale = 1) => ({
+        ...{ name: byTarget.length === 1 ? 'dashboard' : `dashboard of ${all[0]!.event.of}`, step },
+        points: kept.map(({ at, event: { [metric]: value } }) => ({
+          time_s: at / SECOND - step / 2,
+          value: value === undefined ? null : value / scale,
+        })),
+      });
+      return { '1/s': line('rate'), ratio: line('errors'), ms: line('p99', MILLISECOND) };
+    });
+    if (targets.length === 0) return undefined;
+    return { course: courseIn(record), targets, level: { ...courseOf(scenario, [], metrics), missed: [] } };
+  },
+});
+
+export const dashboardChart: FamilyChart = {
+  name: 'dashboard',
+  title: 'Dashboard',
+  question: 'Does the monitoring show what users experience?',
+  howToRead: () =>
+    'The lines of the dashboard are computed from the last four scrapes, and have a gap where there is no data. The line of the users is what the clients measured in the same run. Alerts were firing in any shaded red periods.',
+  needs: 'monitored groups',
+  dataset: dashboardData,
+  applies: (data) => dashboardData.in(data) !== undefined,
+  spec(data) {
+    const { course, targets, level } = dashboardData.in(data)!;
+    const span: Span = [0, level.duration_s];
+    const periods = course.pages.map(({ alert, from, to = Infinity }) => ({
+      ...{ from_s: from / SECOND, to_s: Math.min(span[1], to / SECOND) },
+      label: `${alert} fires`,
+    }));
+    const firing = group(periods, { x: timeScale(span, 'from_s'), x2: { field: 'to_s' } }, [
+      { mark: { type: 'rect', color: FAILING, opacity: 0.1, stroke: null } },
+    ]);
+    const ofUsers = [loadPanel([level]), ...panelsOf(level, [level], '', 0)];
+    const panel = (title: string, unit: keyof Data['targets'][number], height: number): Panel => {
+      const own = ofUsers.find((each) => each.unit === unit);
+      // The service level has no panel for errors if there were none.
+      const none = lineOf(
+        '',
+        '',
+        level.step_s,
+        level.load.map((load) => (load ? 0 : null)),
+      );
+      const users = { ...(own?.lines[0] ?? none), name: 'users', color: OKABE_ITO.orange, isFilled: false };
+      return {
+        ...{ title, unit, height },
+        lines: [
+          ...targets.slice(0, COLORS.length).map((each, i) => ({ ...each[unit], color: COLORS[i]! })),
+          users,
+        ],
+        behind: (width) => [...firing, ...(own?.behind?.(width) ?? [])],
+      };
+    };
+    const [first] = course.pages;
+    const paged = first ? `The alert ${first.alert} fired at ${timeText(first.from)}` : 'No alert fired';
+    const seed = data.result.seeds.length > 1 ? ` (seed ${data.detail.seed})` : '';
+    const lead = boundsOf(data).find(({ metric }) => metric.chart === 'dashboard');
+    const marks = [...course.releases.flatMap(marksOf), ...periods];
+    return runFrame(
+      data,
+      {
+        title: lead ? verdictTitle(lead) : 'What the dashboard shows, and what users experience',
+        subtitle: [(first ?? lead) !== undefined && `${paged}${seed}.`],
+        notes: [notDrawn(targets.length - COLORS.length, 'more target')],
+        ...{ span, oneRun: true },
+      },
+      windowPanels({ ...data, marks }, span, [
+        panel('requests/s', '1/s', 60),
+        panel('errors', 'ratio', 100),
+        panel('p99', 'ms', 100),
+      ]),
+    );
+  },
+};

@@ -1,0 +1,47 @@
+/** Finds the rollouts and the alerts of a scenario. */
+import { formatDuration } from '../../../src/analysis/toolkit.js';
+import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import type { NodeGroup, Scenario } from '../../../src/plugin.js';
+import { type Alert, MONITORING } from '../monitoring/params.js';
+import type { Params } from '../rollout/params.js';
+import { FIRST_RELEASE, rollout } from '../rollout.js';
+
+export interface RolloutGroup {
+  readonly controller: NodeGroup;
+  /** The group that it releases to. */
+  readonly target: NodeGroup;
+  readonly strategy: Params['strategy'];
+  readonly versions: readonly string[];
+  readonly at: readonly Instant[];
+  readonly steps: readonly number[];
+  readonly hasGate: boolean;
+}
+
+/** The value of a structured parameter. */
+function structuredIn<T>({ params }: NodeGroup, name: string): T | undefined {
+  const setting = params[name];
+  return typeof setting === 'object' && 'value' in setting ? (setting.value as T | undefined) : undefined;
+}
+
+export const rolloutsOf = ({ nodes }: Scenario): readonly RolloutGroup[] =>
+  nodes
+    .filter(({ model }) => model === rollout.name)
+    .map((controller) => {
+      const [group] = (controller.params.group as { readonly nodes: readonly string[] }).nodes;
+      return {
+        controller,
+        target: nodes.find(({ name }) => name === group)!,
+        strategy: controller.params.strategy as Params['strategy'],
+        versions: structuredIn<string[]>(controller, 'version') ?? [],
+        at: structuredIn<Instant[]>(controller, 'at') ?? FIRST_RELEASE,
+        steps: structuredIn<number[]>(controller, 'steps') ?? [],
+        hasGate: structuredIn(controller, 'gate') !== undefined,
+      };
+    });
+
+export const alertsOf = ({ nodes }: Scenario): readonly Alert[] =>
+  nodes.flatMap((group) => (group.model === MONITORING && structuredIn<Alert[]>(group, 'alerts')) || []);
+
+/** A time of the run or a duration, in whole seconds. */
+export const timeText = (time: Duration | Instant): string =>
+  time > 0 && time < SECOND ? formatDuration(Number(time)) : `${Math.round(time / SECOND)} s`;

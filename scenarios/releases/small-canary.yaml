@@ -1,0 +1,48 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The new version fails 0.5 % of its requests, and the gate allows 0.1 %. But the canary is one node in twenty, and the gate
+# sees about 45 of its requests. Most of the time none of them fails, and the version goes to all nodes. A gate needs several
+# hundred requests to see this defect, from a larger canary, a longer bake time, or both.
+#
+#     foretell run scenarios/releases/small-canary.yaml
+#     foretell sweep scenarios/releases/small-canary.yaml
+#
+# EXPECTED: fail
+name: A canary that is too small
+question: Does a canary of 5 % for one minute stop a version that fails 0.5 % of its requests?
+duration: 4min
+runs: 30
+nodes:
+  api:
+    model: service
+    count: 20
+    params: { operations: [ compute 20ms ] }
+    versions: { v2: { errors: 0.5% } }
+  prom:
+    model: releases/monitoring
+    params: { targets: api }
+  deploy:
+    model: releases/rollout
+    params:
+      group: api
+      version: v2
+      at: 10s
+      strategy: canary
+      steps: 5%
+      bake: 1min
+      monitoring: prom
+      gate: errors < 0.1%
+clients:
+  users:
+    target: api
+    balance: round-robin
+    arrivals: poisson(20/s)
+    operations: { request: 100% }
+expect:
+  - mean(deploy.rolled-back) > 70%
+sweep:
+  canary:
+    25 % for 8 min: { nodes.deploy.params.steps: 25%, nodes.deploy.params.bake: 8min, duration: 9min }
+    5 % for 1 min: {}
+    25 % for 1 min: { nodes.deploy.params.steps: 25% }
+    50 % for 3 min: { nodes.deploy.params.steps: 50%, nodes.deploy.params.bake: 3min }
