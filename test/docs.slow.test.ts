@@ -134,6 +134,13 @@ test('the guide to daily traffic prints what it shows', () => {
   expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
 });
 
+test.each(['rollouts', 'alerts'])('the guide to %s prints what it shows', (guide) => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project) as [Ran];
+  project.remove();
+  expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+});
+
 test('the guide to cost prints what it shows', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const ran = runAll('docs/how-to/cost.md', project);

@@ -5,7 +5,15 @@ import { builtinFamilies } from '../models/index.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
 import { chartNames } from './support/charts.js';
-import { FOLDER, files, models, pointOf, scenarioOf, textOf } from './support/small-scenario.js';
+import {
+  FOLDER,
+  files,
+  models,
+  pointOf,
+  type Settings,
+  scenarioOf,
+  textOf,
+} from './support/small-scenario.js';
 
 test('there are scenarios, and some are meant to fail', () => {
   expect(files.length).toBeGreaterThan(20);
@@ -35,13 +43,17 @@ const SHORT: Readonly<Record<string, string>> = {
   messaging: 'messaging/queue-hunt.yaml',
   databases: 'databases/hunt.yaml',
   scaling: 'scaling/daily-peak.yaml',
+  releases: 'releases/early-stop.yaml',
   queueing: 'queueing/pooling-one-queue.yaml',
   examples: 'examples/frontend.yaml',
 };
+
+/** All scenarios of these families fail as they are written. */
+const REMEDIES: Readonly<Record<string, Settings>> = { releases: { 'nodes.api.lifecycle.preStop': '5s' } };
 
 test.each(builtinFamilies)('a scenario of the family $name passes', ({ name, models: own }) => {
   const file =
     SHORT[name] ?? files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: fail/.test(textOf(each)))!;
   expect(scenarioOf(file, {}).nodes.some(({ model }) => own.some((each) => each.name === model))).toBe(true);
-  expect(pointOf(file, {}, { runs: 1 })).toMatchObject({ verdict: 'pass', reasons: [] });
+  expect(pointOf(file, REMEDIES[name] ?? {}, { runs: 1 })).toMatchObject({ verdict: 'pass', reasons: [] });
 });

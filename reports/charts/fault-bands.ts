@@ -173,6 +173,13 @@ export function faultLabels(
     const sides = [tick + 4, tick - 4 - length].filter((left) => left >= 0 && left + length <= width);
     const free = Array.from({ length: LINES_MAX }, (_, line) => line)
       .flatMap((line) => sides.map((left): Label => ({ from_s, label, left, right: left + length, line })))
+      // A mark leaves the lowest line free where it would hide the start of a fault.
+      .filter(
+        ({ line, left }) =>
+          line > 0 ||
+          !marks.includes(alike[0]!) ||
+          !seen.some((fault) => pixel(fault.from_s) > left - 2 && pixel(fault.from_s) < tick),
+      )
       .find((own) => !placed.some((other) => collide(own, other, pixel)));
     if (free !== undefined) placed.unshift(free);
   }

@@ -26,7 +26,7 @@ nodes:
     params:
       group: api
       version: v2
-      at: 2min
+      at: 150s
       strategy: canary
       steps: 10%
       bake: 2min

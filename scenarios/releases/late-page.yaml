@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Every request fails, and nine in ten users give up. The alert is the usual one: a burn rate of 14.4 over both one hour and five
-# minutes. The errors of the few remaining requests are divided by a full hour of normal traffic, so the page comes after almost
+# minutes. The errors of the few remaining requests are divided by a full hour of normal traffic, so the page comes after about
 # eight minutes. With steady traffic it would come after about one. The remedies are an alert on the traffic, or on a high share of
 # errors in a short window. The first 65 minutes only fill the windows.
 #
@@ -31,7 +31,7 @@ clients:
     arrivals: profile(0s 10/s, 65min 10/s, 65min 1/s)
     operations: { request: 100% }
 faults:
-  - { at: 65min, for: 15min, fail: api }
+  - { at: 65min, for: 12min, fail: api }
 expect:
   - pages within 5min
 sweep:

@@ -16,7 +16,7 @@ nodes:
     model: service
     count: 8
     lifecycle: { start: 40s }
-    params: { threads: 1, queueLimit: 20, operations: [ "compute uniform(100ms, 200ms)" ] }
+    params: { threads: 1, queueLimit: 15, operations: [ "compute uniform(100ms, 200ms)" ] }
     versions: { v2: {} }
   deploy:
     model: releases/rollout
@@ -27,6 +27,7 @@ clients:
     balance: round-robin
     arrivals: poisson(45/s)
     operations: { request: 100% }
+    timeout: 5s
 expect:
   - p99(users) < 1.5s
   - availability(users) > 99.5%

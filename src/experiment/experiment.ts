@@ -146,18 +146,21 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { again, shown, journal } = repeated;
       const { record, traces } = again;
       if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
-      const explained = findsCause
-        ? explain({ ...again, evaluations: summary.evaluations }, aggregated)
-        : undefined;
+      const setup = { scenario, models, options: { queue, shuffleTies } };
+      const run = { record, evaluations: summary.evaluations };
+      const modelCause = findsCause && modelCauseOf(setup, run, aggregated);
+      // A family that gives only advice has found that no experiment applies, as for a bound on the response to a fault.
+      const isTestable = !modelCause || modelCause.text !== undefined;
+      const explained =
+        findsCause && isTestable
+          ? explain({ ...again, evaluations: summary.evaluations }, aggregated)
+          : undefined;
       const system =
         options.follow &&
         again.withFocus?.({
           ...focusOf(scenario, aggregated.expectations, record),
           tested: explained?.tested(),
         });
-      const setup = { scenario, models, options: { queue, shuffleTies } };
-      const run = { record, evaluations: summary.evaluations };
-      const modelCause = findsCause && modelCauseOf(setup, run, aggregated);
       const sizeCause = findsCause && !modelCause && sizeCauseOf(setup, run, aggregated);
       const result = {
         ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),

@@ -73,9 +73,12 @@ function costText(rows: readonly Row[], isMean: boolean): string[] {
     (key) => rows.find(({ measured }) => measured === key)?.value,
   );
   if (failed == null || budget == null) return [];
-  if (failed === 0) return ['No request failed from then on'];
-  const requests = formatCount(failed < 10 ? Number(failed.toPrecision(2)) : Math.round(failed), 'request');
+  if (failed === 0) return ['No request failed after the release began'];
+  const requests =
+    failed < 10 && !Number.isInteger(failed)
+      ? `${failed.toPrecision(2)} requests`
+      : formatCount(Math.round(failed), 'request');
   return [
-    `${requests} failed ${isMean ? 'per release, on average' : 'from then on'}, which is ${formatRatio(budget, 2)} of the error budget of 30 days`,
+    `${requests} failed ${isMean ? 'per release, on average' : 'after the release began'}, which is ${formatRatio(budget, 2)} of the error budget of 30 days`,
   ];
 }

@@ -63,7 +63,7 @@ export const rolloutChart: FamilyChart = {
   title: 'Rollout',
   question: 'How did the release proceed, and what did users experience?',
   howToRead: () =>
-    'The upper panel counts the ready nodes of each version in one run, and dotted lines mark the events of the release. The panels below it show what the clients measured in that run. Red shading marks the windows in which a metric was above its dashed bound.',
+    'The upper panel counts the ready nodes of each version in one run, and dotted lines mark the events of the release. The panels below it show what the clients measured in that run, in time windows that may begin before an event. Red shading marks the windows in which a metric was above its dashed bound.',
   needs: 'releases',
   dataset: rolloutData,
   applies: (data) => rolloutData.in(data) !== undefined,

@@ -36,7 +36,7 @@ export const modelCause = record(
   'What a model family says about the bound that failed. Absent if no family has a part in the failure.',
   {
     text: text(
-      'The cause, and the experiment that confirms it. Absent if no experiment has confirmed a cause.',
+      'The cause, and the experiment that confirms it. Absent if no experiment can confirm a cause, in which case the faults are not tested either.',
     ).exactOptional(),
     next: text('The suggested remedy.'),
   },
