@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A pod that is told to stop refuses requests at once, but the balancer learns of that three seconds later. Every release
+# A pod that is being removed refuses requests at once, but the balancer learns of that three seconds later. Every release
 # therefore drops requests, although both versions are sound and no capacity is missing. The remedy is a `preStop` delay that is
 # longer than the time that the balancer needs.
 #

@@ -1,4 +1,4 @@
-/** Tells the course of each release on the first screen of `run`. */
+/** Describes the course of each release on the first screen of `run`. */
 import { formatCount, formatRatio, shareInterval } from '../../../src/analysis/toolkit.js';
 import { type NoteWriter, type Row, sumOf } from '../../../src/plugin.js';
 import type { ReleaseEvent } from '../channels.js';

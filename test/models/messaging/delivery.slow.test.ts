@@ -12,6 +12,7 @@ import { resultOf } from '../../../src/analysis/observed.js';
 import { worst } from '../../../src/analysis/verdict.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { metricsOfRun } from '../../../src/experiment/summary.js';
 import { keywordAndDataOf } from '../../../src/scenario/expectations/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
@@ -159,7 +160,8 @@ describe('the fluid model', () => {
   const rowsOf = (settings: Settings) => {
     const faults = '[ { at: 1s, for: 5s, crash: billing } ]';
     const scenario = scenarioOf(FILE, { ...SMALL, duration: '40s', faults, ...settings });
-    return backlogData.detail!({ scenario, record: simulate(scenario, models, { seed: '1' }).record })!;
+    const { record } = simulate(scenario, models, { seed: '1' });
+    return backlogData.detail!({ scenario, record, metrics: metricsOfRun(scenario, record) })!;
   };
 
   test.each(['1', '2'])(
