@@ -29,7 +29,7 @@ nodes:
       strategy: config
       propagation: uniform(1s, 15s)
       bake: 2min
-      interval: 1min
+      gateInterval: 1min
       monitoring: prom
       gate: errors < 1%
 clients:
@@ -42,6 +42,6 @@ expect:
   - max(push.failed-requests) < 500
 sweep:
   stages:
-    5 % first: { nodes.push.params.steps: [ 5%, 25% ] }
+    5 % first: { nodes.push.params.stages: [ 5%, 25% ] }
     all at once: {}
-    10 % first: { nodes.push.params.steps: [ 10%, 50% ] }
+    10 % first: { nodes.push.params.stages: [ 10%, 50% ] }

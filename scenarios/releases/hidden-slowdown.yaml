@@ -28,7 +28,7 @@ nodes:
       version: v2
       at: 150s
       strategy: canary
-      steps: 10%
+      stages: 10%
       bake: 2min
       monitoring: prom
       gate: p99 < 1.2 x baseline

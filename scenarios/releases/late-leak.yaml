@@ -28,7 +28,7 @@ nodes:
       version: v2
       at: 1min
       strategy: canary
-      steps: 10%
+      stages: 10%
       bake: 3min
       monitoring: prom
       gate: errors < 1%
@@ -44,4 +44,4 @@ sweep:
   remedy:
     bake for 10 min: { nodes.deploy.params.bake: 10min }
     none: {}
-    check each minute for 15 min: { nodes.deploy.params.bake: 15min, nodes.deploy.params.interval: 1min }
+    check each minute for 15 min: { nodes.deploy.params.bake: 15min, nodes.deploy.params.gateInterval: 1min }

@@ -28,7 +28,7 @@ nodes:
       version: v2
       at: 10s
       strategy: canary
-      steps: 5%
+      stages: 5%
       bake: 1min
       monitoring: prom
       gate: errors < 0.1%
@@ -42,7 +42,7 @@ expect:
   - mean(deploy.rolled-back) > 70%
 sweep:
   canary:
-    25 % for 6 min: { nodes.deploy.params.steps: 25%, nodes.deploy.params.bake: 6min, duration: 7min }
+    25 % for 6 min: { nodes.deploy.params.stages: 25%, nodes.deploy.params.bake: 6min, duration: 7min }
     5 % for 1 min: {}
-    25 % for 1 min: { nodes.deploy.params.steps: 25% }
-    50 % for 3 min: { nodes.deploy.params.steps: 50%, nodes.deploy.params.bake: 3min, duration: 4min }
+    25 % for 1 min: { nodes.deploy.params.stages: 25% }
+    50 % for 3 min: { nodes.deploy.params.stages: 50%, nodes.deploy.params.bake: 3min, duration: 4min }

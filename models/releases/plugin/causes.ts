@@ -125,7 +125,7 @@ function earlyStop({ target, strategy }: RolloutGroup): Suspect[] {
 }
 
 function defects(
-  { controller, target, versions, hasGate, steps }: RolloutGroup,
+  { controller, target, versions, hasGate, stages }: RolloutGroup,
   { record }: Failed,
 ): Suspect[] {
   const { releases } = courseIn(record);
@@ -137,10 +137,10 @@ function defects(
     const release = releases.find(({ by, events }) => by === controller.name && events[0]!.version === name);
     if (!versions.includes(name) || all.length === 0 || release === undefined) return [];
     const next =
-      !hasGate || steps.length === 0
-        ? 'Release in steps, with a gate that checks each of them'
+      !hasGate || stages.length === 0
+        ? 'Release in stages, with a gate that checks each of them'
         : eventIn(release, 'fails') !== undefined
-          ? 'Limit the damage with a smaller first step, or with an interval at which the gate checks'
+          ? 'Limit the damage with a smaller first stage, or with a gateInterval'
           : own.after + own.rampUp > 0 || own.crashAfter !== undefined
             ? 'The defect appears with age, so try a longer bake'
             : own.slowdown > 1

@@ -14,7 +14,7 @@ export interface RolloutGroup {
   readonly strategy: Params['strategy'];
   readonly versions: readonly string[];
   readonly at: readonly Instant[];
-  readonly steps: readonly number[];
+  readonly stages: readonly number[];
   readonly hasGate: boolean;
 }
 
@@ -35,7 +35,7 @@ export const rolloutsOf = ({ nodes }: Scenario): readonly RolloutGroup[] =>
         strategy: controller.params.strategy as Params['strategy'],
         versions: structuredIn<string[]>(controller, 'version') ?? [],
         at: structuredIn<Instant[]>(controller, 'at') ?? FIRST_RELEASE,
-        steps: structuredIn<number[]>(controller, 'steps') ?? [],
+        stages: structuredIn<number[]>(controller, 'stages') ?? [],
         hasGate: structuredIn(controller, 'gate') !== undefined,
       };
     });

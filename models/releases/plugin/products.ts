@@ -52,7 +52,7 @@ api:
     model: 'releases/rollout',
     about: 'A canary of Argo Rollouts, with an analysis after each step.',
     approximation: BY_NODES,
-    snippet: gated('strategy: canary', 'steps: [ 20%, 50% ]', 'bake: 5min', 'gate: errors < 1%'),
+    snippet: gated('strategy: canary', 'stages: [ 20%, 50% ]', 'bake: 5min', 'gate: errors < 1%'),
   },
   {
     names: ['flagger'],
@@ -61,7 +61,7 @@ api:
     approximation: BY_NODES,
     snippet: gated(
       'strategy: canary',
-      'steps: [ 10%, 20%, 30%, 40%, 50% ]',
+      'stages: [ 10%, 20%, 30%, 40%, 50% ]',
       'bake: 1min',
       'gate: [ errors < 1%, p99 < 500ms ]',
     ),
@@ -75,7 +75,7 @@ api:
     snippet: gated(
       'strategy: config',
       'propagation: uniform(0s, 15s)',
-      'steps: [ 10%, 50% ]',
+      'stages: [ 10%, 50% ]',
       'bake: 2min',
       'gate: errors < 1%',
     ),

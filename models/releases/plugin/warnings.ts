@@ -28,8 +28,8 @@ function youngService(scenario: Scenario): string[] {
 }
 
 const roundedSteps = (scenario: Scenario): string[] =>
-  rolloutsOf(scenario).flatMap(({ controller, target: { name, count }, steps }) => {
-    const rounded = steps.flatMap((share) => {
+  rolloutsOf(scenario).flatMap(({ controller, target: { name, count }, stages }) => {
+    const rounded = stages.flatMap((share) => {
       const nodes = nodesFor(share, count);
       return count > 0 && Math.abs(nodes / count - share) > ROUNDING_MAX * share + 1e-9
         ? `${formatRatio(share, 2)} becomes ${formatCount(nodes, 'node')}, or ${formatRatio(nodes / count, 2)}`
@@ -37,5 +37,5 @@ const roundedSteps = (scenario: Scenario): string[] =>
     });
     return rounded.length === 0
       ? []
-      : `The steps of ${controller.name} are rounded down to whole nodes, of which ${name} has ${count}: ${rounded.join('; ')}`;
+      : `The stages of ${controller.name} are rounded down to whole nodes, of which ${name} has ${count}: ${rounded.join('; ')}`;
   });

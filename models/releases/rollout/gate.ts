@@ -52,7 +52,7 @@ export function readGate(given: Given, { group, before, window }: GateScope): re
     if (isRelative && before < 2 * scrapeInterval)
       each.fail(
         'a fixed threshold, or a later release',
-        `without steps, the baseline must run for ${formatDuration(2 * scrapeInterval)} before the release`,
+        `without stages, the baseline must run for ${formatDuration(2 * scrapeInterval)} before the release`,
       );
     const margin = added === undefined ? 0 : readThreshold(each.with(added), metric, bucketsOf(buckets));
     const isInclusive = sign === '<=' || isRelative !== undefined;

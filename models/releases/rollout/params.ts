@@ -60,8 +60,8 @@ function readSteps(given: Given): readonly number[] {
     const share = each.quantity('ratio');
     if (share <= before || share === 1)
       each.fail(
-        'a share above that of the step before it, and below 100%',
-        'the last step, to 100%, is implied',
+        'a share above that of the stage before it, and below 100%',
+        'the last stage, to 100%, is implied',
       );
     if (count > 0 && partOf(share, count) < 1)
       each.fail(
@@ -74,11 +74,11 @@ function readSteps(given: Given): readonly number[] {
 }
 
 function readConditions(given: Given) {
-  const isRepeated = (given.param('interval').json ?? 'none') !== 'none';
-  const name = isRepeated ? 'interval' : 'bake';
+  const isRepeated = (given.param('gateInterval').json ?? 'none') !== 'none';
+  const name = isRepeated ? 'gateInterval' : 'bake';
   const window = { given: given.param(name), length: durationOf(given, name, BAKE) };
   const hasSteps =
-    STEPPED.includes(String(given.param('strategy').json)) && given.param('steps').items().length > 0;
+    STEPPED.includes(String(given.param('strategy').json)) && given.param('stages').items().length > 0;
   const [first] = given.param('at').items();
   const before = hasSteps ? Infinity : (first?.quantity('duration') ?? FIRST_RELEASE[0]!);
   return readGate(given, { group: groupOf(given).name, before, window });
@@ -88,7 +88,7 @@ const AMOUNT = 'as a number or as a share of the desired size';
 
 export const params = {
   like: shared.like(['none', KUBERNETES], 'none', 'Kubernetes does not roll back a rollout that has stalled'),
-  group: nodes('The node group to release to'),
+  group: nodes('The node group that this model controls. The versions are released to it'),
   version: structured(
     'The version to release, from the `versions` of the group. A list gives several releases, each of which replaces the one before it',
     readVersions,
@@ -110,20 +110,20 @@ export const params = {
     readAmount,
   ),
   minReady: duration('0s', 'The time for which a new node must be ready before it counts as available'),
-  steps: structured(
+  stages: structured(
     'The shares of the nodes that get the version first, such as `[10%, 50%]`. Each is rounded down to whole nodes',
     readSteps,
   ),
   bake: duration(
     BAKE,
-    'The time for which each step runs. Without steps, it is the time after the rollout for which the gate watches, and for which blue-green keeps the old nodes',
+    'The time for which each stage runs. Without stages, it is the time after the rollout for which the gate watches, and for which blue-green keeps the old nodes',
   ),
   gate: structured(
-    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`. If one is false, the release is rolled back. The baseline is the previous version; without steps, that includes its requests before the release',
+    'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`. If one is false, the release is rolled back. The baseline is the previous version; without stages, that includes its requests before the release',
     readConditions,
   ),
   monitoring: nodes('The monitoring that the gate queries'),
-  interval: orNone(
+  gateInterval: orNone(
     duration(
       'none',
       'The time between two checks of the gate, each of which covers that time. With `none`, the gate checks once, over the whole bake time',
@@ -151,16 +151,16 @@ export function checkParams(
   end: Duration,
 ) {
   const [group, ...more] = groupsOf('group');
-  const { strategy, version = [], at = FIRST_RELEASE, steps = [], gate = [] } = p;
+  const { strategy, version = [], at = FIRST_RELEASE, stages = [], gate = [] } = p;
   const isRolling = strategy === 'rolling' || strategy === 'canary';
-  const onlyFor = (applies: boolean, name: 'maxSurge' | 'maxUnavailable' | 'steps', where: string) =>
+  const onlyFor = (applies: boolean, name: 'maxSurge' | 'maxUnavailable' | 'stages', where: string) =>
     rule(
       !applies && p[name] !== undefined,
       name,
       `no value, because it applies only to ${where}`,
       'strategy',
     );
-  const bakes = gate.length + steps.length > 0 || strategy === 'blue-green';
+  const bakes = gate.length + stages.length > 0 || strategy === 'blue-green';
   const left = end - at.at(-1)!;
   return [
     rule(group === undefined || more.length > 0 || group.isOwn, 'group', 'the name of one other node group'),
@@ -177,8 +177,8 @@ export function checkParams(
     ),
     rule(left <= 0, 'at', `a time before the end of the run, which lasts ${formatDuration(end)}`),
     rule(
-      gate.length > 0 && left > 0 && Math.min(p.bake, p.interval) >= left,
-      p.interval < Infinity ? 'interval' : 'bake',
+      gate.length > 0 && left > 0 && Math.min(p.bake, p.gateInterval) >= left,
+      p.gateInterval < Infinity ? 'gateInterval' : 'bake',
       `a duration below the ${formatDuration(left)} from the release to the end of the run; otherwise the gate never decides`,
     ),
     rule(
@@ -187,22 +187,22 @@ export function checkParams(
       'rolling or recreate, because a Deployment has no other strategies',
     ),
     rule(
-      strategy === 'canary' && steps.length === 0,
-      'steps',
+      strategy === 'canary' && stages.length === 0,
+      'stages',
       'the shares of the canary, such as [10%, 50%]',
     ),
     onlyFor(isRolling, 'maxSurge', 'rolling and canary'),
     onlyFor(isRolling, 'maxUnavailable', 'rolling and canary'),
-    onlyFor(STEPPED.includes(strategy), 'steps', 'canary and config'),
+    onlyFor(STEPPED.includes(strategy), 'stages', 'canary and config'),
     rule(
       !bakes && p.bake !== 300e9,
       'bake',
-      'no value, because there are no steps and no gate',
+      'no value, because there are no stages and no gate',
       'strategy',
-      'steps',
+      'stages',
       'gate',
     ),
-    rule(gate.length === 0 && p.interval < Infinity, 'interval', 'none, because there is no gate', 'gate'),
+    rule(gate.length === 0 && p.gateInterval < Infinity, 'gateInterval', 'none, because there is no gate', 'gate'),
     rule(
       gate.length === 0 && p.monitoring.length > 0,
       'monitoring',
@@ -210,8 +210,8 @@ export function checkParams(
       'gate',
     ),
     rule(
-      p.interval < Infinity && (p.interval > p.bake || p.interval === 0),
-      'interval',
+      p.gateInterval < Infinity && (p.gateInterval > p.bake || p.gateInterval === 0),
+      'gateInterval',
       'a duration above 0 and at most bake',
     ),
     rule(p.progressDeadline <= p.minReady, 'progressDeadline', 'a duration above minReady'),

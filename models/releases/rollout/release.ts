@@ -1,4 +1,4 @@
-/** The course of a release: its steps, the checks of its gate, its rollback, and its measures. */
+/** The course of a release: its stages, the checks of its gate, its rollback, and its measures. */
 
 import { type Instant, type Process, SECOND } from '../../../src/model/index.js';
 import { type ReleaseEvent, releaseEvents } from '../channels.js';
@@ -25,15 +25,15 @@ export function begin(state: State, version: string, ctx: Ctx): void {
     control.deployment(group)!.route(durable.stable);
   durable.release = {
     ...{ version, previous: durable.stable, beganAt: now, failedBefore: control.outcomes().failed },
-    // A release of the stable version undoes the release before it, and needs no steps.
+    // A release of the stable version undoes the release before it, and needs no stages.
     step: version === durable.stable ? Infinity : 0,
-    ...{ checkAt: now + ctx.params.interval, available: 0, progressAt: now },
+    ...{ checkAt: now + ctx.params.gateInterval, available: 0, progressAt: now },
   };
   report(state, ctx, 'begins');
 }
 
 const shareOf = ({ step, abortedAt }: Release, { params }: Ctx) =>
-  abortedAt === undefined ? (params.steps?.[step] ?? 1) : 1;
+  abortedAt === undefined ? (params.stages?.[step] ?? 1) : 1;
 
 /** The step to all nodes bakes only if it is the only step, and if something can end the release in that time. */
 const bakes = (release: Release, ctx: Ctx): boolean =>
@@ -43,7 +43,7 @@ const bakes = (release: Release, ctx: Ctx): boolean =>
 
 /** Moves the release on as far as it can go now. Returns when it has to be looked at next. */
 export function advance(state: State, release: Release, ctx: Ctx): Instant {
-  const { bake, interval, gate = [], progressDeadline, like } = ctx.params;
+  const { bake, gateInterval, gate = [], progressDeadline, like } = ctx.params;
   const now = ctx.controlPlane().now();
   const version = release.abortedAt === undefined ? release.version : release.previous;
   const share = shareOf(release, ctx);
@@ -60,7 +60,7 @@ export function advance(state: State, release: Release, ctx: Ctx): Instant {
     return Infinity;
   }
   if (isReached && release.bakeBeganAt === undefined) {
-    Object.assign(release, { bakeBeganAt: now, checkAt: now + Math.min(interval, bake) });
+    Object.assign(release, { bakeBeganAt: now, checkAt: now + Math.min(gateInterval, bake) });
     report(state, ctx, 'bakes', formatRatio(share));
   }
   const bakeEndsAt = (release.bakeBeganAt ?? Infinity) + bake;
@@ -85,7 +85,7 @@ function isServing({ group }: State, version: string, ctx: Ctx): boolean {
 
 function nextStep(state: State, release: Release, ctx: Ctx): Instant {
   const now = ctx.controlPlane().now();
-  Object.assign(release, { bakeBeganAt: undefined, checkAt: now + ctx.params.interval, progressAt: now });
+  Object.assign(release, { bakeBeganAt: undefined, checkAt: now + ctx.params.gateInterval, progressAt: now });
   release.step++;
   return advance(state, release, ctx);
 }
@@ -110,11 +110,11 @@ function finish(state: State, version: string, what: ReleaseEvent['what'], ctx: 
 
 /** Queries the monitoring, and then rolls back, goes on to the next step, or schedules the next check. */
 export function* check(state: State, release: Release, ctx: Ctx): Process {
-  const { gate = [], interval, bake, monitoring } = ctx.params;
+  const { gate = [], gateInterval, bake, monitoring } = ctx.params;
   const { version, previous: baseline, step, bakeBeganAt } = release;
   const now = ctx.controlPlane().now();
   const bakeEndsAt = (bakeBeganAt ?? Infinity) + bake;
-  const window = interval < Infinity ? interval : now - bakeBeganAt!;
+  const window = gateInterval < Infinity ? gateInterval : now - bakeBeganAt!;
   const baselineWindow = shareOf(release, ctx) < 1 ? window : window + now - release.beganAt;
   const scope = { group: state.group, version, baseline, window, baselineWindow };
   const calls = queriesOf(gate, scope, monitoring);
@@ -122,7 +122,7 @@ export function* check(state: State, release: Release, ctx: Ctx): Process {
   const isObsolete = (release.abortedAt ?? release.endedAt) !== undefined || release.step !== step;
   if (isObsolete || state.durable.release !== release) return;
   const isLast = now >= bakeEndsAt;
-  release.checkAt = isLast ? now + RETRY : Math.min(now + interval, bakeEndsAt);
+  release.checkAt = isLast ? now + RETRY : Math.min(now + gateInterval, bakeEndsAt);
   if (verdict === 'fails') {
     report(state, ctx, verdict, detail);
     abort(state, release, ctx);

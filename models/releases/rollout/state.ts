@@ -20,7 +20,7 @@ export interface Release {
   readonly beganAt: Instant;
   /** The operations of clients that had failed when it began. */
   readonly failedBefore: number;
-  /** The index in `steps`. After the last of them, the version goes to all nodes. */
+  /** The index in `stages`. After the last of them, the version goes to all nodes. */
   step: number;
   bakeBeganAt?: Instant | undefined;
   /** When the gate is next checked. */

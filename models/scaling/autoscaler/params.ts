@@ -58,7 +58,7 @@ function readAppointment(given: Given): Appointment {
 
 export const params = {
   like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
-  group: nodes('The node group to scale. Its `count` is the initial size'),
+  group: nodes('The node group that this model controls. Its `count` is the initial size'),
   min: count(
     1,
     'The smallest size. With 0, a metric of another group, such as the length of a queue, must start the first node',

@@ -4,10 +4,10 @@ import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js
 
 const GATE = { monitoring: 'prom', gate: 'errors < 1%', bake: '40s' };
 const STRATEGIES = {
-  canary: { steps: '25%' },
+  canary: { stages: '25%' },
   rolling: {},
   'blue-green': {},
-  config: { steps: '25%', propagation: '2s' },
+  config: { stages: '25%', propagation: '2s' },
 };
 
 interface Setting {

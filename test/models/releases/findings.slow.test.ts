@@ -26,10 +26,10 @@ function reportOf(nodes: object, expectation: string, { runs = 1, ...more }: Rec
 }
 
 const AVAILABLE = 'availability(users) > 99%';
-const canaryOf = (v2: object, steps = '50%') => ({
+const canaryOf = (v2: object, stages = '50%') => ({
   api: apiOf(4, { v2 }),
   prom: monitoringOf(),
-  deploy: rolloutOf({ strategy: 'canary', steps, bake: '1min', monitoring: 'prom', gate: 'errors < 0.1%' }),
+  deploy: rolloutOf({ strategy: 'canary', stages, bake: '1min', monitoring: 'prom', gate: 'errors < 0.1%' }),
 });
 
 describe('the cause', () => {

@@ -204,7 +204,7 @@ test('a canary that is 73 % slower passes with the default buckets, and fails wi
         api: apiOf(4, { v2: { slowdown: 1.73 } }, {}, 'compute 110ms'),
         prom: monitoringOf(buckets),
         deploy: rolloutOf({
-          ...{ strategy: 'canary', steps: '25%', bake: '2min' },
+          ...{ strategy: 'canary', stages: '25%', bake: '2min' },
           ...{ monitoring: 'prom', gate: 'p99 < 1.2 x baseline' },
         }),
       },

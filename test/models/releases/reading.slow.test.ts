@@ -8,7 +8,7 @@ import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 
 const API = 'model: service, count: 10, versions: { v2: { errors: 2% } }';
-const CANARY = 'strategy: canary, steps: 10%, bake: 2min, monitoring: prom';
+const CANARY = 'strategy: canary, stages: 10%, bake: 2min, monitoring: prom';
 const rolloutOf = (params: string) =>
   `{ model: releases/rollout, params: { group: api, version: v2, ${params} } }`;
 
@@ -49,7 +49,7 @@ test.each([
   [alerting('when: errors(api) > 1%, for: 10min'), '{ page', /page would still be pending/],
   [fileOf({ params: 'at: 10min' }), '10min', /before the end of the run/],
   [fileOf({}).replace('at: 1min', '').replace('10min', '1min'), 'deploy', /before the end of the run/],
-  [fileOf({ params: 'strategy: canary, steps: 5%' }), '5%', /one of the 10 nodes/],
+  [fileOf({ params: 'strategy: canary, stages: 5%' }), '5%', /one of the 10 nodes/],
   [fileOf({ deploy: '{ model: service }' }), '{ v2', /a rollout/],
   [fileOf({ deploy: SCALER }), '{ v2', /a rollout/],
   [fileOf({ api: 'model: service' }), 'v2', /it has none/],
@@ -69,7 +69,7 @@ const EVERYTHING = fileOf({
   api: `model: service, count: 10, lifecycle: { start: 5s }, versions: { v1: { errors: 0.1% }, v3: {},
     v2: { params: { operations: compute 5ms }, slowdown: 2, after: 1min, rampUp: 1min, above: 5/s, crashAfter: 1h } }`,
   prom: 'targets: api, slo: 99%, alerts: { burn: { when: burn-rate(api.v2) > 6, window: [1h, 5min], for: 1min } }',
-  params: `${CANARY}, maxSurge: 2, minReady: 5s, interval: 1min, gate: [p99 < 1.2 x baseline, no alerts]`,
+  params: `${CANARY}, maxSurge: 2, minReady: 5s, gateInterval: 1min, gate: [p99 < 1.2 x baseline, no alerts]`,
   more: `hpa: ${SCALER}`,
 });
 

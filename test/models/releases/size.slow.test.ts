@@ -17,7 +17,7 @@ const SLO = 'mean(deploy.rolled-back) > 72%';
 /** One error stops the release. The bake time begins at 11 s, and each node has 6 requests between two scrapes. */
 async function sized(errors: string, vary: string) {
   const file = join(folder, 'canary.yaml');
-  const canary = { strategy: 'canary', steps: '10%', bake: '60s', monitoring: 'prom', gate: 'errors <= 0%' };
+  const canary = { strategy: 'canary', stages: '10%', bake: '60s', monitoring: 'prom', gate: 'errors <= 0%' };
   const nodes = { api: apiOf(10, { v2: { errors } }), prom: monitoringOf(), deploy: rolloutOf(canary) };
   const clients = { users: usersOf('constant(4/s)') };
   writeFileSync(file, JSON.stringify({ duration: '75s', nodes, clients, expect: [SLO] }));
@@ -33,7 +33,7 @@ async function sized(errors: string, vary: string) {
 
 test('the smallest share is two nodes, and shares below one node are left out', async () => {
   // With 18 requests for each node, one node catches the defect in 60 % of the runs, and two in 84 %.
-  const { axis, result, answer, estimate } = await sized('5%', 'steps=1%..50%');
+  const { axis, result, answer, estimate } = await sized('5%', 'stages=1%..50%');
   expect([axis.range.from, answer]).toEqual([10, 20]);
   expect(result.notes).toContainEqual(expect.stringContaining('began at 10%'));
   expect(estimate.low).toBeLessThan(1 - 0.95 ** 36);

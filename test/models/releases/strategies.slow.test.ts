@@ -21,14 +21,14 @@ const course = ({ events }: ReturnType<typeof released>) =>
 const valuesOf = ({ evaluations }: ReturnType<typeof released>) => evaluations.map(({ value }) => value!);
 
 test('a good canary bakes at each step, and loses no request', () => {
-  const run = release({}, { strategy: 'canary', steps: ['10%', '50%'], ...GATE });
+  const run = release({}, { strategy: 'canary', stages: ['10%', '50%'], ...GATE });
   expect(course(run)).toBe('10 begins, 15 bakes, 75 passes, 80 bakes, 140 passes, 144 is complete');
   expect([50, 100, 150].map((time) => run.sizesAt(time))).toEqual(['9/1', '5/5', '0/10']);
   expect([run.measured('failed-requests'), run.measured('time-to-detect')]).toEqual([0, Infinity]);
 });
 
 test('a bad canary fails its share of the requests until it is rolled back', () => {
-  const run = release({ errors: '100%' }, { strategy: 'canary', steps: '10%', ...GATE });
+  const run = release({ errors: '100%' }, { strategy: 'canary', stages: '10%', ...GATE });
   expect(course(run)).toBe('10 begins, 15 bakes, 75 fails, 79 is rolled back');
   expect(run.measured('time-to-detect')! / S).toBeCloseTo(65, 1);
   expect(run.measured('time-to-roll-back')! / S).toBeCloseTo(1, 1);
@@ -39,7 +39,7 @@ test('a bad canary fails its share of the requests until it is rolled back', () 
 });
 
 test('a gate with an interval does not wait for the end of the bake time', () => {
-  const run = release({ errors: '100%' }, { strategy: 'canary', steps: '10%', ...GATE, interval: '30s' });
+  const run = release({ errors: '100%' }, { strategy: 'canary', stages: '10%', ...GATE, gateInterval: '30s' });
   expect(run.events.find(({ what }) => what === 'fails')!.at).toBe(45);
 });
 
@@ -52,7 +52,7 @@ test('blue-green switches all traffic at once, and back without starting a node'
 });
 
 test('a configuration reaches its stages without a restart', () => {
-  const run = release({ errors: '100%' }, { strategy: 'config', steps: '20%', propagation: '5s', ...GATE });
+  const run = release({ errors: '100%' }, { strategy: 'config', stages: '20%', propagation: '5s', ...GATE });
   expect(course(run)).toBe('10 begins, 15 bakes, 75 fails, 80 is rolled back');
   expect(Math.abs(run.measured('failed-requests')! - 20 * 65)).toBeLessThanOrEqual(2);
   expect(run.record.deployments![0]!.created).toBe(0);
@@ -65,19 +65,19 @@ test('a version that never becomes ready is rolled back at the progress deadline
 });
 
 test('a gate does not pass while the monitoring is down', () => {
-  const params = { strategy: 'canary', steps: '10%', ...GATE, progressDeadline: '1min' };
+  const params = { strategy: 'canary', stages: '10%', ...GATE, progressDeadline: '1min' };
   const run = release({}, params, { faults: [{ at: '1s', crash: 'prom' }] });
   expect(course(run)).toBe('10 begins, 15 bakes, 135 stalls, 139 is rolled back');
 });
 
 test('a release continues after its controller has restarted', () => {
   const faults = [{ at: '20s', for: '10s', crash: 'deploy' }];
-  const run = release({}, { strategy: 'canary', steps: '10%', ...GATE }, { faults });
+  const run = release({}, { strategy: 'canary', stages: '10%', ...GATE }, { faults });
   expect(course(run)).toBe('10 begins, 15 bakes, 75 passes, 83 is complete');
 });
 
 test.each(['rolling', 'recreate', 'blue-green', 'config'])(
-  'without steps, %s compares with the baseline before the release',
+  'without stages, %s compares with the baseline before the release',
   (strategy) => {
     const params = { strategy, at: '30s', ...GATE, gate: 'mean < 1.5 x baseline' };
     const ends = [1, 2].map((slowdown) => release({ slowdown }, params).events.at(-1)!.what);
@@ -126,7 +126,7 @@ test('a gate stops a release as often as the binomial distribution says', () => 
   const nodes = {
     api: apiOf(2, { v2: { errors: '2%' } }),
     prom: monitoringOf(),
-    deploy: rolloutOf({ strategy: 'canary', steps: '50%', ...GATE, gate: 'errors < 1.7%' }),
+    deploy: rolloutOf({ strategy: 'canary', stages: '50%', ...GATE, gate: 'errors < 1.7%' }),
   };
   const tree = { duration: '75s', nodes, clients: { users: usersOf('constant(4/s)') } };
   const runs = 400;
