@@ -202,7 +202,12 @@ export function checkParams(
       'stages',
       'gate',
     ),
-    rule(gate.length === 0 && p.gateInterval < Infinity, 'gateInterval', 'none, because there is no gate', 'gate'),
+    rule(
+      gate.length === 0 && p.gateInterval < Infinity,
+      'gateInterval',
+      'none, because there is no gate',
+      'gate',
+    ),
     rule(
       gate.length === 0 && p.monitoring.length > 0,
       'monitoring',

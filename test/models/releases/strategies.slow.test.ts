@@ -39,7 +39,10 @@ test('a bad canary fails its share of the requests until it is rolled back', () 
 });
 
 test('a gate with an interval does not wait for the end of the bake time', () => {
-  const run = release({ errors: '100%' }, { strategy: 'canary', stages: '10%', ...GATE, gateInterval: '30s' });
+  const run = release(
+    { errors: '100%' },
+    { strategy: 'canary', stages: '10%', ...GATE, gateInterval: '30s' },
+  );
   expect(run.events.find(({ what }) => what === 'fails')!.at).toBe(45);
 });
 
