@@ -1,10 +1,12 @@
 /** The first screen and the first chart say what a release did, and name only the causes that an experiment confirms. */
 import { describe, expect, test } from 'vitest';
 import { dashboardData } from '../../../models/releases/plugin/dashboard-chart.js';
+import { createRenderer } from '../../../reports/pages/render.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { seedsOf } from '../../../src/experiment/simulate.js';
+import { layoutProblems } from '../../reports/charts/contract.js';
 import { chooseCharts } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
@@ -93,6 +95,20 @@ describe('the measures', () => {
     expect(reportOf(canaryOf({}, '40%'), AVAILABLE).text).toContain('40 % becomes 1 node, or 25 %');
     expect(reportOf(canaryOf({}, '27%'), AVAILABLE).text).not.toContain('Warning');
   });
+});
+
+test('both charts are legible, and are plain JSON', async () => {
+  const alerts = { failing: { when: 'errors(api) > 1%', window: '30s' } };
+  const { report } = reportOf({ ...canaryOf({ errors: '50%' }), prom: monitoringOf({ alerts }) }, AVAILABLE);
+  const { drawn } = chooseCharts(report, ['rollout', 'dashboard']);
+  const own = drawn.filter(({ name }) => name === 'rollout' || name === 'dashboard');
+  expect(own).toHaveLength(2);
+  const renderer = await createRenderer();
+  for (const { name, spec } of own) {
+    const drawing = spec(report);
+    expect(JSON.parse(JSON.stringify(drawing))).toStrictEqual(drawing);
+    expect(layoutProblems(drawing, await renderer.svg(name, drawing))).toEqual([]);
+  }
 });
 
 describe('an outage of all targets', () => {

@@ -1,4 +1,4 @@
-/** The charts that apply to the fixtures, which have no broker; `reports/message-charts.test.ts` tests the others. */
+/** The charts that apply to the fixtures, which have no broker, autoscaler or release. The others have tests of their own. */
 import type { Chart } from '../../../src/analysis/results/chart.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { charts as all } from '../../support/charts.js';
@@ -13,7 +13,9 @@ export const withItsData = (chart: Chart): Chart =>
       }
     : chart;
 
-export const charts = all.filter(({ name }) => !['backlog', 'deliveries'].includes(name)).map(withItsData);
+export const charts = all
+  .filter(({ name }) => !['backlog', 'deliveries', 'autoscaling', 'rollout', 'dashboard'].includes(name))
+  .map(withItsData);
 
 /** Adds a bound that fails in the middle of the run. In the first window, too many operations fail to measure it. */
 function windowed(data: ReportData): ReportData {
