@@ -31,7 +31,8 @@ interface Base extends Pick<NodeGroup, 'name' | 'params'> {
 export function readVersions(context: ScenarioContext, base: Base, groups: Groups): readonly Version[] {
   const [node, path] = [base.section.node('versions'), join(base.path, 'versions')];
   if (node === undefined) return [];
-  if (groups.get(base.name)!.changesSize !== true) {
+  const { changesSize, resizers } = groups.get(base.name)!;
+  if (changesSize !== true || resizers?.some(({ isRollout }) => isRollout) === false) {
     const hint = `add a model that releases a version of ${base.name}, or remove versions`;
     reportNoEffect(context, node, path, { needs: 'a rollout', hint, causes: ['nodes'] });
     return [];
@@ -64,6 +65,12 @@ function readVersion(
         hint: `set errors or slowdown, or remove ${key}`,
         causes: [join(path, 'errors'), join(path, 'slowdown')],
       });
+  if (model!.program !== undefined)
+    reportNoEffect(context, read.node('above'), join(path, 'above'), {
+      needs: 'a model',
+      hint: 'the requests that a program reads from its connections are not counted',
+      causes: [],
+    });
   for (const key of name === FIRST_VERSION ? (['params', 'neverReady'] as const) : [])
     reportNoEffect(context, read.node(key), join(path, key), {
       needs: `another version than ${FIRST_VERSION}`,
