@@ -151,6 +151,7 @@ function writeClients(
     ),
     operations: Object.fromEntries(shares.map(([operation, share]) => [operation, `${share / 100}%`])),
     ...policyOf(edge, new Commented('60s', 'assumed; no timeout was seen')),
+    balance: new Commented('round-robin', 'assumed'),
     history: false,
   });
   if (latencies.length === 0) return rate;
