@@ -129,9 +129,9 @@ function describe(
     .filter(({ share }, i) => i === 0 || (i < NAMED_MAX && share >= 0.1))
     .map(
       ({ label, share }, i) =>
-        `${label} (about ${Math.round(100 * share)} %${i === 0 ? ' of the inputs’ variance' : ''})`,
+        `${label} (about ${Math.round(100 * share)} %${i === 0 ? ' of their variance' : ''})`,
     );
   const { samples } = ranked[0]!;
-  const advice = `To narrow the interval of the ${metric}, collect more samples of ${causes.join(' and ')}. Four times as many samples of every input (${formatCount(MORE_TO_HALVE * samples)} more of the first) would halve the inputs’ part of the interval.`;
+  const advice = `Measure better: ${causes.join(' and ')}. Halving the inputs’ error takes 4 times the samples (${formatCount(MORE_TO_HALVE * samples)} more of the first).`;
   return { ...facts, metric, text: head + range + ENDS[ends], advice };
 }
