@@ -191,10 +191,10 @@ const SECTIONS = {
   faults: z.unknown().optional(),
   expect: z.unknown().optional(),
   observe: z.unknown().optional(),
-  unknown: z.unknown().optional(),
   report: z.unknown().optional(),
   sweep: z.unknown().optional(),
   hunt: z.unknown().optional(),
+  unknown: z.unknown().optional(),
 };
 
 function readScenario(context: ScenarioContext, root: Node, options: ParseOptions): Scenario | undefined {
