@@ -6,7 +6,7 @@
  * FOLDER is `data/media_microservices` of https://github.com/Sachin-A/TraceWeaver, with `media_load25` and so on.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -30,7 +30,3 @@ const cores = [
   'nodes.compose-review-service.params.cores=1..8',
 ];
 calibrate(...cores);
-// A fixed overhead first takes up the error at the lowest load, so that the cores need not explain it.
-calibrate('--measured', at(25), '--fit', 'network.latency=50us..1ms');
-const [{ path, value }] = JSON.parse(readFileSync(join(out, 'media/latest/result.json'), 'utf8')).fitted;
-calibrate(...cores, '--set', `${path}=${value}`);
