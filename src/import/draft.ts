@@ -53,6 +53,12 @@ export class Draft {
     this.unknown.delete(path.join('.'));
   }
 
+  /** Writes lines of comment above a mapping. */
+  comment(path: Path, lines: readonly string[]): void {
+    const node = this.document.getIn(path, true);
+    if (isMap(node)) node.comment = [node.comment ?? [], lines.map((line) => ` ${line}`)].flat().join('\n');
+  }
+
   get(path: Path): Json | undefined {
     const node = this.document.getIn(path, true);
     return isNode(node) ? node.toJS(this.document) : (node as Json | undefined);

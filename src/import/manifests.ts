@@ -1,6 +1,7 @@
 /** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
+import { stringify } from 'yaml';
 import { listed } from '../kernel/text.js';
-import { Commented, type Draft, nameOf } from './draft.js';
+import { type Draft, nameOf } from './draft.js';
 import type { Found } from './found.js';
 import {
   type Autoscaler,
@@ -49,7 +50,14 @@ export function applyManifests(draft: Draft, found: Found): void {
     autoscalers.delete(autoscaler!);
     setSize(match, autoscaler);
     const isScaled = autoscaler !== undefined && addAutoscaler(match, autoscaler);
-    if (addRollout(match) || isScaled) setLifecycle(match);
+    const lifecycle = lifecycleOf(match);
+    if (isScaled)
+      draft.set(
+        ['nodes', group, 'lifecycle'],
+        lifecycle,
+        'ready is the initial delay of the probes; the real start may take longer',
+      );
+    describeRollout(match, isScaled ? {} : { lifecycle });
   }
   for (const { metadata } of autoscalers)
     found.warnings.push(
@@ -135,8 +143,8 @@ function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }:
 
 const seconds = (value: number | undefined): string | undefined => (value ? `${value}s` : undefined);
 
-/** Adds a release that lies after the end of the run, if the Deployment has any setting for releases. */
-function addRollout({ workload: { kind, spec = {} }, main, group, draft }: Match): boolean {
+/** Writes a release as a comment, so that a plain run is steady. `needed` has further keys that the group needs for it. */
+function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: Match, needed: object): void {
   const { strategy, minReadySeconds, progressDeadlineSeconds, template } = spec;
   const settings = [
     strategy?.type,
@@ -146,27 +154,30 @@ function addRollout({ workload: { kind, spec = {} }, main, group, draft }: Match
     main.lifecycle?.preStop,
     main.readinessProbe,
   ];
-  if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return false;
-  const name = `${group}-rollout`;
+  if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return;
   const { maxSurge, maxUnavailable } = strategy?.rollingUpdate ?? {};
-  draft.set(['nodes', group, 'versions'], { v2: {} });
-  draft.set(['nodes', name], {
-    model: 'releases/rollout',
-    params: {
-      ...{ like: 'kubernetes@1.34', group, version: 'v2' },
-      at: new Commented(
-        '24h',
-        `after the end of the run; to see a release, use --set nodes.${name}.params.at=1min`,
-      ),
-      ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
-      minReady: seconds(minReadySeconds),
-      progressDeadline: seconds(progressDeadlineSeconds),
-    },
-  });
-  return true;
+  const params = {
+    ...{ like: 'kubernetes@1.34', group, version: 'v2', at: '30s' },
+    ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
+    minReady: seconds(minReadySeconds),
+    progressDeadline: seconds(progressDeadlineSeconds),
+  };
+  const linesOf = (keys: object) =>
+    Object.entries(keys).map(
+      ([key, value]) => `${key}: ${stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()}`,
+    );
+  draft.comment(
+    ['nodes', group],
+    [
+      `To simulate a release of ${group}, uncomment this group:`,
+      ...linesOf({ [`${group}-rollout`]: { model: 'releases/rollout', params } }),
+      `Then add to ${group}:`,
+      ...linesOf({ versions: { v2: {} }, ...needed }),
+    ],
+  );
 }
 
-function setLifecycle({ workload, main, group, draft, warn }: Match): void {
+function lifecycleOf({ workload, main, warn }: Match) {
   const hook = main.lifecycle?.preStop;
   const sleep = hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
   if (hook !== undefined && sleep === undefined)
@@ -175,9 +186,6 @@ function setLifecycle({ workload, main, group, draft, warn }: Match): void {
     main.readinessProbe?.initialDelaySeconds ?? 0,
     main.startupProbe?.initialDelaySeconds ?? 0,
   );
-  draft.set(['nodes', group, 'lifecycle'], {
-    ready: new Commented(`${delay}s`, 'the initial delay of the probes; the real start may take longer'),
-    preStop: `${sleep ?? 0}s`,
-    gracePeriod: `${workload.spec?.template?.spec?.terminationGracePeriodSeconds ?? 30}s`,
-  });
+  const grace = workload.spec?.template?.spec?.terminationGracePeriodSeconds ?? 30;
+  return { ready: `${delay}s`, preStop: `${sleep ?? 0}s`, gracePeriod: `${grace}s` };
 }

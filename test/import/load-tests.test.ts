@@ -31,7 +31,11 @@ function imported(found: Found): string {
   applyManifests(draft, found);
   applyLoadTests(draft, found);
   const text = draft.text();
-  expect(parseScenario(text, { file: 'test.yaml', models })).not.toHaveProperty('problems');
+  const released = text.replace(/# (\S+-rollout:)/, '$1').replace(/# (versions:.*)\n(.*)/, '\n$2\n    $1');
+  for (const each of [text, released])
+    expect(parseScenario(each, { file: 'test.yaml', models, readFile: () => undefined })).not.toHaveProperty(
+      'problems',
+    );
   return text;
 }
 

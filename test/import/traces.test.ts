@@ -140,7 +140,10 @@ test('a message is not awaited, and a recursive call becomes a wait', () => {
   };
   const stepsWith = (below: Sketch) => imported(asOtlp([request(12, [below])])).stepsOf('api');
   expect(stepsWith(published)).toEqual(['compute 12ms', { 'first 1 of': ['call mail', 'wait 0s'] }]);
-  expect(stepsWith(call('api', 2, 5))).toEqual(['compute 5ms', { 'by chance': { '50% of 2': ['wait 7ms'] } }]);
+  expect(stepsWith(call('api', 2, 5))).toEqual([
+    'compute 5ms',
+    { 'by chance': { '50% of 2': ['wait 7ms'] } },
+  ]);
 });
 
 test('a broken line is reported, and the other lines are read', () => {
