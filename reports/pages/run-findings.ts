@@ -107,6 +107,12 @@ export function stepsOf(data: ReportData): Remark[] {
   return [...remedyOf(data), ...replay];
 }
 
+/** Retries on one edge do not load the pool of another edge from the same caller. */
+function areSiblings(a: string, b: string, edges: readonly { from: string; to: string }[]): boolean {
+  const [first, second] = [a, b].map((name) => edges.find((edge) => edgeName(edge) === name));
+  return first !== undefined && first !== second && first.from === second?.from;
+}
+
 function remedyOf(data: ReportData): Remark[] {
   const { result } = data;
   const { timeline = [], nodes = [], edges = [] } = result.system ?? {};
@@ -124,7 +130,7 @@ function remedyOf(data: ReportData): Remark[] {
   if (followsFailures(data)) return next(HANDLE_FAULT);
   const retries = firstOf(timeline, ['retries']);
   const full = firstOf(timeline, ['full']);
-  if (retries !== undefined && full !== undefined)
+  if (retries !== undefined && full !== undefined && !areSiblings(retries.at, full.at, edges))
     return next(
       `Retries on ${retries.at} add to the overload. Try a retry budget or a circuit breaker there, or limit the queue of ${full.at}`,
     );
