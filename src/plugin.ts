@@ -17,6 +17,7 @@ export type { ReportData, Row } from './analysis/results/result.js';
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { FaultRecord, RunRecord } from './analysis/run-record.js';
 export { groupsCalledBy, reachedFrom } from './experiment/hunt/called-groups.js';
+export { queuesBefore } from './experiment/steadiness/clients.js';
 export { changeOf } from './experiment/steadiness/constant-load.js';
 export { afterName } from './experiment/theory/row-key.js';
 export { cached } from './kernel/cached.js';

@@ -7,9 +7,9 @@ import {
   type Request,
   resizes,
 } from '../../src/model/index.js';
-import { checkParams, type Params, params, planOf } from './autoscaler/params.js';
+import { checkParams, measures, type Params, params, planOf } from './autoscaler/params.js';
 import { beginWindow, endWindow, listen, type Window } from './autoscaler/sample.js';
-import { type Deciding, nextSize } from './autoscaler/size.js';
+import { type Deciding, minAt, nextSize } from './autoscaler/size.js';
 import { emptyMemory } from './autoscaler/stabilise.js';
 
 interface State extends Deciding {
@@ -19,6 +19,7 @@ interface State extends Deciding {
 
 interface Autoscaler {
   params: typeof params;
+  measures: keyof typeof measures;
   state: State;
   messages: Request | { readonly kind: 'measure'; readonly until: number };
 }
@@ -37,13 +38,14 @@ export const autoscaler: Model<Autoscaler> = {
   countMax: 1,
   params,
   checkParams,
+  measures,
   follows: ['group'],
   callees: [],
   traits: [
     resizes((given, groupOf) => {
-      const { spec, max } = given as Params;
-      const group = groupOf('group');
-      return spec ?? (group === undefined ? undefined : { group, max });
+      const own = given as Params;
+      const { group, min, max } = own.spec ?? { ...own, group: groupOf('group') };
+      return group === undefined ? undefined : { group, min: minAt(0, min, own), max };
     }),
   ],
   init(_durable, ctx) {
@@ -99,6 +101,11 @@ function* measureAndDecide(state: State, until: number, ctx: Ctx): Process {
   state.open.delete(windows);
   const samples = signals.map((signal, i) => endWindow(control, signal, windows[i]!));
   yield* ctx.sleep(delay);
+  if (samples.some(({ value }) => value !== undefined))
+    ctx.measure(
+      'zero',
+      samples.every(({ value }) => !value),
+    );
   const size = nextSize(state, samples, ctx.params, control);
   const deployment = control.deployment(group)!;
   if (size === deployment.desired) return;

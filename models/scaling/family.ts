@@ -4,6 +4,12 @@ import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
 import { serverless } from './function.js';
 import { machine } from './machine.js';
+import { scalingNotes } from './plugin/notes.js';
 import { products } from './plugin/products.js';
 
-export const scaling = defineFamily({ name: 'scaling', models: [autoscaler, machine, serverless], products });
+export const scaling = defineFamily({
+  name: 'scaling',
+  models: [autoscaler, machine, serverless],
+  products,
+  notes: [scalingNotes],
+});

@@ -38,7 +38,11 @@ export const autoscaling: Chart = {
       data,
       {
         title: isAboutLead ? verdictTitle(lead) : sizes[0]!,
-        subtitle: [missedText(course!), ...sizes.slice(isAboutLead ? 0 : 1).map((text) => `${text}.`)],
+        subtitle: [
+          missedText(course!),
+          gapText(course!),
+          ...sizes.slice(isAboutLead ? 0 : 1).map((text) => `${text}.`),
+        ],
         notes: [notDrawn(course!.groups.length - GROUPS_MAX, 'more group')],
         span,
       },
@@ -67,7 +71,7 @@ export const comparedAutoscaling: Chart<ComparisonResult> = {
         title: isBounded
           ? `The SLO is missed ${inA} in A, and ${inB} in B`
           : 'Load and number of nodes in A and in B',
-        subtitle: [sizes.join(' ')],
+        subtitle: [sizes.join(' '), both.map(gapText).find(Boolean) ?? false],
       },
       windowPanels({ result, detail: { faults: [] } }, span, panels),
     );
@@ -96,6 +100,17 @@ function missedText(course: SizeCourse): string | false {
   return second === undefined
     ? `The SLO is missed in the shaded period, from ${seconds(first.from_s)} to ${seconds(first.to_s)}.`
     : `The SLO is missed in the shaded periods, for ${seconds(missedTime(course))} in total.`;
+}
+
+/** Explains the windows in which a latency has no value, although requests were sent and answered. */
+function gapText({ metrics: [panel], load, step_s }: SizeCourse): string | false {
+  const hasGap =
+    panel?.unit === 'ms' &&
+    panel.values.some(
+      (value, i) =>
+        value === null && !panel.unanswered.includes(i) && load[Math.round((i * panel.step_s) / step_s)],
+    );
+  return hasGap && `${panel.name} is not drawn where a window has too few requests to measure it.`;
 }
 
 const lineOf = (name: string, color: string, step: number, values: readonly (number | null)[]): Line => ({

@@ -234,5 +234,8 @@ export function choose<Data>(
 
 /** The main findings of all charts that have one. */
 export function findings<Data>(all: readonly Chart<Data>[], data: Data): readonly string[] {
-  return all.flatMap((chart) => (chart.finding && chart.applies(data) ? [chart.finding(data)] : []));
+  // Several charts can have the same finding.
+  return [
+    ...new Set(all.flatMap((chart) => (chart.finding && chart.applies(data) ? [chart.finding(data)] : []))),
+  ];
 }

@@ -35,7 +35,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const stop = result.interrupted ? ['interrupted before the search finished'] : [];
   const warnings = [...stop, ...doubts, ...notes, ...unevaluatedTexts(result)];
   const overBudget = answer === null ? sorted.find(({ violated }) => violated !== undefined) : undefined;
-  const margin = result.nextCheaper ?? overBudget;
+  const margin = result.nextCheaper ?? overBudget ?? (answer === null ? sorted.at(-1) : undefined);
   const findings = [
     remark('Search', searchText(result)),
     ...(margin === undefined ? [] : [remark('Margin', marginText(margin, result))]),
@@ -84,15 +84,17 @@ function searchText({ designs, grid }: CheapestResult): string {
   return `${designs.length} of ${counted(grid.designs, 'design')} were tested${others.length === 0 ? '' : `. Of the others, ${listed(others)}`}`;
 }
 
+const noteOf = (text: string | undefined) => (text === undefined ? {} : { small: `(${text})` });
+
 function designTable(designs: readonly TestedDesign[], result: CheapestResult) {
   const { parameters, unit, costUnit, answer } = result;
   const rows = designs.map((each) => [
     ...each.values,
     measuredCell({ value: each.cost, unit: costUnit }),
     measuredCell({ ...each, unit }),
-    verdictCell(each.verdict, each.text === answer?.text ? { small: '(answer)' } : {}),
+    verdictCell(each.verdict, noteOf(each.text === answer?.text ? 'answer' : each.reason)),
   ]);
-  const metric = right(metricName(result), 10, { interval: '95 % interval' });
+  const metric = right(metricName(result), 9, { interval: '95 % interval' });
   return table(
     [...parameters.map(({ label }) => left(label, 10)), right('Cost', 10), metric, left('Verdict', 10)],
     rows,

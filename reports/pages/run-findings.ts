@@ -65,7 +65,8 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
     ['Size', isOfLoad && sizesText(result)],
-    ['Size', isOfLoad && !shortage && result.sizeCause?.text],
+    // That more nodes do not help needs no mention if a fault is the cause.
+    ['Size', isOfLoad && !shortage && !cause?.faults.length && result.sizeCause?.text],
     ['Bottleneck', isOfLoad && saturated && !isLater && ofOneRun(since(saturated))],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact))],
     ['Later', isOfLoad && saturated && isLater && ofOneRun(since(saturated))],

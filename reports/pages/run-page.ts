@@ -18,7 +18,7 @@ import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
-import type { ResultPage } from './overview.js';
+import { type Overview, type ResultPage, remark } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -39,6 +39,7 @@ import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview } from './run-overview.js';
 import { sensitivityBlocks } from './sensitivity.js';
+import { shortageOf } from './size-findings.js';
 import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
@@ -63,6 +64,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       { kind: 'verdict', verdict: result.verdict, text: overview.answer, reasons: result.reasons },
       ...only('pages', outages(data)),
       ...failures(data),
+      ...only('terminal', conclusions(data, overview)),
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...informational(data),
@@ -92,6 +94,17 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
 
 /** Terminal output of `foretell run`. */
 export const summary = printed(composePage);
+
+/** The remarks of the overview that no other section repeats. Pages begin with the overview, but `--verbose` replaces it. */
+function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
+  const labels = ['Size', 'Next', ...(result.notes ?? []).map(({ label }) => label)];
+  const shortage = shortageOf(result);
+  const texts = [
+    ...(shortage === undefined ? [] : [remark('Cause', shortage.text)]),
+    ...[...findings, ...steps].filter(({ label }) => labels.includes(label)),
+  ].map(({ label, text }) => `${label}: ${text}`);
+  return titled('Findings', 'findings', texts.length === 0 ? [] : [{ kind: 'list', texts }]);
+}
 
 /** A note if the metrics do not describe a steady state. */
 function steadiness({ result: { steadiness: found } }: ReportData): Block[] {

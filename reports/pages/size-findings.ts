@@ -11,7 +11,7 @@ const REMEDIES: Readonly<Record<Exclude<SizeCause['kind'], 'other'>, string>> = 
     'Scale on a metric that rises when requests wait, such as concurrency, or raise the minimum size',
   oscillation:
     'Scale on a metric that more nodes do not drive to zero, such as the arrival rate, or limit the rate of change',
-  'too few': 'Lower the target, or scale on the resource that runs out',
+  'too few': 'Scale on the resource that runs out, or lower the target',
 };
 
 export const sizesText = ({ sizes = [] }: Pick<Result, 'sizes'>): string => sizes.map(sizeText).join('; ');
@@ -21,5 +21,8 @@ export function shortageOf({
   sizeCause,
 }: Result): { readonly text: string; readonly next: string } | undefined {
   if (sizeCause === undefined || sizeCause.kind === 'other') return undefined;
-  return { text: sizeCause.text, next: `${REMEDIES[sizeCause.kind]}. Test the change with foretell compare` };
+  const { kind, text, queue } = sizeCause;
+  const remedy =
+    queue === undefined ? REMEDIES[kind] : `Scale on queue(${queue}), because the work waits there`;
+  return { text, next: `${remedy}. Test the change with foretell compare` };
 }

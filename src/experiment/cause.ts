@@ -184,7 +184,7 @@ export function trialOf(
   original: RunRecord,
   removed: ReadonlySet<number>,
   follow: boolean,
-): Findings {
+): Findings & { readonly record: RunRecord } {
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
   const { seed, faults } = original;

@@ -16,14 +16,15 @@ export const scalable = defineTrait<true>('scalable');
 /**
  * Declares that the model changes the size of a group, and returns that group with its maximum size. The function
  * receives the parameters as `checkParams` does, and `groupOf` returns the name of the group in a parameter. With
- * `isOnDemand`, the model alone decides which instances exist, and ends them without draining.
+ * `isOnDemand`, the model alone decides which instances exist, and ends them without draining. With `min`, which is
+ * the minimum when the run begins, the initial size of the group is kept between `min` and `max`.
  */
 export const resizes =
   defineTrait<
     (
       params: Params,
       groupOf: (param: string) => string | undefined,
-    ) => { group: string; max: number; isOnDemand?: true } | undefined
+    ) => { group: string; min?: number; max: number; isOnDemand?: true } | undefined
   >('resizes');
 
 /** Declares that the nodes are machines, and returns how many nodes of other groups fit on each. */

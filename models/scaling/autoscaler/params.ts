@@ -7,8 +7,10 @@ import {
   hostsNodes,
   type NamedGroup,
   nodes,
+  overTime,
   type ParamsOf,
   ratio,
+  share,
   structured,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
@@ -56,9 +58,16 @@ function readAppointment(given: Given): Appointment {
   return { at: given.get('at').quantity('duration'), every, min: given.get('min').count(0, SIZE_MAX) };
 }
 
+function readCores(given: Given): number {
+  const [, millicores] = /^(\d+)m$/.exec(given.text()) ?? [];
+  return millicores === undefined ? given.quantity('ratio', RATIO_MAX) : Number(millicores) / 1000;
+}
+
 export const params = {
   like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
-  group: nodes('The node group to scale. Its `count` is the initial size'),
+  group: nodes(
+    'The node group to scale. Its `count` is the initial size, but at least `min` and at most `max`',
+  ),
   min: count(
     1,
     'The smallest size. With 0, a metric of another group, such as the length of a queue, must start the first node',
@@ -82,13 +91,10 @@ export const params = {
     'Changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
     (given) => given.items().map(readAppointment),
   ),
-  cpuRequest: {
-    ...ratio(
-      '0%',
-      'The CPU that a node requests, where 100% is one core. `cpu` is measured as a share of it. With 0%, it is all cores of the node, or one core if they are unlimited',
-    ),
-    max: RATIO_MAX,
-  },
+  cpuRequest: structured(
+    'The CPU that a node requests, in millicores such as `500m`, or as a share of one core such as `50%`. `cpu` is measured as a share of it. The default is all cores of the node, or one core if they are unlimited',
+    readCores,
+  ),
   decisionInterval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
   delay: duration('5s', 'The age of a metric when the autoscaler sees it'),
@@ -114,6 +120,8 @@ export const params = {
     (given) => given.fields().map(([, each]) => readSignal(each).text),
   ),
 };
+
+export const measures = { zero: overTime(share('decisions at which every metric was zero')) };
 
 export type Params = ParamsOf<typeof params>;
 

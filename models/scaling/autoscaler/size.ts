@@ -89,7 +89,7 @@ function cpuRequest(group: string, params: Params, control: ControlPlane): numbe
 }
 
 /** The minimum that the latest appointment of the schedule has set. */
-function minAt(now: Instant, byDefault: number, { schedule = [] }: Params): number {
+export function minAt(now: Instant, byDefault: number, { schedule = [] }: Params): number {
   let latest = { since: Infinity, min: byDefault };
   for (const { at, every, min } of schedule) {
     const since = (now - at) % every;

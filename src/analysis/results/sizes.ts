@@ -25,6 +25,9 @@ export const sizeCause = record(
     ),
     groups: texts('The groups whose size was fixed in the deciding run.'),
     late_s: number('How late the nodes became ready. Present only for the kind "late".').exactOptional(),
+    queue: text(
+      'A queue that feeds the group and that its autoscaler does not observe. Present only for the kind "too few".',
+    ).exactOptional(),
     text: text('The cause, and the experiment that confirms it.'),
   },
 );

@@ -55,6 +55,7 @@ export function outcomeOf(searched: Searched) {
     return {
       ...rest,
       ...(overBudget && { violated: overBudget }),
+      ...(rest.verdict !== 'pass' && { reason: reasonOf(trial) }),
       values: valuesOf(axes, trial.design),
       cost: trial.cost,
       ...ends,
@@ -85,6 +86,18 @@ export function outcomeOf(searched: Searched) {
     doubts: doubtsOf(searched),
     notes: [...warnings, ...(caution === undefined ? [] : [caution]), ...lengthNote(trials, describe)],
   } satisfies Partial<CheapestResult>;
+}
+
+/** The table shows the metric of only one bound, which need not be the one that a design misses. */
+function reasonOf({
+  evaluation: { verdict, bounds, backlog, violated, budget, longer },
+}: DesignTrial): string {
+  if (violated !== undefined) return violated;
+  if (backlog !== undefined) return `the backlog of ${backlog} grows`;
+  if (verdict !== 'fail' && budget?.violated !== undefined) return 'over the budget';
+  if (longer !== undefined) return 'the runs are too short';
+  const missed = bounds.filter((each) => each.verdict === verdict).map(({ bound }) => bound.text);
+  return firstFew(missed, NAMED_MAX) || 'see the warnings';
 }
 
 /** The reasons why another design may be the cheapest. */

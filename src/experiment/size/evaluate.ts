@@ -60,6 +60,8 @@ export interface EvaluatorOptions {
 }
 
 export interface SizeEvaluation extends Busiest {
+  /** The resource whose backlog grows without bound, if there is one. */
+  readonly backlog?: string;
   readonly verdict: SizeVerdict;
   /** Estimates for the expectations that have a metric, in the scenario's order. */
   readonly bounds: readonly BoundEstimate[];
@@ -266,6 +268,7 @@ export function createSizeEvaluator(
       budget: isApart ? budgetOf(scenario, costs) : undefined,
       metrics: merged,
       ...busiest(scenario, merged, growing),
+      ...(growing && { backlog: found.of }),
       violated,
       unevaluated: others.unevaluated(),
       caution: broken[0],

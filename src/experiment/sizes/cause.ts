@@ -4,20 +4,25 @@
  */
 
 import { formatCount } from '../../analysis/format.js';
+import { resourcesIn } from '../../analysis/metrics/resource.js';
 import type { Result } from '../../analysis/results/result.js';
 import type { SizeCause } from '../../analysis/results/sizes.js';
-import type { DeploymentRecord } from '../../analysis/run-record.js';
+import type { DeploymentRecord, RunRecord } from '../../analysis/run-record.js';
+import { sumOf } from '../../kernel/collect.js';
 import { listed } from '../../kernel/text.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
-import { resizedBy } from '../../scenario/resized.js';
+import { resizedBy, resizerOf } from '../../scenario/resized.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { ofExpectation } from '../cause/symptom.js';
 import { type Setup, type ShownRun, trialOf } from '../cause.js';
-import { reachedFrom } from '../hunt/called-groups.js';
+import { groupsCalledBy, reachedFrom } from '../hunt/called-groups.js';
+import { behindQueues, queuesBefore } from '../steadiness/clients.js';
 import { metricsOfRun } from '../summary.js';
 import { serviceLevelOf } from './course.js';
 import { diagnose, peakOf } from './diagnosis.js';
 
 const FACTORS = [1, 2, 4];
+const SATURATED_MIN = 0.9;
 /** The units of the metrics that more nodes can improve. */
 const OF_SERVICE: readonly unknown[] = ['duration', 'ratio', 'rate'];
 
@@ -40,8 +45,9 @@ export function sizeCauseOf(
   const symptom = symptoms[index]!;
   const sizeOf = (deployment: DeploymentRecord, factor: number) => factor * Math.max(1, peakOf(deployment));
   let isStopped = false;
-  const helps = (fixed: readonly DeploymentRecord[], factor: number): boolean => {
-    if (fixed.every((each) => each.readyMin >= sizeOf(each, factor))) return false;
+  /** Returns the repeated run if the bound does not fail in it. */
+  const helps = (fixed: readonly DeploymentRecord[], factor: number): RunRecord | undefined => {
+    if (fixed.every((each) => each.readyMin >= sizeOf(each, factor))) return undefined;
     const changed = nodes.map((group) => {
       const own = fixed.find((each) => each.group === group.name);
       if (own === undefined) return group;
@@ -50,17 +56,23 @@ export function sizeCauseOf(
     });
     const trial = trialOf({ ...setup, scenario: { ...scenario, nodes: changed } }, record, new Set(), false);
     isStopped ||= trial.record.stopped !== undefined;
-    return !isStopped && !symptom.isIn(trial);
+    return isStopped || symptom.isIn(trial) ? undefined : trial.record;
   };
-  const factor = FACTORS.find((each) => helps(changing, each));
+  let passed: RunRecord | undefined;
+  const factor = FACTORS.find((each) => {
+    passed = helps(changing, each);
+    return passed;
+  });
   if (isStopped) return undefined;
   const single = factor && changing.length > 1 ? changing.find((each) => helps([each], factor)) : undefined;
   const fixed = single ? [single] : changing;
-  const sizes = fixed.map(
-    (each) => `${each.group} fixed at ${formatCount(sizeOf(each, factor ?? FACTORS.at(-1)!), 'node')}`,
-  );
   const groups = fixed.map(({ group }) => group);
+  // A size at which the group ends saturated may meet the bound only because the run is short.
+  const isTight = passed !== undefined && factor! > 1 && endsSaturated(scenario, passed, groups);
+  const cited = isTight && helps(fixed, 2 * factor!) ? 2 * factor! : (factor ?? FACTORS.at(-1)!);
+  const sizes = fixed.map((each) => `${each.group} fixed at ${formatCount(sizeOf(each, cited), 'node')}`);
   const seed = `(seed ${record.seed})`;
+  if (factor === undefined && isUnrelated(scenario, expect[index]!, groups)) return undefined;
   if (factor === undefined)
     return { kind: 'other', groups, text: `With ${listed(sizes)}, ${symptom.text} still fails ${seed}.` };
   const level = serviceLevelOf(scenario, [expect[index]!], metricsOfRun(scenario, record));
@@ -73,7 +85,34 @@ export function sizeCauseOf(
     }),
   );
   const text = [...findings.map((each) => each.text), `With ${listed(sizes)}, ${symptom.absent} ${seed}.`];
-  return { ...findings[0]!, groups, text: text.join(' ') };
+  const queue = findings[0]!.kind === 'too few' ? unobservedQueueOf(groups[0]!, setup) : undefined;
+  return { ...findings[0]!, groups, ...(queue && { queue }), text: text.join(' ') };
+}
+
+/** Whether a resource of one of the groups is saturated in the last quarter of the run. */
+function endsSaturated(scenario: Scenario, record: RunRecord, groups: readonly string[]): boolean {
+  return resourcesIn(metricsOfRun(scenario, record)).some(({ group, windows }) => {
+    const last = windows.slice(Math.floor(0.75 * windows.length));
+    const capacity = sumOf(last, (each) => each.capacity ?? Infinity);
+    return groups.includes(group) && sumOf(last, ({ busy }) => busy) > SATURATED_MIN * capacity;
+  });
+}
+
+/** Whether the bound is on clients that wait for none of the groups. */
+function isUnrelated(
+  scenario: Scenario,
+  bound: Scenario['expect'][number],
+  groups: readonly string[],
+): boolean {
+  const client = scenario.clients.find(({ name }) => bound.kind === 'bound' && name === bound.of);
+  return client !== undefined && groups.every((group) => behindQueues(scenario, client).has(group));
+}
+
+/** A queue that feeds the group, if the model that resizes the group refers to no such queue. */
+function unobservedQueueOf(group: string, { scenario, models }: Setup): string | undefined {
+  const resizer = resizerOf(group, scenario.nodes, models);
+  const queues = queuesBefore(scenario, group);
+  return resizer && !queues.some((each) => groupsCalledBy(resizer).includes(each)) ? queues[0] : undefined;
 }
 
 /**

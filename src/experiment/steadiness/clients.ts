@@ -6,7 +6,7 @@ import type { Duration } from '../../kernel/time.js';
 import { enqueues } from '../../model/extensions.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { reachedFrom } from '../hunt/called-groups.js';
+import { groupsCalledBy, reachedFrom } from '../hunt/called-groups.js';
 import { type StatedQueue, type StationSums, stayOf } from './station.js';
 
 export interface ClientTracker {
@@ -90,6 +90,12 @@ export function isQueue({ nodes, families }: Scenario, group: string): boolean {
     models.some((each) => each.name === model && enqueues.of(each) === true),
   );
 }
+
+/** Lists the message queues that deliver to a node group. */
+export const queuesBefore = (scenario: Scenario, group: string): readonly string[] =>
+  scenario.nodes.flatMap((each) =>
+    isQueue(scenario, each.name) && groupsCalledBy(each).includes(group) ? each.name : [],
+  );
 
 /** Lists the groups that a client group reaches only through a message queue. Clients never wait for those groups. */
 export function behindQueues(scenario: Scenario, { target }: ClientGroup): ReadonlySet<string> {

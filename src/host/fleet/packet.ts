@@ -54,6 +54,7 @@ const chunk = z.strictObject({
       modules: z.strictObject({
         own: z.array(file),
         plugins: z.array(file),
+        programs: z.array(file),
         texts: z.record(z.string(), z.string()),
       }),
     }),

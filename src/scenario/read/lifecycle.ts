@@ -45,7 +45,7 @@ export function completeGroups(
     };
     if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources, params });
   }
-  const stated = nodes.map((each) => {
+  const written = nodes.map((each) => {
     const { model, count = 1, versions } = groups.get(each.entry.key) ?? {};
     const lifecycle = each.section.node('lifecycle');
     const { machines } = (lifecycle?.kind === 'map' ? plain(lifecycle) : {}) as { machines?: string };
@@ -59,6 +59,13 @@ export function completeGroups(
       versions,
     };
   });
+  const ranges = written.flatMap(({ model, params }) => resizedBy(model, params) ?? []);
+  const initialOf = (name: string, count: number): number => {
+    const own = ranges.filter(({ group, min }) => group === name && min !== undefined);
+    if (own.length === 0) return count;
+    return Math.min(Math.max(count, ...own.map(({ min }) => min!)), Math.max(...own.map(({ max }) => max)));
+  };
+  const stated = written.map((each) => ({ ...each, count: initialOf(each.name, each.count) }));
   const slots = slotsOf(stated, ({ model }) => model);
   // After an error in the parameters of a model that resizes, any group may be the one that it was meant to resize.
   const isUnknown = stated.some(
@@ -74,10 +81,12 @@ export function completeGroups(
       groups.set(name, {
         ...group,
         count: slots.get(name),
-        initialCount: group.count,
+        initialCount: group.count === undefined ? undefined : initialOf(name, group.count),
         changesSize: true,
         resizers: resizersOf(name),
       });
+    // `readLifecycle` reports this count, so selectors are not checked against it.
+    else if (group.kind === 'nodes' && group.count === 0) groups.set(name, { ...group, count: undefined });
 }
 
 /** Returns `undefined` for a group of fixed size, and after an error. */

@@ -173,7 +173,8 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       entry.key,
       at,
     );
-    const { code, model: name = code, count } = section.values;
+    const { code, model: name = code } = section.values;
+    const count = sketch.groups.get(entry.key)!.initialCount ?? section.values.count;
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
     const price = readPrice(context, section.node('price'), join(path, 'price'), { model, params, currency });

@@ -1,6 +1,6 @@
 /** Derives the timeline of a run from its records: triggers, symptoms, and whether the system recovered. */
 
-import { formatDuration, formatInstant } from '../../analysis/format.js';
+import { formatDuration, formatInstant, formatRatio } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { OF_CLIENTS, SATURATION_KINDS } from '../../analysis/results/first-to-fail.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
@@ -10,7 +10,7 @@ import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
 import { type Period, type Series, WINDOWS } from './series.js';
 import { backlogsOf } from './timeline/backlogs.js';
-import { Detector } from './timeline/detector.js';
+import { Detector, SHARE_MIN } from './timeline/detector.js';
 import { rejectionsOf } from './timeline/rejections.js';
 import { type Focus, markIncidental } from './timeline/relevance.js';
 import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './timeline/symptoms.js';
@@ -86,7 +86,7 @@ export function timelineOf(
   const lasting = marked.filter(
     ({ kind, at, incidental }) => !(incidental && kind === 'full' && !awaited.has(at)),
   );
-  const last = ending(lasting, relevant, triggers.length > 1, { end, silentFrom });
+  const last = ending(lasting, relevant, triggers.length > 1, { end, silentFrom, clients });
   return [...events, ...last]
     .sort((a, b) => a.from - b.from)
     .map(({ kind, at, text, from, to, incidental, nodes }) => ({
@@ -175,7 +175,11 @@ function ending(
   symptoms: readonly Symptom[],
   triggers: readonly Trigger[],
   isOneOfSeveral: boolean,
-  { end, silentFrom }: { readonly end: Instant; readonly silentFrom: Instant },
+  {
+    end,
+    silentFrom,
+    clients,
+  }: { readonly end: Instant; readonly silentFrom: Instant } & Pick<Records, 'clients'>,
 ): Symptom[] {
   if (triggers.length === 0) return [];
   const isUndrained = ({ kind, to }: Symptom) => kind === 'backlog' && to >= end;
@@ -206,11 +210,27 @@ function ending(
     return [{ kind: 'recovered', at: last.at, text: text + idle, from: last.to, to: Infinity }];
   }
   const lasting = caused.filter(({ to }) => to >= end);
-  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind))
+  const effect = lasting.some(({ kind }) => OF_CLIENTS.includes(kind))
     ? ''
-    : ' The clients are not affected.';
-  const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}.${clients}`;
+    : effectOn(clients, Math.min(...lasting.map(({ from }) => from)));
+  const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}.${effect}`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
+}
+
+/** Operations that already failed before the first trigger are no symptom, but the clients are still affected. */
+function effectOn(clients: readonly ClientRecord[], from: Instant): string {
+  const all = clients.flatMap(({ operations }) => [...operations.values()]);
+  const shareOf = (kind: 'failing' | 'degraded') => {
+    const windows = all.flatMap(({ [kind]: series }) =>
+      series.windows.slice(Math.floor(from / series.width)),
+    );
+    const defined = windows.filter((each) => each !== undefined);
+    return sumOf(defined, ({ sum }) => sum) / sumOf(defined, ({ weight }) => weight);
+  };
+  const failing = shareOf('failing');
+  if (failing >= SHARE_MIN)
+    return ` Meanwhile, ${formatRatio(failing, 2)} of the operations of clients fail.`;
+  return shareOf('degraded') >= SHARE_MIN ? '' : ' The clients are not affected.';
 }
 
 /**

@@ -47,6 +47,8 @@ test('the answer is the cheapest point that passes in a sweep of all designs', (
   expect(designs.length + grid.costMore + grid.assumedToFail + grid.assumedToCostMore).toBe(18);
   expect(designs.length).toBeLessThan(12);
   expect(doubts).toEqual([]);
+  for (const { verdict, reason = 'none' } of designs)
+    expect(reason).toMatch(verdict === 'pass' ? 'none' : /^p99\(users\) <|^the backlog of api/);
 });
 
 const budget = (dollars: number) => ['--slo', 'p99(users) < 150ms', '--slo', `cost < $${dollars}/month`];

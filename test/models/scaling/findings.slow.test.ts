@@ -1,6 +1,6 @@
 /** The report names why a group had too few nodes, and a change of that one setting confirms it. */
 import { describe, expect, test } from 'vitest';
-import { comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
+import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 import { createComparison } from '../../../src/experiment/compare.js';
@@ -118,6 +118,55 @@ test('nodes that are removed while requests wait for a dependency are named as t
   };
   expect(reportOf(slow).result.sizeCause!.kind).toBe('scaled in');
   expect(reportOf(slow, { 'nodes.scaler.params.min': '4' }).result.expectations[0]!.verdict).toBe('pass');
+});
+
+describe('the report', () => {
+  const WIDE = { width: 400, color: false };
+  const ONE_SERVER = service({ threads: 1, operations: 'wait 400ms' });
+  const QUEUED: Scaled = {
+    api: ONE_SERVER,
+    scaler: { metric: 'queue(api)', target: '5 per node' },
+    nodes: { jobs: { model: 'messaging/queue', params: { consumers: 'api', prefetch: 1 } } },
+    users: { target: 'jobs', arrivals: 'constant(5/s)', history: false },
+    more: { expect: ['lag(api) < 10s'] },
+  };
+
+  test('warns of a metric that is always zero, suggests the queue, and cites a size with spare capacity', () => {
+    const text = summary(reportOf(QUEUED), WIDE).replace(/\s+/g, ' ');
+    expect(text).toMatch(/read zero for queue\(api\) .* try metric: queue\(jobs\)/);
+    expect(text).toMatch(/api fixed at 4 nodes.* Next: Scale on queue\(jobs\)/);
+    const { notes, verdict } = reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }).result;
+    expect({ notes, verdict }).toEqual({ notes: undefined, verdict: 'pass' });
+  });
+
+  test('has the cause, the size and the next step with --verbose', () => {
+    expect(summary(reportOf(STEP, SLOW_START), { ...WIDE, verbose: true })).toMatch(
+      /Cause: Capacity arrived.*Size: api has.*Next: Keep more/s,
+    );
+  });
+
+  test('does not mention more nodes if a fault is the cause', () => {
+    const more = { faults: [{ at: '20s', for: '10s', crash: 'db' }], expect: ['availability(users) > 99%'] };
+    const nodes = { db: service({ operations: 'wait 1ms' }) };
+    const report = reportOf({
+      api: service({ operations: 'call db' }),
+      scaler: { metric: 'rate(api)', target: '20/s' },
+      nodes,
+      more,
+    });
+    expect(report.result.sizeCause!.kind).toBe('other');
+    expect(summary(report, WIDE)).not.toContain('fixed at');
+  });
+
+  test('explains a gap in the line of a percentile', () => {
+    const chartOf = (arrivals: string) =>
+      JSON.stringify(
+        autoscaling.spec(reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } }))
+          .title,
+      );
+    expect(chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('too few requests');
+    expect(chartOf('constant(200/s)')).not.toContain('too few requests');
+  });
 });
 
 describe('oscillation', () => {

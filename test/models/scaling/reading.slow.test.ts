@@ -46,6 +46,21 @@ function scenarioOf(text: string, manifest?: string) {
 const specOf = (text: string, manifest?: string) =>
   (scenarioOf(text, manifest).nodes[1]!.params.spec as { value: unknown }).value;
 
+test.each([
+  [`${CPU}, min: 3`, 1, 3],
+  [`${CPU}, min: 3`, 4, 4],
+  [`${CPU}, max: 3`, 7, 3],
+  [`${CPU}, min: 3, schedule: [{ at: 0s, min: 5 }, { at: 5s, min: 8 }]`, 1, 5],
+  [`spec: ${SPEC}`, 0, 2],
+])('the initial size is within the limits of the autoscaler %#', (params, count, initial) => {
+  expect(scenarioOf(fileOf(params, `model: service, count: ${count}`)).nodes[0]!.count).toBe(initial);
+});
+
+test.each(['500m', '50%'])('the CPU request %s is half a core', (request) => {
+  const { params } = scenarioOf(fileOf(`${CPU}, cpuRequest: ${request}`)).nodes[1]!;
+  expect(params.cpuRequest).toMatchObject({ value: 0.5 });
+});
+
 test('a pasted spec and a manifest in a file mean the same', () => {
   const pasted = specOf(fileOf(`spec: ${SPEC}`));
   expect(pasted).toMatchObject({

@@ -178,3 +178,19 @@ test('a call in progress at the end is not a failure, but one that is stuck is',
   expect(edge([])).toMatchObject({ failed: 0, attemptsFailed: 0, errors: [] });
   expect(edge([{ at: '5s', pause: 'c' }]).failed).toBeGreaterThan(0);
 });
+
+test('clients are called unaffected only if their operations succeed', () => {
+  const endOf = (queueLimit: number) => {
+    const nodes = {
+      a: service(['wait 5ms', 'publish jobs'], {}, { threads: 1, queueLimit }),
+      jobs: { model: 'messaging/queue', params: { consumers: 'b', prefetch: 1 } },
+      b: service(['wait 20ms'], { count: 2 }, { threads: 1 }),
+    };
+    const faults = [{ at: '5s', slow: 'b', by: 10 }];
+    return followed(nodes, { arrivals: 'poisson(40/s)' }, { faults }).timeline;
+  };
+  expect(endOf(0).at(-1)!.text).toMatch(/\d+ % of the operations of clients fail/);
+  const texts = endOf(100).map(({ text }) => text);
+  expect(texts.at(-1)).toContain('The clients are not affected');
+  expect(texts.join()).toContain('on every node: there is one per node');
+});

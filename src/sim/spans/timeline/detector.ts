@@ -11,7 +11,7 @@ import type { Trigger } from './triggers.js';
 /** Minimum number of values for a baseline. */
 const USUAL_MIN = 20;
 /** Shares of failures or retries below this are not reported. */
-const SHARE_MIN = 0.005;
+export const SHARE_MIN = 0.005;
 /** If there is no baseline, saturation is reported only if it adds up to at least this many windows. */
 const FULL_WINDOWS = 20;
 

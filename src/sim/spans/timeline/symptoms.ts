@@ -138,11 +138,12 @@ function filled(
       const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
       return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
     }
+    // After a mention of nodes, "one" and "both" would seem to count the nodes.
     const all =
       gauge.size === 1
-        ? 'there is only one, and it is'
+        ? `${where === '' ? 'there is only one' : 'there is one per node'}, and it is`
         : gauge.size === 2
-          ? 'both are'
+          ? `${where === '' ? '' : 'there are two per node, and '}both are`
           : `all ${formatCount(gauge.size)} are`;
     // Look for the cause only while the queue grows, because the cause may be gone by the time it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };

@@ -1,0 +1,25 @@
+/** Warns about an autoscaler whose metrics were zero at every decision. */
+import { type NoteWriter, queuesBefore } from '../../../src/plugin.js';
+import type { Params } from '../autoscaler/params.js';
+import { autoscaler } from '../autoscaler.js';
+
+export const scalingNotes: NoteWriter = (scenario, { series }) =>
+  series.flatMap(({ group: name, key, windows }) => {
+    const { model, params } = scenario.nodes.find((each) => each.name === name) ?? {};
+    if (model !== autoscaler.name || key !== 'zero') return [];
+    if (windows.every(({ count }) => count === 0) || windows.some(({ count, sum }) => sum < count)) return [];
+    const spec = (params!.spec as { value: Params['spec'] }).value;
+    const group = spec?.group ?? (params!.group as { nodes: readonly string[] }).nodes[0]!;
+    const signals =
+      spec?.tracked.map(({ signal }) => signal) ?? (params!.metric as { value: Params['metric'] }).value;
+    // The default metric is zero only if the group does no work that needs a core, or has no guests.
+    const metrics = signals?.map(({ text }) => text).join(' and ') ?? 'its default metric';
+    const queue = queuesBefore(scenario, group).find(
+      (each) => !signals?.some((signal) => signal.group === each),
+    );
+    const hint =
+      queue === undefined ? '' : `. The work of ${group} waits in ${queue}, so try metric: queue(${queue})`;
+    return {
+      text: `The autoscaler ${name} read zero for ${metrics} at every decision, so its target had no effect${hint}`,
+    };
+  });
