@@ -4,7 +4,7 @@ import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { GroupSize, SizeCourse } from '../../src/analysis/results/sizes.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
-import { sumOf } from '../../src/kernel/collect.js';
+import { greatest, joined, sumOf } from '../../src/kernel/collect.js';
 import { highest, tidy, timeScale } from './axes.js';
 import { frame, notDrawn, runFrame } from './frame.js';
 import { unansweredLayers } from './latency-over-time.js';
@@ -15,6 +15,7 @@ import { boundsOf, verdictTitle } from './verdicts.js';
 import { type Line, type Panel, windowPanels } from './windows.js';
 
 const GROUPS_MAX = 3;
+const GAP_LABEL_WIDTH = 56;
 
 const COMMON = {
   name: 'autoscaling',
@@ -38,11 +39,7 @@ export const autoscaling: Chart = {
       data,
       {
         title: isAboutLead ? verdictTitle(lead) : sizes[0]!,
-        subtitle: [
-          missedText(course!),
-          gapText(course!),
-          ...sizes.slice(isAboutLead ? 0 : 1).map((text) => `${text}.`),
-        ],
+        subtitle: [missedText(course!), ...sizes.slice(isAboutLead ? 0 : 1).map((text) => `${text}.`)],
         notes: [notDrawn(course!.groups.length - GROUPS_MAX, 'more group')],
         span,
       },
@@ -71,7 +68,7 @@ export const comparedAutoscaling: Chart<ComparisonResult> = {
         title: isBounded
           ? `The SLO is missed ${inA} in A, and ${inB} in B`
           : 'Load and number of nodes in A and in B',
-        subtitle: [sizes.join(' '), both.map(gapText).find(Boolean) ?? false],
+        subtitle: [sizes.join(' ')],
       },
       windowPanels({ result, detail: { faults: [] } }, span, panels),
     );
@@ -102,15 +99,27 @@ function missedText(course: SizeCourse): string | false {
     : `The SLO is missed in the shaded periods, for ${seconds(missedTime(course))} in total.`;
 }
 
-/** Explains the windows in which a latency has no value, although requests were sent and answered. */
-function gapText({ metrics: [panel], load, step_s }: SizeCourse): string | false {
-  const hasGap =
-    panel?.unit === 'ms' &&
-    panel.values.some(
-      (value, i) =>
-        value === null && !panel.unanswered.includes(i) && load[Math.round((i * panel.step_s) / step_s)],
-    );
-  return hasGap && `${panel.name} is not drawn where a window has too few requests to measure it.`;
+/** Labels the longest period in which a latency has no value, although requests were sent and answered. */
+function gapLayers(
+  { values, unanswered, step_s }: SizeCourse['metrics'][number],
+  course: SizeCourse,
+  width: number,
+  height: number,
+): Spec[] {
+  const gaps = values.flatMap((value, i) =>
+    value === null && !unanswered.includes(i) && course.load[Math.round((i * step_s) / course.step_s)]
+      ? { from: i * step_s, to: (i + 1) * step_s }
+      : [],
+  );
+  const longest = greatest(joined(gaps), ({ from, to }) => to - from);
+  if (longest === undefined) return [];
+  const margin = (course.duration_s * GAP_LABEL_WIDTH) / width / 2;
+  const middle = Math.min(course.duration_s - margin, Math.max(margin, (longest.from + longest.to) / 2));
+  return group([{ time_s: tidy(middle, 12) }], { x: timeScale([0, course.duration_s], 'time_s') }, [
+    {
+      mark: { type: 'text', text: ['too few', 'samples'], align: 'center', y: height - 24, color: INK.soft },
+    },
+  ]);
 }
 
 const lineOf = (name: string, color: string, step: number, values: readonly (number | null)[]): Line => ({
@@ -159,7 +168,8 @@ function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string
       behind: () => shading(course),
     };
   });
-  const metrics = course.metrics.map(({ name, unit, step_s, values, unanswered, bound }): Panel => {
+  const metrics = course.metrics.map((metric): Panel => {
+    const { name, unit, step_s, values, unanswered, bound } = metric;
     const alike = all.flatMap((each) => each.metrics.filter((other) => other.name === name));
     const isErrors = unit === 'ratio';
     const failed = unanswered.map((i) => tidy(i * step_s, 12));
@@ -182,7 +192,11 @@ function panelsOf(course: SizeCourse, all: readonly SizeCourse[], prefix: string
                 label: `SLO ${brief(tidy(bound), unit)}`,
               },
             ],
-      behind: (width) => [...shading(course), ...unansweredLayers(failed, step_s, span, width)],
+      behind: (width) => [
+        ...shading(course),
+        ...unansweredLayers(failed, step_s, span, width),
+        ...(unit === 'ms' ? gapLayers(metric, course, width, height) : []),
+      ],
     };
   });
   return [...sizes, ...metrics];

@@ -161,11 +161,10 @@ describe('the report', () => {
   test('explains a gap in the line of a percentile', () => {
     const chartOf = (arrivals: string) =>
       JSON.stringify(
-        autoscaling.spec(reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } }))
-          .title,
+        autoscaling.spec(reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } })),
       );
-    expect(chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('too few requests');
-    expect(chartOf('constant(200/s)')).not.toContain('too few requests');
+    expect(chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('"too few","samples"');
+    expect(chartOf('constant(200/s)')).not.toContain('"too few","samples"');
   });
 });
 
