@@ -98,9 +98,9 @@ export const summary = printed(composePage);
 /** The remarks of the overview that no other section repeats. Pages begin with the overview, but `--verbose` replaces it. */
 function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
   const labels = ['Size', 'Next', ...(result.notes ?? []).map(({ label }) => label)];
-  const shortage = shortageOf(result);
+  const cause = (result.modelCause ?? shortageOf(result))?.text;
   const texts = [
-    ...(shortage === undefined ? [] : [remark('Cause', shortage.text)]),
+    ...(cause === undefined ? [] : [remark('Cause', cause)]),
     ...[...findings, ...steps].filter(({ label }) => labels.includes(label)),
   ].map(({ label, text }) => `${label}: ${text}`);
   return titled('Findings', 'findings', texts.length === 0 ? [] : [{ kind: 'list', texts }]);

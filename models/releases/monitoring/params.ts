@@ -85,10 +85,20 @@ function readBurnRate(given: Given): number {
     : given.fail('a number such as 14.4');
 }
 
+function readTarget(given: Given): string {
+  const { name, isProgram } = given.group(given.text());
+  if (isProgram)
+    given.fail(
+      'a group of clients or of models',
+      'the responses that a program writes to its connections are not counted; scrape its callers, and use gate: no alerts',
+    );
+  return name;
+}
+
 const readTargets = (given: Given) =>
   given.json === undefined
     ? given.fail('the groups to scrape, such as [api]')
-    : [...new Set(given.items().map((each) => each.group(each.text()).name))];
+    : [...new Set(given.items().map(readTarget))];
 
 export const sloParam = (more: string) =>
   ratio(DEFAULTS.slo, `The share of requests that must succeed. ${more}`);
@@ -118,9 +128,16 @@ export const params = {
 
 export type Params = ParamsOf<typeof params>;
 
-export const checkParams = (p: Params) => [
+export const checkParams = (p: Params, _groupsOf: unknown, _changesSize: boolean, end: Duration) => [
   rule(p.targets === undefined || p.targets.length === 0, 'targets', 'the groups to scrape, such as [api]'),
   rule(p.scrapeInterval === 0, 'scrapeInterval', 'a duration above 0'),
   rule(p.evaluationInterval === 0, 'evaluationInterval', 'a duration above 0'),
+  ...(p.alerts ?? []).map(({ name, pending }) =>
+    rule(
+      p.evaluationOffset + pending >= end,
+      'alerts',
+      `alerts that can fire, but ${name} would still be pending at the end of the run`,
+    ),
+  ),
   rule(p.slo === 1, 'slo', 'less than 100%, which leaves no error budget'),
 ];

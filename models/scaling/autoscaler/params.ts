@@ -66,7 +66,7 @@ function readCores(given: Given): number {
 export const params = {
   like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
   group: nodes(
-    'The node group to scale. Its `count` is the initial size, but at least `min` and at most `max`',
+    'The node group that this model controls. Its `count` is the initial size, but at least `min` and at most `max`',
   ),
   min: count(
     1,

@@ -32,4 +32,15 @@ export const cause = record(
   },
 );
 
+export const modelCause = record(
+  'What a model family says about the bound that failed. Absent if no family has a part in the failure.',
+  {
+    text: text(
+      'The cause, and the experiment that confirms it. Absent if no experiment can confirm a cause, in which case the faults are not tested either.',
+    ).exactOptional(),
+    next: text('The suggested remedy.'),
+  },
+);
+
+export type ModelCause = TypeOf<typeof modelCause>;
 export type Cause = TypeOf<typeof cause>;
