@@ -7,6 +7,7 @@ import type { Found } from './found.js';
 import { applyLoadTests } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
 import { analyse } from './traces/analyse.js';
+import { type MeanOf, reconcile } from './traces/reconcile.js';
 import type { System } from './traces/system.js';
 import { writeGroups } from './traces/write-groups.js';
 import { writeSteps } from './traces/write-steps.js';
@@ -25,6 +26,8 @@ export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly str
   readonly name: string;
   /** The share of the requests that were traced. */
   readonly sampling?: number | undefined;
+  /** Simulates a scenario briefly. Returns `undefined` if it is invalid. */
+  readonly simulate?: (text: string) => MeanOf | undefined;
 };
 
 /** Adds warnings to `found`. Throws `UsageError` if an option names something that the measurements do not have. */
@@ -45,7 +48,10 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
-  if (system.entries.size > 0) writeSteps(draft, system);
+  writeSteps(draft, system);
+  const differences = reconcile(system, () => options.simulate?.(draft.text()));
+  if (differences.length > 0) writeSteps(draft, system);
+  found.warnings.push(...differences);
   draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));
   return draft;
 }

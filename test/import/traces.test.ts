@@ -146,6 +146,19 @@ test('a message is not awaited, and a recursive call becomes a wait', () => {
   ]);
 });
 
+test('latency that the steps do not explain becomes a wait, and too much latency a warning', () => {
+  const traces = asOtlp(times(100, () => request(10, [])));
+  const [low, right, high] = [7e6, 9.5e6, 13e6].map((mean) =>
+    imported(traces, { simulate: () => () => mean }),
+  );
+  expect([low, right, high].map((each) => each!.stepsOf('api'))).toEqual([
+    ['compute 10ms', 'wait 3ms'],
+    ['compute 10ms'],
+    ['compute 10ms'],
+  ]);
+  expect([low, right, high].map((each) => each!.found.warnings.length)).toEqual([1, 0, 1]);
+});
+
 test('a broken line is reported, and the other lines are read', () => {
   const lines = asOtlp(SHOP).split('\n');
   for (const broken of [0, 2]) {

@@ -1,5 +1,5 @@
 /** Collects the statistics of a system from its traces. */
-import { greatest, put } from '../../kernel/collect.js';
+import { greatest, pushTo, put } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Site, SpanStore } from './spans.js';
 import { type Edge, type Operation, type Slot, System } from './system.js';
@@ -85,6 +85,7 @@ class Analysis {
       entry.mix.set(operation, (entry.mix.get(operation) ?? 0) + 1);
       if (outcome === 'ok') entry.latencies.push(duration);
       else entry.failed++;
+      if (outcome === 'ok') pushTo(entry.byOperation, operation, duration);
       if (!isComplete) continue;
       if (ofClient === undefined) this.addVisit(root);
       else this.addCall(entry.edge, ofClient);
@@ -139,6 +140,7 @@ class Analysis {
       const [time, isFailed] = [attempt.duration - waited, hasFailed(attempt)];
       if (i > 0) edge.pauses.push(attempt.start - endOf(attempts[i - 1]!));
       edge.hasPool ||= waited > 0;
+      this.system.waited += waited;
       if (!isFailed) edge.succeeded.push(time);
       else if (callee?.span.outcome !== 'error') edge.unanswered.push(time);
       if (callee === undefined) {
@@ -168,7 +170,8 @@ class Analysis {
     operation.starts.push(span.start);
     operation.durations.push(span.duration);
     operation.instances.push(span.instance);
-    for (const { site } of waits) {
+    for (const { site, duration } of waits) {
+      this.system.waited += duration;
       if (site.peer !== undefined) service.edgeTo(this.system.service(site.peer)).hasPool = true;
       service.hasThreads ||= /thread|worker/i.test(site.name);
     }
@@ -179,7 +182,7 @@ class Analysis {
       this.addCall(service.edgeTo(call.callee.service), call);
       slot.calls++;
       slot.time += call.duration;
-      if (last.isAsync) slot.async++;
+      if (last.isAsync) slot.unawaited++;
       if (last.isAsync || !hasFailed(last)) continue;
       isHarmed = true;
       slot.failed++;

@@ -41,6 +41,8 @@ export class Operation {
   /** The visits in which no call failed, and those of them that failed nevertheless. */
   unharmed = 0;
   failed = 0;
+  /** The mean latency that its steps do not explain. */
+  unexplained: Duration = 0;
   readonly slots: Slot[] = [];
   /** How often each combination of calls occurred. A key lists the number of calls for each slot. */
   readonly patterns = new Map<string, number>();
@@ -59,7 +61,7 @@ export class Operation {
 /** The calls of one operation to another. */
 export class Slot {
   calls = 0;
-  async = 0;
+  unawaited = 0;
   /** Whether the calls close a cycle, which steps cannot express. */
   isRecursive = false;
   time: Duration = 0;
@@ -98,6 +100,7 @@ export interface Entry {
   readonly mix: Map<Operation, number>;
   /** The durations of the requests that succeeded. */
   readonly latencies: Duration[];
+  readonly byOperation: Map<Operation, Duration[]>;
   failed: number;
 }
 
@@ -108,6 +111,8 @@ export class System {
   /** Traces that lack their root or a span with children, and client spans that lack their server span. */
   incomplete = 0;
   lostServerSpans = 0;
+  /** The total time in spans that wait for a pool or in a queue. */
+  waited: Duration = 0;
 
   service(text: string): Service {
     const name = nameOf(text);
@@ -115,7 +120,14 @@ export class System {
   }
 
   entry(service: Service): Entry {
-    const empty = () => ({ edge: new Edge(), arrivals: [], mix: new Map(), latencies: [], failed: 0 });
+    const empty = () => ({
+      edge: new Edge(),
+      arrivals: [],
+      mix: new Map(),
+      latencies: [],
+      byOperation: new Map(),
+      failed: 0,
+    });
     return this.entries.get(service) ?? put(this.entries, service, empty());
   }
 }

@@ -29,7 +29,7 @@ const failing = (failed: number, total: number): readonly string[] =>
   failed === 0 ? [] : [`fail ${Number(((100 * failed) / total).toPrecision(3))}% of ${total}`];
 
 function tracedSteps(operation: Operation, cores: number, system: System): Written[] {
-  const { selfTimes, censored, failed, unharmed, slots } = operation;
+  const { selfTimes, censored, failed, unharmed, slots, unexplained } = operation;
   const isIdle = isWaiting(operation, cores);
   const remarks = [
     `self time${selfTimes.length === 0 ? '' : `, mean ${formatDuration(meanOf(selfTimes))}`}`,
@@ -43,7 +43,7 @@ function tracedSteps(operation: Operation, cores: number, system: System): Writt
     const call = `call ${service.name}${service.operations.size > 1 ? `.${name}` : ''}`;
     if (slot.isRecursive)
       return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
-    if (2 * slot.async > slot.calls)
+    if (2 * slot.unawaited > slot.calls)
       return [new Commented({ 'first 1 of': [call, 'wait 0s'] }, 'the call is not awaited')];
     return isTolerant(slot)
       ? [call, new Commented({ 'if failed': ['wait 0s'] }, 'failures were tolerated')]
@@ -51,6 +51,9 @@ function tracedSteps(operation: Operation, cores: number, system: System): Writt
   };
   return [
     new Commented(`${isIdle ? 'wait' : 'compute'} ${time}`, remarks.join('; ')),
+    ...(unexplained > 0
+      ? [new Commented(`wait ${timeText(unexplained)}`, 'the latency that the other steps do not explain')]
+      : []),
     ...callSteps(operation, stepsOf),
     ...failing(failed, unharmed),
     ...(slots.some(isTolerant) ? ['respond ok'] : []),

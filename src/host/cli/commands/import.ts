@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
 import { formatCount } from '../../../analysis/format.js';
+import { meanLatencies } from '../../../experiment/calibrate/mean-latencies.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
 import { listed } from '../../../kernel/text.js';
 import { formatProblems } from '../../../scenario/format-problems.js';
@@ -12,7 +13,7 @@ import { pasteable } from '../../files/pasteable.js';
 import { writeFile } from '../../files/read-write.js';
 import { UsageError } from '../exit.js';
 
-type Options = Omit<ImportOptions, 'name'> & { readonly out: string; readonly force?: boolean };
+type Options = Omit<ImportOptions, 'name' | 'simulate'> & { readonly out: string; readonly force?: boolean };
 
 /** The most problems and capacities that are printed. */
 const LISTED_MAX = 12;
@@ -31,13 +32,18 @@ export async function importFiles(
     ({ file, line, reason }) => `${file}${line ? `:${line}` : ''}: ${reason}`,
   );
   process.stderr.write(linesOf(problems, ''));
-  const draft = draftOf(found, { ...options, name: basename(file).replace(/\.ya?ml$/, '') });
+  const models = new Map(builtinModels.map((model) => [model.name, model]));
+  const parse = (text: string) => parseScenario(text, { file, models, readFile: () => undefined });
+  const simulate = (text: string) => {
+    const read = parse(text);
+    return read.ok ? meanLatencies(read.scenario, models) : undefined;
+  };
+  const draft = draftOf(found, { ...options, simulate, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);
   if (groups.length === 0)
     throw new UsageError(`no complete trace, load test or Deployment was found in ${listed(paths, 3)}`);
   const text = draft.text();
-  const models = new Map(builtinModels.map((model) => [model.name, model]));
-  const read = parseScenario(text, { file, models, readFile: () => undefined });
+  const read = parse(text);
   writeFile(file, text);
   if (!read.ok)
     throw new UsageError(`wrote ${file}, but it needs a correction:\n${formatProblems(read.problems, text)}`);
