@@ -128,7 +128,6 @@ const wrapped = (paragraph: string): string =>
 /** Turns a name from the user's data into a name for a group or an operation. */
 export function nameOf(text: string): string {
   const words = text
-    .replace(/\b(?=[a-f-]*\d)[\da-f-]{8,}\b|\b\d+\b/gi, 'id')
     .replace(/([a-z\d])([A-Z])/g, '$1-$2')
     .toLowerCase()
     .split(/[^a-z\d]+/)

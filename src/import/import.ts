@@ -1,5 +1,6 @@
 /** Writes a scenario from the measurements that were found in a user's files. */
 import { formatCount, formatRatio } from '../analysis/format.js';
+import { listed } from '../kernel/text.js';
 import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { Draft } from './draft.js';
@@ -8,7 +9,7 @@ import { applyLoadTests } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
 import { analyse } from './traces/analyse.js';
 import { type MeanOf, reconcile } from './traces/reconcile.js';
-import type { System } from './traces/system.js';
+import { MISCELLANEOUS, type System } from './traces/system.js';
 import { writeGroups } from './traces/write-groups.js';
 import { writeSteps } from './traces/write-steps.js';
 
@@ -21,6 +22,8 @@ export const STATED = {
   timeout: { of: 'call', path: ['timeout'] },
   attempts: { of: 'call', path: ['attempts'] },
 } as const;
+
+const TRACES_MIN = 30;
 
 export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly string[] } & {
   readonly name: string;
@@ -41,7 +44,7 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
     draft.preface.push(
       `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
-    found.warnings.push(...lossesIn(system));
+    found.warnings.push(...lossesIn(system), ...doubtsAbout(system));
   }
   if (system.entries.size > 0) writeGroups(draft, system, options.sampling ?? found.spans.sampling);
   applyManifests(draft, found);
@@ -52,6 +55,8 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   const differences = reconcile(system, () => options.simulate?.(draft.text()));
   if (differences.length > 0) writeSteps(draft, system);
   found.warnings.push(...differences);
+  const unread = [...new Set(found.problems.map(({ file }) => file.replace(/.*[\\/]/, '')))];
+  if (unread.length > 0) found.warnings.push(`${listed(unread, 3)} could not be read in full.`);
   draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));
   return draft;
 }
@@ -65,6 +70,21 @@ function lossesIn({ traces, incomplete, lostServerSpans }: System): readonly str
   return lostServerSpans > 0
     ? [`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`]
     : [];
+}
+
+function doubtsAbout({ traces, services }: System): readonly string[] {
+  const merged = [...services.values()].flatMap(({ name, operations }) =>
+    operations.has(MISCELLANEOUS) ? name : [],
+  );
+  return [
+    ...(traces < TRACES_MIN
+      ? [`${formatCount(traces, 'trace')} cannot show the rate, the branches or the tail of the latency.`]
+      : []),
+    ...merged.map(
+      (name) =>
+        `${name} has many rare operations, whose names may contain ids. They are merged as ${MISCELLANEOUS}.`,
+    ),
+  ];
 }
 
 function applyStated(draft: Draft, option: keyof typeof STATED, text: string): void {

@@ -51,8 +51,8 @@ export function editDistance(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** Joins words as `a, b or c`. After `most` words, only the number of remaining words is shown. */
+/** Joins words as `a, b or c`. After `most` words, only the number of remaining words is shown, unless it is 1. */
 export function oneOf(words: Iterable<string>, most = 18): string {
   const all = [...words];
-  return all.length === 0 ? 'nothing' : listed(all, most, 'or');
+  return all.length === 0 ? 'nothing' : listed(all, all.length === most + 1 ? Infinity : most, 'or');
 }

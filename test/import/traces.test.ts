@@ -78,7 +78,7 @@ test('a retry is a policy, and a span that a timeout cut short is not a sample',
   const { tree, stepsOf, text } = imported(asOtlp(traces));
   expect(tree.nodes.api.calls.pay).toEqual({ timeout: '50ms', attempts: 2, backoff: 'constant(20ms)' });
   expect(stepsOf('api')).toEqual(['compute 1ms', 'call pay']);
-  expect(text).toContain('mean 10.0 ms; assumed to be CPU time; 4 more cut short by a timeout');
+  expect(text).toContain('mean 10.0 ms, self time; assumed to be CPU time; 4 more cut short by a timeout');
 });
 
 test('an error is charged to the service in which it began, and a 404 is none', () => {
@@ -157,6 +157,41 @@ test('latency that the steps do not explain becomes a wait, and too much latency
     ['compute 10ms'],
   ]);
   expect([low, right, high].map((each) => each!.found.warnings.length)).toEqual([1, 0, 1]);
+});
+
+test('a fast failure is decided before the rest of the work and the calls', () => {
+  const traces = times(40, (i) =>
+    i % 10 === 0 ? request(5, [], { tags: { error: true } }) : request(68, [query(60, 8)]),
+  );
+  expect(imported(asOtlp(traces)).stepsOf('api')).toEqual([
+    'compute 5ms',
+    'fail 10% of 40',
+    'compute 55ms',
+    'call mysql',
+  ]);
+});
+
+test('ids in names are merged, and a lost parent does not make a service an entry', () => {
+  const traces = times(80, (i) => {
+    const name = `GET /users/u${100 + i}/orders`;
+    return request(13, [{ ...call('orders', 1, 10, { name }), name, isLost: i === 3 }], { name });
+  });
+  const { tree } = imported(asJaeger(traces));
+  expect(Object.keys(tree.nodes)).toEqual(['api', 'orders']);
+  expect(Object.values(tree.clients)).toMatchObject([{ operations: { 'get-users-id-orders': '100%' } }]);
+});
+
+test('many rare names are merged and not copied', () => {
+  const traces = times(80, (i) => request(5, [], { name: i < 40 ? 'home' : `profile/${'x'.repeat(i)}` }));
+  expect(imported(asOtlp(traces)).tree.clients.users.operations).toEqual({
+    home: '50%',
+    miscellaneous: '50%',
+  });
+});
+
+test('spans whose parents are never exported are roots', () => {
+  const traces = times(20, () => request(9, [request(5, [])], { service: 'proxy', isLost: true }));
+  expect(imported(asOtlp(traces)).stepsOf('api')).toEqual(['compute 5ms']);
 });
 
 test('a broken line is reported, and the other lines are read', () => {

@@ -1,12 +1,14 @@
 /** Collects the statistics of a system from its traces. */
-import { greatest, pushTo, put } from '../../kernel/collect.js';
+import { greatest, pushTo, put, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Site, SpanStore } from './spans.js';
-import { type Edge, type Operation, type Slot, System } from './system.js';
+import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
 import { type Attempt, coveredBy, endOf, type Interval, slackOf, treesOf, type Visit } from './tree.js';
 
 /** The number of traces from which it is learned where client spans lead, and where requests enter. */
 const SURVEYED = 5000;
+/** In a service with more operations than this, those with few visits are merged. */
+const [OPERATIONS_MAX, FEW] = [30, 10];
 /** The order of calls is taken from the first calls of a visit. */
 const ORDERED_MAX = 40;
 
@@ -49,23 +51,38 @@ class Analysis {
   private readonly operations = new Map<Site, Operation>();
   /** How often the spans of a client had each server below them, and how often none. */
   private readonly servers = new Map<Site, Map<Site | undefined, number>>();
-  /** The sites of spans that had a parent in the trace. */
-  private readonly inner = new Set<Site>();
+  /** How many visits each site of a service had, and how many of them had a parent that is not in the trace. */
+  private readonly visits = new Map<string, Map<Site, { all: number; orphans: number }>>();
 
-  survey(trees: readonly Visit[]): void {
+  survey(trees: readonly Visit[], isTop = true): void {
+    for (const { span } of trees) {
+      const sites = this.visits.get(span.site.service) ?? put(this.visits, span.site.service, new Map());
+      const counts = sites.get(span.site) ?? put(sites, span.site, { all: 0, orphans: 0 });
+      counts.all++;
+      if (isTop && span.parent !== 0) counts.orphans++;
+    }
     for (const { attempts } of trees)
       for (const { client, callee } of attempts) {
-        if (callee !== undefined) this.inner.add(callee.span.site);
-        if (callee !== undefined) this.survey([callee]);
+        if (callee !== undefined) this.survey([callee], false);
         if (client === undefined) continue;
         const counts = this.servers.get(client.site) ?? put(this.servers, client.site, new Map());
         counts.set(callee?.span.site, (counts.get(callee?.span.site) ?? 0) + 1);
       }
   }
 
-  /** A server span whose parent was never exported, such as that of a proxy, is a root. */
+  /** The parents of a service's spans are not lost but never exported, as those of a proxy are, if most are missing. */
   private isRoot({ span: { parent, site } }: Visit): boolean {
-    return parent === 0 || (site.kind === 'server' && !this.inner.has(site));
+    if (parent === 0 || site.kind !== 'server') return parent === 0;
+    const sites = this.visits.get(site.service);
+    const own = sites?.get(site);
+    const counts = (own?.all ?? 0) >= FEW ? [own!] : [...(sites?.values() ?? [])];
+    return 2 * sumOf(counts, ({ orphans }) => orphans) > sumOf(counts, ({ all }) => all);
+  }
+
+  private nameOf(site: Site): string {
+    const sites = this.visits.get(site.service);
+    const isRare = sites !== undefined && sites.size > OPERATIONS_MAX && (sites.get(site)?.all ?? 0) < FEW;
+    return isRare && site.peer === undefined ? MISCELLANEOUS : site.name;
   }
 
   add(trees: readonly Visit[]): void {
@@ -95,7 +112,7 @@ class Analysis {
   private operationOf(site: Site, service = site.service): Operation {
     return (
       this.operations.get(site) ??
-      put(this.operations, site, this.system.service(service).operation(site.name))
+      put(this.operations, site, this.system.service(service).operation(this.nameOf(site)))
     );
   }
 
@@ -138,7 +155,8 @@ class Analysis {
     for (const [i, attempt] of attempts.entries()) {
       const { client, callee, waited, isAsync } = attempt;
       const [time, isFailed] = [attempt.duration - waited, hasFailed(attempt)];
-      if (i > 0) edge.pauses.push(attempt.start - endOf(attempts[i - 1]!));
+      if (i > 0) edge.retries++;
+      edge.pauses[i - 1]?.push(attempt.start - endOf(attempts[i - 1]!));
       edge.hasPool ||= waited > 0;
       this.system.waited += waited;
       if (!isFailed) edge.succeeded.push(time);
@@ -189,9 +207,10 @@ class Analysis {
       if (!isFailed) slot.tolerated++;
     }
     if (!isHarmed) operation.unharmed++;
-    if (!isHarmed && isFailed) operation.failed++;
-    // A failed call ends a visit early, which says nothing about its branches.
-    if (!(isHarmed && isFailed)) addPattern(operation, slots);
+    if (!isHarmed && isFailed) operation.failed.add(operation.selfTimes.length - 1);
+    if (isFailed && calls.length === 0) operation.failedAtOnce++;
+    // A failure may end a visit early, which says nothing about its branches.
+    if (!isFailed) addPattern(operation, slots);
     addOrder(calls.slice(0, ORDERED_MAX), slots);
   }
 }

@@ -124,6 +124,12 @@ export interface Reading {
 /** Small integers need no allocation. */
 const idOf = (text: string): number => hashOf(text) >>> 2 || 1;
 
+/** Replaces numbers, hexadecimal ids, and the segments of a path that have two digits, except versions such as `v10`. */
+const withoutIds = (name: string): string =>
+  name
+    .replace(/\?.*/, '')
+    .replace(/(?<=\/)(?!v\d+\b)[^/\s]*\d[^/\s]*\d[^/\s]*|\b(?=[a-f-]*\d)[\da-f-]{8,}\b|\b\d+\b/gi, 'id');
+
 export class SpanStore {
   readonly traces = new Map<string, Span[]>();
   count = 0;
@@ -162,7 +168,8 @@ export class SpanStore {
     this.count++;
   }
 
-  private siteOf(service: string, name: string, kind: SpanKind, peer: string | undefined): Site {
+  private siteOf(service: string, given: string, kind: SpanKind, peer: string | undefined): Site {
+    const name = this.sites.has(given) ? given : withoutIds(given);
     const named = this.sites.get(name) ?? put(this.sites, name, []);
     for (const site of named)
       if (site.service === service && site.kind === kind && site.peer === peer) return site;

@@ -3,8 +3,8 @@ import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { nameOf } from '../draft.js';
 
-/** A service has at most this many operations. Further names, which usually contain ids, share one. */
-const OPERATIONS_MAX = 30;
+/** The operation that stands for the rare ones of a service with many. Their names usually contain ids. */
+export const MISCELLANEOUS = 'miscellaneous';
 
 export class Service {
   readonly operations = new Map<string, Operation>();
@@ -16,9 +16,7 @@ export class Service {
   constructor(readonly name: string) {}
 
   operation(text: string): Operation {
-    const wanted = nameOf(text);
-    const name =
-      this.operations.has(wanted) || this.operations.size < OPERATIONS_MAX ? wanted : 'miscellaneous';
+    const name = nameOf(text);
     return this.operations.get(name) ?? put(this.operations, name, new Operation(this, name));
   }
 
@@ -40,7 +38,9 @@ export class Operation {
   readonly seen = { ok: [] as Duration[], failed: [] as Duration[] };
   /** The visits in which no call failed, and those of them that failed nevertheless. */
   unharmed = 0;
-  failed = 0;
+  /** These are indices of `selfTimes`. `failedAtOnce` counts those that made no call. */
+  readonly failed = new Set<number>();
+  failedAtOnce = 0;
   /** The mean latency that its steps do not explain. */
   unexplained: Duration = 0;
   readonly slots: Slot[] = [];
@@ -86,7 +86,9 @@ export class Edge {
   readonly succeeded: Duration[] = [];
   /** The durations of the attempts that failed although the callee was not seen to fail. */
   readonly unanswered: Duration[] = [];
-  readonly pauses: Duration[] = [];
+  /** The pauses before the first retry, and before the second. */
+  readonly pauses: readonly [Duration[], Duration[]] = [[], []];
+  retries = 0;
   attempts = 1;
   /** Whether a call failed in the end after that many attempts, which shows that there are no more. */
   isExhausted = false;

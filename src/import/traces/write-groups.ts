@@ -103,8 +103,13 @@ export function timeoutOf({
 
 function policyOf(edge: Edge, assumed: Written): Readonly<Record<string, Written>> {
   const { attempts, isExhausted, pauses } = edge;
-  const [timeout, pause] = [timeoutOf(edge), quantileOf(pauses, 0.5)];
-  const retries = `${formatCount(pauses.length)} ${pauses.length === 1 ? 'retry' : 'retries'} seen`;
+  const timeout = timeoutOf(edge);
+  const [first, second] = pauses.map((each) => quantileOf(each, 0.5)) as [Duration, Duration];
+  const backoff =
+    second > 1.5 * first
+      ? `exponential(${timeText(first, 2)}, factor=${Number((second / first).toPrecision(2))})`
+      : `constant(${timeText(first, 2)})`;
+  const retries = `${formatCount(edge.retries)} ${edge.retries === 1 ? 'retry' : 'retries'} seen`;
   return {
     timeout: timeout
       ? new Commented(timeText(timeout.time), `${formatCount(timeout.count, 'attempt')} ended at this time`)
@@ -113,10 +118,7 @@ function policyOf(edge: Edge, assumed: Written): Readonly<Record<string, Written
       attempts > 1
         ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`)
         : undefined,
-    backoff:
-      pause > 3 * MILLISECOND
-        ? new Commented(`constant(${timeText(pause, 2)})`, 'the median pause')
-        : undefined,
+    backoff: first > 3 * MILLISECOND ? new Commented(backoff, 'from the median pauses') : undefined,
   };
 }
 

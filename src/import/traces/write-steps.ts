@@ -1,7 +1,7 @@
 /** Writes the steps of the traced operations. The cores that the draft gives a service decide how it spends its time. */
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
-import { MILLISECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
 import { callSteps } from './structure.js';
@@ -28,15 +28,52 @@ export function writeSteps(draft: Draft, system: System): void {
 const failing = (failed: number, total: number): readonly string[] =>
   failed === 0 ? [] : [`fail ${Number(((100 * failed) / total).toPrecision(3))}% of ${total}`];
 
+/** The times of the work of an operation, by outcome. */
+interface Times {
+  readonly ok: readonly Duration[];
+  readonly failed: readonly Duration[];
+  readonly censored: readonly Duration[];
+}
+
+/**
+ * Returns the steps for the time before a failure is decided, and those for the rest. The rest is empty unless failures
+ * are much faster than successes.
+ */
+function timeSteps(step: string, remark: string, { ok, failed, censored }: Times, system: System) {
+  const written = (values: readonly Duration[], limits: readonly Duration[], comment: string) => {
+    const time = fitMeasured(values, { censored: limits, tolerance: toleranceOf(system) });
+    const cut = limits.length > 0 ? `; ${formatCount(limits.length)} more cut short by a timeout` : '';
+    return new Commented(
+      `${step} ${time}`,
+      `${values.length === 0 ? '' : `mean ${formatDuration(meanOf(values))}, `}${comment}${cut}`,
+    );
+  };
+  if (!(failed.length >= 3 && 2 * meanOf(failed) < meanOf(ok)))
+    return { first: written([...ok, ...failed], censored, remark), rest: [] };
+  const later = (values: readonly Duration[], by = meanOf(failed)) =>
+    values.map((value) => Math.max(0, value - by));
+  return {
+    first: written(failed, [], 'the time of a failure'),
+    rest: [written(later(ok), later(censored), `the rest of a success; ${remark}`)],
+  };
+}
+
 function tracedSteps(operation: Operation, cores: number, system: System): Written[] {
-  const { selfTimes, censored, failed, unharmed, slots, unexplained } = operation;
-  const isIdle = isWaiting(operation, cores);
-  const remarks = [
-    `self time${selfTimes.length === 0 ? '' : `, mean ${formatDuration(meanOf(selfTimes))}`}`,
-    isIdle ? 'it does not slow down when all cores are taken' : 'assumed to be CPU time',
-    ...(censored.length > 0 ? [`${formatCount(censored.length)} more cut short by a timeout`] : []),
-  ];
-  const time = fitMeasured(selfTimes, { censored, tolerance: toleranceOf(system) });
+  const { selfTimes, censored, failed, failedAtOnce, unharmed, slots, unexplained } = operation;
+  const [step, why] = isWaiting(operation, cores)
+    ? ['wait', 'it does not slow down when all cores are taken']
+    : ['compute', 'assumed to be CPU time'];
+  const [ok, ofFailed] = [false, true].map((isFailed) =>
+    selfTimes.filter((_, i) => failed.has(i) === isFailed),
+  );
+  const { first, rest } = timeSteps(
+    step,
+    `self time; ${why}`,
+    { ok: ok!, failed: ofFailed!, censored },
+    system,
+  );
+  const failure = failing(failed.size, unharmed);
+  const isEarly = 2 * failedAtOnce > failed.size;
   const isTolerant = ({ failed, tolerated }: Slot) => 2 * tolerated > failed;
   const stepsOf = (slot: Slot): readonly Written[] => {
     const { service, name } = slot.callee;
@@ -50,12 +87,14 @@ function tracedSteps(operation: Operation, cores: number, system: System): Writt
       : [call];
   };
   return [
-    new Commented(`${isIdle ? 'wait' : 'compute'} ${time}`, remarks.join('; ')),
+    first,
+    ...(isEarly ? failure : []),
+    ...rest,
     ...(unexplained > 0
       ? [new Commented(`wait ${timeText(unexplained)}`, 'the latency that the other steps do not explain')]
       : []),
     ...callSteps(operation, stepsOf),
-    ...failing(failed, unharmed),
+    ...(isEarly ? [] : failure),
     ...(slots.some(isTolerant) ? ['respond ok'] : []),
   ];
 }
@@ -66,14 +105,15 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
   const timeout = Math.min(...edges.map((edge) => timeoutOf(edge)?.time ?? Infinity));
   const censored = seen.failed.filter((time) => time >= 0.95 * timeout);
   const errors = seen.failed.filter((time) => time < 0.95 * timeout);
-  const times = [...seen.ok, ...errors];
-  if (times.length + censored.length === 0)
+  if (seen.ok.length + seen.failed.length === 0)
     return [new Commented('wait 0s', 'assumed; no visit was traced to its end')];
-  const time = fitMeasured(times, { censored, tolerance: toleranceOf(system) });
-  return [
-    new Commented(`wait ${time}`, `client spans, mean ${formatDuration(meanOf([...times, ...censored]))}`),
-    ...failing(errors.length, times.length),
-  ];
+  const { first, rest } = timeSteps(
+    'wait',
+    'client spans',
+    { ok: seen.ok, failed: errors, censored },
+    system,
+  );
+  return [first, ...failing(errors.length, seen.ok.length + errors.length), ...rest];
 }
 
 /** Work does not need a core if it is as fast as usual although it began while all cores had other work. */
