@@ -64,7 +64,8 @@ describe('the tutorial on traces', () => {
   const project = projectOutside({ without: WITHOUT });
   afterAll(project.remove);
   const ran = runAll('docs/tutorials/import-traces.md', project);
-  const numbersIn = (step: number, pattern: RegExp) => pattern.exec(unwrapped(ran[step]!))!.slice(1).map(Number);
+  const numbersIn = (step: number, pattern: RegExp) =>
+    pattern.exec(unwrapped(ran[step]!))!.slice(1).map(Number);
   const MEAN = /mean latency of users is between ([\d.]+) ms and ([\d.]+) ms/;
 
   test('each command prints what the page shows, with the expected exit code', () => {

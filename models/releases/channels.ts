@@ -8,7 +8,34 @@ export interface ReleaseEvent {
   readonly what: 'begins' | 'bakes' | 'passes' | 'fails' | 'stalls' | 'is complete' | 'is rolled back';
   /** The share of the nodes for `bakes`, and what the gate saw for `passes` and `fails`. */
   readonly detail: string;
+  /** The first percentile in `detail`. */
+  readonly percentile?: Percentile;
 }
+
+/** A percentile as a gate saw it, and the bounds of the bucket in which it was interpolated, in ns. */
+export interface Percentile {
+  readonly name: string;
+  readonly quantile: number;
+  readonly value: number;
+  readonly bucket: readonly [number, number];
+}
+
+/** The operations of all clients in a period. */
+export interface Outcomes {
+  readonly ended: number;
+  readonly failed: number;
+}
+
+/** The outcomes before a release, since it began, and since it or its rollback was finished. */
+export interface ReleaseTotals extends Readonly<Record<'before' | 'since' | 'afterwards', Outcomes>> {
+  /** Whether the run ends here. Otherwise the next release begins. */
+  readonly isLast: boolean;
+  /** Whether the run ends before the release is complete or a rollback has begun. */
+  readonly isInProgress: boolean;
+  readonly isAborted: boolean;
+}
+
+export const releaseTotals = defineChannel<ReleaseTotals>('releases/totals');
 
 export const releaseEvents = defineChannel<ReleaseEvent>('releases/events');
 

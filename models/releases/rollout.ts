@@ -58,7 +58,7 @@ export const rollout: Model<Rollout> = {
       reconcile(state, ctx);
     },
     end({ durable }, _, ctx) {
-      if (durable.release !== undefined) measure(durable.release, ctx);
+      if (durable.release !== undefined) measure(durable.release, ctx, true);
     },
     request: (_state, request, ctx) => ctx.fail(request, 'a rollout serves no requests'),
   },
@@ -76,7 +76,7 @@ function reconcile(state: State, ctx: Ctx): void {
   const now = control.now();
   const dueAt = () => ((at[durable.begun] ?? Infinity) < control.endsAt() ? at[durable.begun]! : Infinity);
   while (now >= dueAt()) {
-    if (durable.release !== undefined) measure(durable.release, ctx);
+    if (durable.release !== undefined) measure(durable.release, ctx, false);
     begin(state, version![durable.begun++]!, ctx);
   }
   const { release } = durable;

@@ -165,6 +165,8 @@ export function faultLabels(
   const all = [...named, ...marks].sort((a, b) => a.from_s - b.from_s);
   const groups = [...groupedBy(all, ({ label }) => label)];
   const placed: Label[] = [];
+  const passesMark = ({ from_s, left }: Label) =>
+    left < pixel(from_s) && marks.some((mark) => mark.from_s < from_s && pixel(mark.from_s) > left);
   // Labels are placed from right to left, so that earlier labels pass above the ticks of later ones.
   for (const [text, alike] of groups.slice(0, BANDS_MAX).reverse()) {
     const label = alike.length > 1 ? `${text} (${alike.length} times)` : text;
@@ -180,6 +182,8 @@ export function faultLabels(
           !marks.includes(alike[0]!) ||
           !seen.some((fault) => pixel(fault.from_s) > left - 2 && pixel(fault.from_s) < tick),
       )
+      // A label to the left of an earlier mark would suggest the wrong order.
+      .sort((a, b) => Number(passesMark(a)) - Number(passesMark(b)))
       .find((own) => !placed.some((other) => collide(own, other, pixel)));
     if (free !== undefined) placed.unshift(free);
   }

@@ -31,6 +31,8 @@ export interface Line {
   readonly points: readonly Point[];
   /** Whether the area under the line is shaded. */
   readonly isFilled?: boolean;
+  /** A time until which the value is known to be 0. The window that contains it is drawn from that time on. */
+  readonly zeroUntil_s?: number;
 }
 
 /** `value` replaces the bound if the panel shows the complement of the metric. */
@@ -133,14 +135,16 @@ function domainOf({ lines, bounds = [], unit }: Panel): Span {
 
 /** Draws one point in the middle of each window. A value without neighbours gets a dot, because it has no line. */
 function lineLayers(
-  { name, color, step, points, isFilled }: Line,
+  { name, color, step, points, isFilled, zeroUntil_s = -Infinity }: Line,
   span: Span,
   axes: { x: Spec; y: Spec },
 ): Spec[] {
   const rows = points.flatMap(({ time_s, value }, i) => {
-    const [from, to] = [Math.max(span[0], time_s), Math.min(span[1], time_s + step)];
+    const isOnset = value !== null && time_s <= zeroUntil_s && zeroUntil_s < time_s + step;
+    const [from, to] = [Math.max(span[0], isOnset ? zeroUntil_s : time_s), Math.min(span[1], time_s + step)];
     const times = points.length <= STEPS_UP_TO ? [from, to] : [(from + to) / 2];
     const own = times.map((time) => ({ series: name, time_s: tidy(time, 12), value }));
+    if (isOnset) own.unshift({ series: name, time_s: tidy(from, 12), value: 0 });
     const isAfterGap = i > 0 && time_s - points[i - 1]!.time_s > 1.5 * step;
     return isAfterGap ? [{ series: name, time_s: tidy(time_s - step / 2, 12), value: null }, ...own] : own;
   });

@@ -69,6 +69,11 @@ export interface MeasureOptions {
   readonly after?: Duration;
   /** The theoretical mean, which results show next to the measured mean. The last recorded value is used. */
   readonly theory?: number | undefined;
+  /**
+   * Set if the run ends before the outcome of a share or a duration is known. The value is then `false`, or the time so
+   * far. A verdict that depends on the outcome is inconclusive.
+   */
+  readonly isUndecided?: boolean;
 }
 
 /**

@@ -1,13 +1,21 @@
 /** The course of the releases and the alerts of each run, for the first screen of `run` and for charts. */
 import type { Instant } from '../../../src/model/index.js';
 import { eventsOf, type RunRecord } from '../../../src/plugin.js';
-import { alertEvents, type ReleaseEvent, releaseEvents } from '../channels.js';
+import {
+  alertEvents,
+  type ReleaseEvent,
+  type ReleaseTotals,
+  releaseEvents,
+  releaseTotals,
+} from '../channels.js';
 
 export interface Released {
   /** The group of the rollout. */
   readonly by: string;
   /** The first is that the release begins. */
   readonly events: readonly (ReleaseEvent & { readonly at: Instant })[];
+  /** Absent if the controller was down when the run ended. */
+  readonly totals?: ReleaseTotals;
 }
 
 /** A period in which an alert was firing. `to` is absent if it still was when the run ended. */
@@ -29,9 +37,14 @@ export function courseIn(record: RunRecord): Course {
     if (event.what !== 'begins') return [];
     const later = all.slice(i).filter(({ group }) => group === by);
     const next = later.findIndex((each, j) => j > 0 && each.event.what === 'begins');
+    const earlier = all.slice(0, i).filter((each) => each.group === by && each.event.what === 'begins');
+    const totals = eventsOf(record, releaseTotals).filter(({ group }) => group === by)[earlier.length];
+    // A run goes on until its last operations have ended, but the measures do not cover that time.
+    const own = later.slice(0, next < 0 ? undefined : next).filter(({ at }) => at <= (totals?.at ?? at));
     return {
       by,
-      events: later.slice(0, next < 0 ? undefined : next).map(({ at, event }) => ({ ...event, at })),
+      events: own.map(({ at, event }) => ({ ...event, at })),
+      ...(totals && { totals: totals.event }),
     };
   });
   const changes = eventsOf(record, alertEvents);
@@ -47,8 +60,10 @@ export function courseIn(record: RunRecord): Course {
 export const eventIn = ({ events }: Released, what: ReleaseEvent['what']) =>
   events.findLast((each) => each.what === what);
 
+export const isInProgress = ({ totals }: Released): boolean => totals?.isInProgress === true;
+
 /** What both charts need. They show one run, and the notes describe all runs. */
 export const COURSE = {
-  needs: [releaseEvents, alertEvents],
+  needs: [releaseEvents, releaseTotals, alertEvents],
   collect: ({ record }: { readonly record: RunRecord }) => courseIn(record),
 };

@@ -9,7 +9,6 @@ import {
   notDrawn,
   OKABE_ITO,
   type Panel,
-  panelsOf,
   runFrame,
   timeScale,
   verdictTitle,
@@ -29,7 +28,7 @@ import { dashboard } from '../channels.js';
 import { MONITORING } from '../monitoring/params.js';
 import { COURSE, type Course, courseIn } from './course.js';
 import { timeText } from './groups.js';
-import { marksOf } from './rollout-chart.js';
+import { marksOf, usersPanels } from './rollout-chart.js';
 
 const COLORS = [OKABE_ITO.blue, OKABE_ITO.green, OKABE_ITO.sky];
 const POINTS_MAX = 600;
@@ -85,7 +84,7 @@ export const dashboardChart: FamilyChart = {
     const firing = group(periods, { x: timeScale(span, 'from_s'), x2: { field: 'to_s' } }, [
       { mark: { type: 'rect', color: FAILING, opacity: 0.1, stroke: null } },
     ]);
-    const ofUsers = [loadPanel([level]), ...panelsOf(level, [level], '', 0)];
+    const ofUsers = [loadPanel([level]), ...usersPanels(level, course.releases, 0)];
     const panel = (title: string, unit: keyof Data['targets'][number], height: number): Panel => {
       const own = ofUsers.find((each) => each.unit === unit);
       // The service level has no panel for errors if there were none.
@@ -93,9 +92,12 @@ export const dashboardChart: FamilyChart = {
         '',
         '',
         level.step_s,
-        level.load.map((load) => (load ? 0 : null)),
+        level.load.map((load) => (load && unit === 'ratio' ? 0 : null)),
       );
-      const users = { ...(own?.lines[0] ?? none), name: 'users', color: OKABE_ITO.orange, isFilled: false };
+      // With few requests, the line of the users shows a lower percentile.
+      const [percentile = title] = (unit === 'ms' && own?.lines[0]?.name.split('(')) || [];
+      const name = percentile === title ? 'users' : `${percentile} of users`;
+      const users = { ...(own?.lines[0] ?? none), name, color: OKABE_ITO.orange, isFilled: false };
       return {
         ...{ title, unit, height },
         lines: [

@@ -139,6 +139,6 @@ export const noPages: ExpectationKeyword<OfAlerts> = {
     name: text.replace('no-', ''),
     ...{ unit: 'count', comparison: '<=', bound: 0, isMaximum: true, chart: 'dashboard' },
   }),
-  summary: 'one run',
+  summary: 'an absence',
   needs: [alertEvents],
 };

@@ -1,49 +1,72 @@
-/** Describes the course of each release on the first screen of `run`. */
-import { formatCount, formatRatio, shareInterval } from '../../../src/analysis/toolkit.js';
-import { type NoteWriter, type Row, sumOf } from '../../../src/plugin.js';
+/** Describes the course of each release on the first screen of `run`, and warns if the run was too short for it. */
+import { formatCount, formatDuration, formatRatio, shareInterval } from '../../../src/analysis/toolkit.js';
+import { type NoteWriter, sumOf } from '../../../src/plugin.js';
 import type { ReleaseEvent } from '../channels.js';
-import { type Course, eventIn, type Released } from './course.js';
+import { eventIn, isInProgress } from './course.js';
+import { damageText, lastingDamage } from './damage.js';
 import { rolloutsOf, timeText } from './groups.js';
+import { lastCheck, type Observed, type ObservedRelease, releasesOver } from './observed.js';
 import { rolloutData } from './rollout-chart.js';
 
+/** The relative error up to which the interpolation of a percentile is not mentioned. */
+const INTERPOLATION_MAX = 0.2;
+
 export const releaseNotes: NoteWriter = (scenario, { rows, collected }) => {
-  const runs = (collected.get(rolloutData.name) ?? []) as readonly Course[];
-  const texts = rolloutsOf(scenario).flatMap(({ controller, target, versions, hasGate }) => {
-    const courses = versions.flatMap((version, i) => {
-      const all = runs.flatMap(({ seed, releases }) => {
-        const own = releases.filter(({ by }) => by === controller.name)[i];
-        return own === undefined ? [] : { ...own, seed };
-      });
-      if (all.length === 0) return [];
+  const runs = (collected.get(rolloutData.name) ?? []) as readonly Observed[];
+  const releases = releasesOver(scenario, runs);
+  const texts = rolloutsOf(scenario).flatMap(({ controller: { name } }) => {
+    const own = releases.filter(({ controller }) => controller.name === name);
+    const courses = own.map(({ version, target, all, hasGate }) => {
       const course = runs.length === 1 ? ofOneRun(all[0]!) : ofRuns(all, hasGate);
       return `${version} of ${target.name} began at ${timeText(all[0]!.events[0]!.at)}. ${course}`;
     });
-    const own = rows.filter(({ of, quantile }) => of === controller.name && quantile === undefined);
-    return [...courses, ...(courses.length === 0 ? [] : costText(own, courses.length * runs.length > 1))];
+    const means = rows.filter(({ of, quantile }) => of === name && quantile === undefined);
+    return [
+      ...courses,
+      ...damageText(
+        own.flatMap(({ all }) => all),
+        means,
+      ),
+    ];
   });
-  return texts.map((text) => ({ label: 'Release', text }));
+  const warnings = releases.flatMap(({ version, target, all }) => {
+    const open = all.filter(isInProgress).length;
+    const often = all.length === 1 ? 'the run' : `${formatCount(open)} of ${formatCount(all.length, 'run')}`;
+    return [
+      ...(open === 0
+        ? []
+        : [
+            `The release of ${version} is still in progress at the end of ${often}. Its measures are incomplete until the duration is longer`,
+          ]),
+      ...lastingDamage(target, version, all),
+    ];
+  });
+  return [...texts.map((text) => ({ label: 'Release', text })), ...warnings.map((text) => ({ text }))];
 };
 
 const valuesText = ({ detail }: ReleaseEvent): string => (detail === '' ? '' : ` (${detail})`);
 
-function ofOneRun(release: Released): string {
+function ofOneRun(release: ObservedRelease): string {
   const at = (what: ReleaseEvent['what']) => timeText(eventIn(release, what)!.at);
   const has = (what: ReleaseEvent['what']) => eventIn(release, what) !== undefined;
-  const check = eventIn(release, 'fails') ?? eventIn(release, 'passes');
+  const check = lastCheck(release);
   const verb = has('fails') ? 'stopped it' : 'passed it';
   const end = has('is complete')
     ? `It was complete at ${at('is complete')}.`
     : has('is rolled back')
       ? `The rollback was complete at ${at('is rolled back')}.`
-      : `${has('fails') ? 'The rollback' : 'It'} was not completed.`;
+      : isInProgress(release)
+        ? 'It was still in progress at the end.'
+        : `${has('fails') ? 'The rollback' : 'It'} was not completed.`;
   return [
     ...(check ? [`The gate ${verb} at ${timeText(check.at)}${valuesText(check)}.`] : []),
     ...(has('stalls') ? [`It stalled at ${at('stalls')}.`] : []),
     end,
+    ...interpolationText(release),
   ].join(' ');
 }
 
-function ofRuns(all: readonly (Released & { readonly seed: string })[], hasGate: boolean): string {
+function ofRuns(all: Observed, hasGate: boolean): string {
   const count = all.length;
   const delays = (what: ReleaseEvent['what']) =>
     all.flatMap((each) => {
@@ -57,28 +80,34 @@ function ofRuns(all: readonly (Released & { readonly seed: string })[], hasGate:
   const passed = all.find((each) => eventIn(each, 'passes') && !eventIn(each, 'fails'));
   const shown = passed ?? all.find((each) => eventIn(each, 'fails'));
   const check = shown && eventIn(shown, passed ? 'passes' : 'fails');
-  const interval = ` (95 % interval: ${Math.floor(100 * low)} to ${Math.ceil(100 * high)} %)`;
+  const open = all.filter(isInProgress).length;
+  const interval = open > 0 ? ' so far' : ` (95 % interval: ${formatRatio(low)} to ${formatRatio(high)})`;
   return [
-    ...(hasGate ? [`The gate stopped it ${often(stopped, interval)}.`] : []),
+    ...(hasGate && open < count ? [`The gate stopped it ${often(stopped, interval)}.`] : []),
     ...(stalled.length > 0 ? [`It stalled ${often(stalled)}.`] : []),
-    ...(stopped.length < count ? [`It was completed ${often(complete)}.`] : []),
+    ...(stopped.length + open < count ? [`It was completed ${often(complete)}.`] : []),
+    ...(open > 0
+      ? [`It was still in progress at the end of ${formatCount(open)} of ${formatCount(count, 'run')}.`]
+      : []),
     ...(check?.detail
       ? [`With seed ${shown!.seed}, the gate ${passed ? 'passed' : 'failed'}: ${check.detail}.`]
       : []),
+    ...(shown ? interpolationText(shown) : []),
   ].join(' ');
 }
 
-function costText(rows: readonly Row[], isMean: boolean): string[] {
-  const [failed, budget] = ['failed-requests', 'budget-spent'].map(
-    (key) => rows.find(({ measured }) => measured === key)?.value,
-  );
-  if (failed == null || budget == null) return [];
-  if (failed === 0) return ['No request failed after the release began'];
-  const requests =
-    failed < 10 && !Number.isInteger(failed)
-      ? `${failed.toPrecision(2)} requests`
-      : formatCount(Math.round(failed), 'request');
+/** A true value in another bucket differs for another reason, such as a change after the check. */
+function interpolationText(release: ObservedRelease): string[] {
+  const { truePercentile: truth } = release;
+  const { percentile, version } = lastCheck(release) ?? {};
+  if (percentile === undefined || truth === undefined) return [];
+  const {
+    name,
+    value,
+    bucket: [from, to],
+  } = percentile;
+  if (truth <= from || truth > to || Math.abs(value - truth) <= INTERPOLATION_MAX * truth) return [];
   return [
-    `${requests} failed ${isMean ? 'per release, on average' : 'after the release began'}, which is ${formatRatio(budget, 2)} of the error budget of 30 days`,
+    `The gate's ${name} is interpolated within the bucket from ${formatDuration(from)} to ${formatDuration(to)}; the true ${name} of ${version} is ${formatDuration(truth)}.`,
   ];
 }

@@ -26,8 +26,9 @@ import {
 } from '../../../src/plugin.js';
 import { type ReleaseEvent, versionCounts } from '../channels.js';
 import { rollout } from '../rollout.js';
-import { COURSE, type Course, courseIn, eventIn, type Released } from './course.js';
+import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
+import { type Observed, observedIn } from './observed.js';
 
 const GROUPS_MAX = 3;
 /** The number of times at which the nodes are counted. */
@@ -39,10 +40,11 @@ interface Data {
   readonly level: SizeCourse;
 }
 
-export const rolloutData = defineDataset<Data, Course>({
+export const rolloutData = defineDataset<Data, Observed>({
   ...COURSE,
   name: 'rollout',
   needs: [...COURSE.needs, versionCounts],
+  collect: ({ record, metrics }) => observedIn(record, metrics),
   models: [rollout.name],
   detail(run) {
     const { scenario, record, metrics } = run;
@@ -90,11 +92,19 @@ export const rolloutChart: FamilyChart = {
       },
       windowPanels({ ...data, marks: releases.flatMap(marksOf) }, span, [
         ...nodes,
-        ...panelsOf(level, [level], '', 90),
+        ...usersPanels(level, releases, 90),
       ]),
     );
   },
 };
+
+/** What users experienced. If nothing failed before the first release, their errors are not drawn as rising before it. */
+export function usersPanels(level: SizeCourse, [first]: readonly Released[], height: number): Panel[] {
+  const onset = first?.totals?.before.failed === 0 && { zeroUntil_s: first.events[0]!.at / SECOND };
+  return panelsOf(level, [level], '', height).map((panel) =>
+    panel.unit === 'ratio' ? { ...panel, lines: panel.lines.map((line) => ({ ...line, ...onset })) } : panel,
+  );
+}
 
 /** A bound on clients that fails for another reason, such as a fault, is left to the standard charts. */
 function isAbout(

@@ -1,6 +1,7 @@
 /** The gate of a rollout: conditions on the new version, which it checks by querying the monitoring. */
 
 import type { Call, Callee, CallResult, Duration, Given } from '../../../src/model/index.js';
+import type { ReleaseEvent } from '../channels.js';
 import { formatDuration, formatRatio } from '../format.js';
 import { bucketsOf, MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
 import { checkWindow, type Metric, readMetric, readThreshold } from '../monitoring/query.js';
@@ -14,6 +15,7 @@ export type Condition =
       readonly factor: number;
       readonly margin: number;
       readonly isInclusive: boolean;
+      readonly buckets: readonly Duration[];
     };
 
 const COMPARISON = /^([\w.]+)\s*(<=?)\s*(.+)$/;
@@ -58,7 +60,7 @@ export function readGate(given: Given, { group, before, window }: GateScope): re
     const isInclusive = sign === '<=' || isRelative !== undefined;
     if (!isInclusive && margin === 0) each.fail('a condition that can be true', `write ${name} <= ${limit}`);
     if (isInclusive && metric === 'errors' && margin === 1) each.fail('a condition that can fail');
-    return { name, metric, factor: Number(factor), margin, isInclusive };
+    return { name, metric, factor: Number(factor), margin, isInclusive, buckets: bucketsOf(buckets) };
   });
 }
 
@@ -91,9 +93,10 @@ export const queriesOf = (conditions: readonly Condition[], check: Check, to: Ca
     }));
   });
 
-export interface Decision {
+export type Seen = Pick<ReleaseEvent, 'detail' | 'percentile'>;
+
+export interface Decision extends Seen {
   readonly verdict: 'passes' | 'fails' | 'no data';
-  readonly detail: string;
 }
 
 /** `results` are those of the calls from `queriesOf`. */
@@ -107,21 +110,28 @@ export function decide(conditions: readonly Condition[], results: readonly CallR
         ? { verdict: 'passes', detail: 'no alert is firing' }
         : { verdict: 'fails', detail: `${firing.join(', ')} firing` };
     }
-    const { name, metric, factor, margin, isInclusive } = each;
+    const { name, metric, factor, margin, isInclusive, buckets } = each;
     const [value, baseline] = [values.shift(), factor > 0 ? values.shift() : 0];
     if (typeof value !== 'number' || typeof baseline !== 'number') return { verdict: 'no data', detail: '' };
     // Extrapolation leaves rounding errors, which must not decide when a value equals its limit.
     const [rounded, limit] = [value, factor * baseline + margin].map((x) => Number(x.toPrecision(12)));
     const format = metric === 'errors' ? formatRatio : formatDuration;
+    const bucket = [
+      buckets.findLast((bound) => bound < value) ?? 0,
+      buckets.find((bound) => bound >= value) ?? value,
+    ] as const;
     return {
+      ...(typeof metric === 'object' && { percentile: { name, ...metric, value, bucket } }),
       verdict: rounded! < limit! || (isInclusive && rounded === limit) ? 'passes' : 'fails',
       detail: `${name} ${format(value)}${factor > 0 ? `, baseline ${format(baseline)}` : ''}, limit ${format(limit!)}`,
     };
   });
   const having = (verdict: Decision['verdict']) => decisions.filter((each) => each.verdict === verdict);
   const verdict = having('fails').length > 0 ? 'fails' : having('no data').length > 0 ? 'no data' : 'passes';
+  const { percentile } = having(verdict).find((each) => each.percentile) ?? {};
   return {
     verdict,
+    ...(percentile && { percentile }),
     detail: having(verdict)
       .map(({ detail }) => detail)
       .join('; '),

@@ -1,19 +1,23 @@
 /** The course of a release: its stages, the checks of its gate, its rollback, and its measures. */
 
 import { type Instant, type Process, SECOND } from '../../../src/model/index.js';
-import { type ReleaseEvent, releaseEvents } from '../channels.js';
+import { type Outcomes, type ReleaseEvent, releaseEvents, releaseTotals } from '../channels.js';
 import { formatRatio } from '../format.js';
-import { decide, queriesOf } from './gate.js';
+import { decide, queriesOf, type Seen } from './gate.js';
 import { KUBERNETES } from './params.js';
-import type { Ctx, Release, State } from './state.js';
+import type { Ctx, measures, Release, State } from './state.js';
 import { liveIn, pursue } from './strategies.js';
 
 /** A gate without data tries again after this time. */
 const RETRY = 15 * SECOND;
 const BUDGET_PERIOD = 30 * 24 * 3600 * SECOND;
 
-const report = ({ group, durable }: State, ctx: Ctx, what: ReleaseEvent['what'], detail = ''): void =>
-  ctx.emit(releaseEvents, { of: group, version: durable.release!.version, what, detail });
+const report = (
+  { group, durable }: State,
+  ctx: Ctx,
+  what: ReleaseEvent['what'],
+  seen: Seen = { detail: '' },
+): void => ctx.emit(releaseEvents, { of: group, version: durable.release!.version, what, ...seen });
 
 export function begin(state: State, version: string, ctx: Ctx): void {
   const { durable, group } = state;
@@ -24,7 +28,7 @@ export function begin(state: State, version: string, ctx: Ctx): void {
   if (ctx.params.strategy === 'blue-green' && durable.sets.length === 1)
     control.deployment(group)!.route(durable.stable);
   durable.release = {
-    ...{ version, previous: durable.stable, beganAt: now, failedBefore: control.outcomes().failed },
+    ...{ version, previous: durable.stable, beganAt: now, before: control.outcomes() },
     // A release of the stable version undoes the release before it, and needs no stages.
     step: version === durable.stable ? Infinity : 0,
     ...{ checkAt: now + ctx.params.gateInterval, available: 0, progressAt: now },
@@ -61,7 +65,7 @@ export function advance(state: State, release: Release, ctx: Ctx): Instant {
   }
   if (isReached && release.bakeBeganAt === undefined) {
     Object.assign(release, { bakeBeganAt: now, checkAt: now + Math.min(gateInterval, bake) });
-    report(state, ctx, 'bakes', formatRatio(share));
+    report(state, ctx, 'bakes', { detail: formatRatio(share) });
   }
   const bakeEndsAt = (release.bakeBeganAt ?? Infinity) + bake;
   if (gate.length === 0 && now >= bakeEndsAt && isReached) return nextStep(state, release, ctx);
@@ -104,7 +108,7 @@ function finish(state: State, version: string, what: ReleaseEvent['what'], ctx: 
   deployment.setReplicaSets(undefined);
   deployment.route(undefined);
   Object.assign(durable, { stable: version, sets: [], limits: undefined });
-  durable.release!.endedAt = control.now();
+  Object.assign(durable.release!, { endedAt: control.now(), atEnd: control.outcomes() });
   report(state, ctx, what);
 }
 
@@ -118,16 +122,16 @@ export function* check(state: State, release: Release, ctx: Ctx): Process {
   const baselineWindow = shareOf(release, ctx) < 1 ? window : window + now - release.beganAt;
   const scope = { group: state.group, version, baseline, window, baselineWindow };
   const calls = queriesOf(gate, scope, monitoring);
-  const { verdict, detail } = decide(gate, yield* ctx.callAll(calls));
+  const { verdict, ...seen } = decide(gate, yield* ctx.callAll(calls));
   const isObsolete = (release.abortedAt ?? release.endedAt) !== undefined || release.step !== step;
   if (isObsolete || state.durable.release !== release) return;
   const isLast = now >= bakeEndsAt;
   release.checkAt = isLast ? now + RETRY : Math.min(now + gateInterval, bakeEndsAt);
   if (verdict === 'fails') {
-    report(state, ctx, verdict, detail);
+    report(state, ctx, verdict, seen);
     abort(state, release, ctx);
   } else if (verdict === 'passes' && isLast && isHealthy(state, version, ctx)) {
-    report(state, ctx, verdict, detail);
+    report(state, ctx, verdict, seen);
     nextStep(state, release, ctx);
   }
 }
@@ -137,18 +141,31 @@ const isHealthy = ({ group }: State, version: string, ctx: Ctx): boolean =>
     (each) => each.version !== version || each.phase === 'ready',
   );
 
-/** Records the measures of a release, when the next one begins or the run ends. What has not happened takes forever. */
-export function measure(release: Release, ctx: Ctx): void {
-  const { beganAt, abortedAt, withdrawnAt = Infinity, endedAt = Infinity } = release;
+/**
+ * Records the measures of a release, when the next one begins or, with `isLast`, the run ends. What has not happened
+ * takes forever, unless it could still happen in a longer run.
+ */
+export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
+  const { beganAt, abortedAt, withdrawnAt, endedAt, before, hasStalled = false } = release;
+  const { gate, like, slo } = ctx.params;
   const control = ctx.controlPlane();
-  const { ended, failed } = control.outcomes();
-  const budget = ((1 - ctx.params.slo) * ended * BUDGET_PERIOD) / control.now();
-  ctx.measure('rolled-back', abortedAt !== undefined);
-  ctx.measure('stalled', release.hasStalled === true);
-  if (ended > 0) ctx.measure('failed-requests', failed - release.failedBefore);
-  if (ended > 0) ctx.measure('budget-spent', (failed - release.failedBefore) / budget);
-  if (abortedAt !== undefined || ctx.params.gate !== undefined)
-    ctx.measure('time-to-detect', (abortedAt ?? Infinity) - beganAt);
-  if (abortedAt !== undefined) ctx.measure('time-to-roll-back', withdrawnAt - abortedAt);
-  ctx.measure('duration', abortedAt === undefined ? endedAt - beganAt : Infinity);
+  const [now, all] = [control.now(), control.outcomes()];
+  const after = ({ ended, failed }: Outcomes) => ({ ended: all.ended - ended, failed: all.failed - failed });
+  const since = after(before);
+  const time = (key: keyof typeof measures, from: Instant, to: Instant | undefined, isUndecided: boolean) =>
+    ctx.measure(key, (to ?? (isUndecided ? now : Infinity)) - from, { isUndecided });
+  const isAborted = abortedAt !== undefined;
+  const isInProgress = isLast && !isAborted && endedAt === undefined;
+  const afterwards = after(release.atEnd ?? all);
+  ctx.emit(releaseTotals, { before, since, afterwards, isLast, isInProgress, isAborted });
+  const canAbort = gate !== undefined || like !== KUBERNETES;
+  ctx.measure('rolled-back', isAborted, { isUndecided: isInProgress && canAbort });
+  ctx.measure('stalled', hasStalled, { isUndecided: isInProgress && !hasStalled });
+  if (all.ended > 0) {
+    ctx.measure('failed-requests', since.failed);
+    ctx.measure('budget-spent', since.failed / (((1 - slo) * all.ended * BUDGET_PERIOD) / now));
+  }
+  if (isAborted || gate !== undefined) time('time-to-detect', beganAt, abortedAt, isInProgress);
+  if (isAborted) time('time-to-roll-back', abortedAt, withdrawnAt, isLast && withdrawnAt === undefined);
+  time('duration', beganAt, isAborted ? undefined : endedAt, isInProgress);
 }

@@ -10,6 +10,7 @@ import {
   type Request,
   share,
 } from '../../../src/model/index.js';
+import type { Outcomes } from '../channels.js';
 import type { params } from './params.js';
 import type { Limits, ReplicaSet } from './replica-sets.js';
 
@@ -18,8 +19,9 @@ export interface Release {
   /** The last version whose release was completed. */
   readonly previous: string;
   readonly beganAt: Instant;
-  /** The operations of clients that had failed when it began. */
-  readonly failedBefore: number;
+  /** The outcomes of the run when it began, and at `endedAt`. */
+  readonly before: Outcomes;
+  atEnd?: Outcomes;
   /** The index in `stages`. After the last of them, the version goes to all nodes. */
   step: number;
   bakeBeganAt?: Instant | undefined;

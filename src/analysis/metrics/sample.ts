@@ -22,6 +22,11 @@ export interface Sample {
   readonly bins?: readonly Bin[];
   /** Number of values that were `Infinity`: work that never finished. They rank above all others. */
   readonly unfinished?: number;
+  /**
+   * The values so far of the cases that were undecided at the end of a run. Durations among them also count as
+   * `unfinished`. Outcomes of a share do not count at all.
+   */
+  readonly undecided?: readonly number[];
 }
 
 export function addToBins(bins: Map<number, Bin>, value: number): void {
@@ -39,6 +44,9 @@ export const pooled = (samples: readonly Sample[]): Sample => ({
   values: samples.flatMap(({ values }) => values),
   bins: samples.flatMap(({ bins = [] }) => bins),
   unfinished: samples.reduce((total, { unfinished = 0 }) => total + unfinished, 0),
+  ...(samples.some(({ undecided }) => undecided) && {
+    undecided: samples.flatMap(({ undecided = [] }) => undecided),
+  }),
 });
 
 export const sorted = ({ values, bins = [], unfinished = 0 }: Sample): Sample => ({

@@ -16,7 +16,12 @@ import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js'
 import { type CostBound, evaluateCost } from '../../scenario/expectations/cost.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { summaryOf } from '../../scenario/expectations/index.js';
-import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
+import {
+  evaluateMeasured,
+  type Measured,
+  metricsIn,
+  sharesByRun,
+} from '../../scenario/expectations/measured.js';
 import { seedList } from '../seeds.js';
 import { inSteadyState, measuredInSteadyState } from './long-run.js';
 import type { Pooled, SeedEvaluation } from './pooled.js';
@@ -62,8 +67,7 @@ function poolMeasured(bound: Measured, bySeed: readonly SeedEvaluation[], all: A
   const { measures, merged, steadiness } = all;
   const values = bySeed.flatMap(({ evaluation }) => evaluation.value ?? []);
   const extent = { ...merged, isSteady: isSteady(steadiness) };
-  const perRun =
-    bound.unit === 'ratio' && !bound.isAmount ? measures.map((run) => metricsIn(bound, run)) : [];
+  const perRun = bound.unit === 'ratio' && !bound.isAmount ? sharesByRun(bound, measures) : [];
   const sample = sampleOfMeasure(perRun, extent.isSteady);
   const around = (estimate: number) => {
     if (isUniform(sample)) return undefined;
@@ -155,13 +159,11 @@ function poolPassed(
   );
   const summary = summaryOf(expectation);
   const seen =
-    summary === 'the longest' || summary === 'one run'
-      ? longest.evaluation.observed
-      : formatCount(checked, summary === 'checks' ? 'check' : 'operation');
-  const runs =
-    evaluations.length === 1
-      ? ''
-      : ` in ${summary === 'one run' ? 'one of ' : ''}${formatCount(evaluations.length, 'run')}`;
+    summary === 'checks' || summary === 'operations'
+      ? formatCount(checked, summary === 'checks' ? 'check' : 'operation')
+      : longest.evaluation.observed;
+  const which = summary === 'one run' ? 'one of ' : summary === 'an absence' ? 'any of ' : '';
+  const runs = evaluations.length === 1 ? '' : ` in ${which}${formatCount(evaluations.length, 'run')}`;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const observed = `${seen}${runs}${untestedNote}`;
   return {

@@ -87,7 +87,7 @@ export function withEnough(
   if (verdict !== 'inconclusive') return evaluated;
   const isAbove = sample.part / sample.count > bound.bound;
   const limit = formatBeside(isAbove ? limits.low : limits.high, bound.bound, formatRatio);
-  const possible = `${isAbove ? 'low' : 'high'} as ${limit}`;
+  const possible = `${isAbove ? 'low' : 'high'} as ${limit} (one-sided 95 % limit)`;
   const advice = adviceOf(sample, countNeeded(sample, bound.bound), extent, noun);
   const reason = `observed ${evaluated.observed}, but the true share may be as ${possible}. ${advice}`;
   return {

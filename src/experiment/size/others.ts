@@ -15,7 +15,12 @@ import { boundedBy, isBounded, valueOverRuns } from '../../scenario/expectations
 import { evaluateCost } from '../../scenario/expectations/cost.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
+import {
+  evaluateMeasured,
+  type Measured,
+  metricsIn,
+  sharesByRun,
+} from '../../scenario/expectations/measured.js';
 import { UNITS } from '../../scenario/expectations/units.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { estimated } from '../aggregate/bounded.js';
@@ -64,7 +69,10 @@ export function createOthers({ expect, observe: evaluate }: Scenario, strictness
   const shareOf: Others['shareOf'] = (bound, isSteady) => {
     if (bound.unit !== 'ratio' || bound.isAmount || isAbsolute(bound)) return undefined;
     return sampleOfMeasure(
-      runs.map(({ measures }) => metricsIn(bound, measures)),
+      sharesByRun(
+        bound,
+        runs.map(({ measures }) => measures),
+      ),
       isSteady,
     );
   };

@@ -62,11 +62,15 @@ export function serviceLevelOf(
     slow === undefined
       ? client === undefined
         ? undefined
-        : p99Of(client)
+        : percentileOf(client, 99)
       : bounds.find((each) => unitOf(each) === 'duration' && each.text === withoutWindow(slow).text);
   const errors = ofErrors ?? (latency && { ...latency, stated: undefined });
   const metrics = [
-    ...(latency ? [latencyPanel(latency, merged)] : queuePanels(merged)),
+    ...(latency === undefined
+      ? queuePanels(merged)
+      : slow === undefined
+        ? percentilePanels(latency.of, merged)
+        : [latencyPanel(latency, merged)]),
     ...(errors ? [errorPanel(errors, merged)] : []).filter(
       ({ values, bound }) => bound !== undefined || values.some(Boolean),
     ),
@@ -99,8 +103,18 @@ function slowWindows({ of, operation, metric, bound }: Bound, panel: Panel, merg
   });
 }
 
-const p99Of = (of: string): Shown => ({
-  ...{ kind: 'bound', text: `p99(${of})`, metric: { kind: 'quantile', quantile: 0.99 }, of },
+/** The highest percentile for which most windows have enough operations. There is no panel if even the median has none. */
+function percentilePanels(of: string, merged: Metrics): Panel[] {
+  const panels = [99, 90, 50].map((percent) => latencyPanel(percentileOf(of, percent), merged));
+  const known = panels.map(
+    ({ values, unanswered, step_s }) =>
+      step_s * (values.filter((each) => each !== null).length + unanswered.length),
+  );
+  return panels.filter((_, i) => known[i]! > Math.max(...known) / 2).slice(0, 1);
+}
+
+const percentileOf = (of: string, percent: number): Shown => ({
+  ...{ kind: 'bound', text: `p${percent}(${of})`, metric: { kind: 'quantile', quantile: percent / 100 }, of },
   ...{
     operation: undefined,
     station: undefined,

@@ -95,8 +95,11 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   evaluate(expectation: C, evidence: Evidence): Evaluation;
   /** The metric that the expectation bounds, if any. `evaluate` returns it as `Evaluation.value`, possibly `Infinity`. */
   metric?(expectation: C): BoundedMetric;
-  /** What to show if all runs pass: the total of operations or checks, the text of one run, or the longest duration. */
-  readonly summary: 'operations' | 'checks' | 'one run' | 'the longest';
+  /**
+   * What to show if all runs pass: the total of operations or checks, the text of one run, the longest duration, or a text
+   * such as `no page` that is true of every run.
+   */
+  readonly summary: 'operations' | 'checks' | 'one run' | 'the longest' | 'an absence';
   /** The data that the run must record for this expectation. `orders` is the order of versions of each key. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */

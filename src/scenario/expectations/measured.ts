@@ -58,6 +58,59 @@ export const metricsIn = ({ group, measure }: Measured, measures: readonly Measu
 export function evaluateMeasured(
   expectation: Measured,
   metrics: Sample,
+  intervalOf?: (value: number) => Interval | undefined,
+): Evaluation {
+  const { undecided = [] } = metrics;
+  if (undecided.length === 0) return evaluateDecided(expectation, metrics, intervalOf);
+  const { unit } = expectation;
+  const at = (end: End) => evaluateDecided(expectation, extremeOf(unit, metrics, end));
+  const [low, high] = [at('low'), at('high')];
+  const some = `${formatCount(undecided.length)} of ${formatCount(low.checked, 'case')}`;
+  const open = `the run ended before ${some} ${undecided.length === 1 ? 'was' : 'were'} decided`;
+  if (low.verdict !== high.verdict) {
+    const reason = `${open}. Lengthen the run with --set duration=…`;
+    return evaluation('inconclusive', open, low.checked, { reason, idle: 'too short' });
+  }
+  if (unit === 'duration' || low.verdict === 'inconclusive') return high;
+  const end = nearerEnd(expectation, metrics);
+  const nearer = end === 'low' ? low : high;
+  const observed = `at ${end === 'low' ? 'least' : 'most'} ${nearer.observed}; ${open}`;
+  return { ...nearer, observed, reason: nearer.reason && `observed ${observed}` };
+}
+
+/** The values of a share in each run. Undecided cases count against the verdict, so that it cannot depend on them. */
+export function sharesByRun(bound: Measured, runs: readonly (readonly MeasureRecord[])[]): readonly Sample[] {
+  const samples = runs.map((run) => metricsIn(bound, run));
+  if (!samples.some(({ undecided }) => undecided)) return samples;
+  const end = nearerEnd(bound, pooled(samples));
+  return samples.map((sample) => extremeOf(bound.unit, sample, end));
+}
+
+type End = 'low' | 'high';
+
+/** The sample if all undecided cases end with their lowest, or with their highest, possible value. */
+function extremeOf(unit: Measured['unit'], { undecided = [], ...sample }: Sample, end: End): Sample {
+  const { values, unfinished = 0 } = sample;
+  if (unit !== 'duration')
+    return { ...sample, values: [...values, ...undecided.map(() => (end === 'low' ? 0 : 1))] };
+  return end === 'high'
+    ? sample
+    : {
+        ...sample,
+        values: [...values, ...undecided],
+        unfinished: Math.max(0, unfinished - undecided.length),
+      };
+}
+
+/** The end of the range of a share that is nearer to the bound. */
+function nearerEnd({ unit, metric, bound }: Measured, sample: Sample): End {
+  const distance = (end: End) => Math.abs(metricOf(metric, extremeOf(unit, sample, end)) - bound);
+  return distance('low') <= distance('high') ? 'low' : 'high';
+}
+
+function evaluateDecided(
+  expectation: Measured,
+  metrics: Sample,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Evaluation {
   const { group, measure, metric, unit, bound } = expectation;

@@ -4,9 +4,12 @@ import type { Interval } from '../../analysis/stats/interval.js';
 export const SHARES: Interval = { low: 0, high: 1 };
 export const NOT_NEGATIVE: Interval = { low: 0, high: Infinity };
 
+/** The sides of an interval count as equal if they differ by at most this share of the longer one. */
+const SKEW_MAX = 0.1;
+
 /**
  * Formats a confidence interval as ` ± 3.1 ms`, or as `, between 0 % and 9.75 %` if the ± form would exceed the
- * `possible` values. Returns an empty string if all runs agree.
+ * `possible` values or hide that the interval of a share is asymmetric. Returns an empty string if all runs agree.
  */
 export function spreadText(
   value: number,
@@ -17,7 +20,8 @@ export function spreadText(
   const { low, high } = interval ?? { low: value, high: value };
   const half = Math.max(high - value, value - low);
   if (half === 0) return '';
-  if (value - half >= possible.low && value + half <= possible.high)
+  const isSkewed = possible === SHARES && high - low < (2 - SKEW_MAX) * half;
+  if (!isSkewed && value - half >= possible.low && value + half <= possible.high)
     return ` ± ${format(half, half < value / 10 ? 2 : 3)}`;
   return `, between ${format(Math.max(low, possible.low), 3)} and ${format(Math.min(high, possible.high), 3)}`;
 }

@@ -14,6 +14,7 @@ interface Measure extends MeasureRecord {
   readonly values: number[];
   bins?: readonly Bin[];
   unfinished?: number;
+  undecided?: number[];
   theory?: number;
 }
 
@@ -62,6 +63,12 @@ export class MeasureRegistry {
     const declared = this.groups.get(group)?.get(key);
     if (declared === undefined)
       throw new Error(`"${key}" is not among the measures of the model of ${group}`);
+    if (options?.isUndecided) {
+      declared.undecided ??= [];
+      declared.undecided.push(Number(value));
+      if (declared.unit === 'duration') this.note(group, key, Infinity);
+      return;
+    }
     const metric = value === true ? 1 : value === false ? 0 : value;
     if (this.taps !== undefined) for (const tap of this.taps.get(`${group}.${key}`) ?? []) tap(metric);
     if (declared.windows !== undefined) {

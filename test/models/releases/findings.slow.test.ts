@@ -1,6 +1,8 @@
 /** The first screen and the first chart say what a release did, and name only the causes that an experiment confirms. */
 import { describe, expect, test } from 'vitest';
 import { dashboardData } from '../../../models/releases/plugin/dashboard-chart.js';
+import { rolloutData, usersPanels } from '../../../models/releases/plugin/rollout-chart.js';
+import { faultLabels } from '../../../reports/charts/fault-bands.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
@@ -78,7 +80,9 @@ describe('the measures', () => {
     expect(result.rows.find(({ measured }) => measured === 'rolled-back')!.ciLow).toBeCloseTo(
       0.025 ** (1 / 6),
     );
-    expect(text).toContain('The gate stopped it in 6 of 6 runs (95 % interval: 54 to 100 %), after 61 s.');
+    expect(text).toContain(
+      'The gate stopped it in 6 of 6 runs (95 % interval: 54.1 % to 100 %), after 61 s.',
+    );
   });
 
   test('an unspent error budget is not treated as a few trials without a success', () => {
@@ -95,6 +99,104 @@ describe('the measures', () => {
     expect(reportOf(canaryOf({}, '40%'), AVAILABLE).text).toContain('40 % becomes 1 node, or 25 %');
     expect(reportOf(canaryOf({}, '27%'), AVAILABLE).text).not.toContain('Warning');
   });
+});
+
+describe('a release that is still in progress', () => {
+  const short = (expectation: string) =>
+    reportOf(canaryOf({ errors: '50%' }), expectation, { runs: 2, duration: '65s' });
+
+  test.each([
+    ['mean(deploy.rolled-back) > 90%', 'inconclusive'],
+    ['mean(deploy.rolled-back) <= 0%', 'inconclusive'],
+    ['max(deploy.time-to-detect) < 2min', 'inconclusive'],
+    ['max(deploy.time-to-detect) < 30s', 'fail'],
+    ['max(deploy.duration) < 30s', 'fail'],
+  ])('gives %s the verdict %s', (expectation, verdict) => {
+    const { result, text } = short(expectation);
+    expect(result.verdict).toBe(verdict);
+    expect(text.includes('Next: Lengthen the run')).toBe(verdict === 'inconclusive');
+    expect(text).toContain('still in progress at the end of 2 of 2 runs');
+    expect(text).not.toContain('stopped it in 0');
+  });
+});
+
+describe('the damage', () => {
+  const LASTING = 'depend on the length of the run';
+
+  test('of a version that goes through is given separately, with a warning', () => {
+    const { text } = reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 60%', {
+      runs: 10,
+    });
+    expect(text).toContain(LASTING);
+    expect(text).toMatch(/per release that was stopped, and [\d.]+ so far per release that was not/);
+    const [, low, high] = /between (\S+ %) and (\S+ %)/.exec(text)!;
+    expect(text).toContain(`interval: ${low} to ${high}`);
+    expect(text).toContain('(one-sided 95 % limit)');
+  });
+
+  test('of a version that is stopped gets no warning', () => {
+    expect(reportOf(canaryOf({ errors: '50%' }), AVAILABLE).text).not.toMatch(/Warning|so far|at that rate/);
+  });
+
+  test('is compared with the errors before the release', () => {
+    const api = apiOf(4, { v1: { errors: '10%' }, v2: { errors: '10%' } });
+    const { text } = reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
+    const [, percent, expected] = /release, (\S+) % of the requests failed; at that rate, (\d+) would/.exec(
+      text,
+    )!;
+    expect(Math.abs(Number(expected) - 5 * Number(percent))).toBeLessThan(4);
+    expect(text).not.toContain(LASTING);
+  });
+
+  test('has a reason, if few requests fail', () => {
+    const nodes = { api: apiOf(4, { v2: { errors: '0.5%' } }), deploy: rolloutOf({}) };
+    expect(reportOf(nodes, AVAILABLE).text).toContain('Reason: internal error');
+  });
+});
+
+test('no-pages says that none of the runs paged', () => {
+  const prom = monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '30s' } } });
+  expect(reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 }).text).toContain(
+    'no page in any of 2 runs',
+  );
+});
+
+test.each([
+  ['260ms', true],
+  ['480ms', false],
+])('the interpolation of a p99 of %s is mentioned: %s', (time, isMentioned) => {
+  const deploy = rolloutOf({
+    strategy: 'canary',
+    stages: '50%',
+    bake: '1min',
+    monitoring: 'prom',
+    gate: 'p99 < 1s',
+  });
+  const { text } = reportOf(
+    { api: apiOf(4, { v2: {} }, {}, `wait ${time}`), prom: monitoringOf(), deploy },
+    AVAILABLE,
+  );
+  expect(text.includes('interpolated within the bucket from 250 ms to 500 ms')).toBe(isMentioned);
+});
+
+test('with few requests, the chart shows a lower percentile, and no errors before the release', () => {
+  const nodes = { api: apiOf(4, { v2: { errors: '5%', after: '40s' } }), deploy: rolloutOf({ at: '41s' }) };
+  const { level, releases } = rolloutData.in(reportOf(nodes, AVAILABLE).report)!;
+  const [latency, errors] = usersPanels(level, releases, 90);
+  expect(latency!.title).toBe('p90(users)');
+  expect(latency!.lines[0]!.points[0]!.value).toBeGreaterThan(1);
+  expect(errors!.lines[0]!.zeroUntil_s).toBe(41);
+});
+
+test('the label of an event is not placed to the left of an earlier event', () => {
+  const marks = [
+    { from_s: 3660, label: 'v2 begins' },
+    { from_s: 3690, label: 'complete' },
+    { from_s: 5540, label: 'fast-burn fires' },
+  ];
+  const [begins, complete] = faultLabels([], [0, 6300], { width: 520, marks });
+  expect([begins!.label, complete!.label]).toEqual(['v2 begins', 'complete']);
+  expect(complete!.left).toBeGreaterThanOrEqual(begins!.left);
 });
 
 test('both charts are legible, and are plain JSON', async () => {
