@@ -68,7 +68,7 @@ export function evaluateMeasured(
   const some = `${formatCount(undecided.length)} of ${formatCount(low.checked, 'case')}`;
   const open = `the run ended before ${some} ${undecided.length === 1 ? 'was' : 'were'} decided`;
   if (low.verdict !== high.verdict) {
-    const reason = `${open}. Lengthen the run with --set duration=…`;
+    const reason = `${open}. Lengthen the run by increasing its duration`;
     return evaluation('inconclusive', open, low.checked, { reason, idle: 'too short' });
   }
   if (unit === 'duration' || low.verdict === 'inconclusive') return high;

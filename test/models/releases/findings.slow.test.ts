@@ -103,7 +103,7 @@ describe('the measures', () => {
 
 describe('a release that is still in progress', () => {
   const short = (expectation: string) =>
-    reportOf(canaryOf({ errors: '50%' }), expectation, { runs: 2, duration: '65s' });
+    reportOf(canaryOf({ errors: '50%' }), expectation, { runs: 2, duration: '70500ms' });
 
   test.each([
     ['mean(deploy.rolled-back) > 90%', 'inconclusive'],
@@ -124,7 +124,7 @@ describe('the damage', () => {
   const LASTING = 'depend on the length of the run';
 
   test('of a version that goes through is given separately, with a warning', () => {
-    const { text } = reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 60%', {
+    const { text } = reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 80%', {
       runs: 10,
     });
     expect(text).toContain(LASTING);
