@@ -26,9 +26,9 @@ import {
   TWICE,
 } from './generate-support.js';
 
-/** Interrupts need the message kinds that a probe has observed; `schedules.test.ts` covers them. */
+/** Interrupts need the message kinds that a probe has observed; `schedules.test.ts` covers them. Resets need programs. */
 const KINDS = FAULTS.filter(
-  ({ isDrawnByDefault = true, name }) => isDrawnByDefault && name !== 'interrupt',
+  ({ isDrawnByDefault = true, name }) => isDrawnByDefault && name !== 'interrupt' && name !== 'reset',
 ).map(({ name }) => name);
 
 const readBack = (of: Scenario, known = models): Scenario => {

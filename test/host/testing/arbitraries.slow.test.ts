@@ -17,7 +17,10 @@ import type { Fault } from '../../../src/sim/faults/index.js';
 import { FAULTS } from '../../../src/sim/faults/index.js';
 import { effort } from '../../support/effort.js';
 
-const KINDS = FAULTS.filter(({ isDrawnByDefault = true }) => isDrawnByDefault).map(({ name }) => name);
+/** Only programs have connections that can be reset. */
+const KINDS = FAULTS.filter(({ name, isDrawnByDefault = true }) => isDrawnByDefault && name !== 'reset').map(
+  ({ name }) => name,
+);
 
 const raft = loadScenario('scenarios/consensus/raft-leader-partition.yaml', {
   set: { faults: '[]', duration: '10s' },
