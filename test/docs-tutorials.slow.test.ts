@@ -61,7 +61,7 @@ describe('the tutorial on real code', () => {
 });
 
 describe('the tutorial on traces', () => {
-  const project = projectOutside({ without: WITHOUT });
+  const project = projectOutside({ without: WITHOUT, isPacked: true });
   afterAll(project.remove);
   const ran = runAll('docs/tutorials/import-traces.md', project);
   const numbersIn = (step: number, pattern: RegExp) =>

@@ -48,13 +48,13 @@ describe('the cost of a month', () => {
   });
 
   test('a group that changes size pays for its nodes while they start', () => {
-    // The autoscaler raises the group to its minimum at once, and the new nodes never finish starting.
+    // The autoscaler raises the group to its new minimum during the warm-up, and the new nodes never finish starting.
     const scenario = parsed(`
 duration: 100s
 warmUp: 60s
 nodes:
   api: { model: service, count: 1, lifecycle: { start: 10min }, params: { cores: 1 }, price: { node: $1/h } }
-  hpa: { model: scaling/autoscaler, params: { group: api, min: 4, max: 8, target: 60% } }
+  hpa: { model: scaling/autoscaler, params: { group: api, max: 8, schedule: [{ at: 10s, min: 4 }] } }
 clients:
   users: { target: api, arrivals: constant(1/s) }
 `);

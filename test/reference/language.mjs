@@ -59,7 +59,13 @@ function part(name, level) {
 
 /** Renders a table of the keys of a mapping, followed by a section for each nested mapping. */
 function mapping(level, heading, definition) {
-  const nested = Object.entries(definition.properties).filter(([, each]) => each.properties !== undefined);
+  const nested = Object.entries(definition.properties)
+    .map(([key, each]) =>
+      each.additionalProperties?.properties === undefined
+        ? [key, each]
+        : [`${key}.NAME`, { ...each.additionalProperties, description: each.description }],
+    )
+    .filter(([, each]) => each.properties !== undefined);
   return [
     `${'#'.repeat(level)} ${heading}`,
     plain(definition.description),

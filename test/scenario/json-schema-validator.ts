@@ -87,6 +87,10 @@ const KEYWORDS: Readonly<Record<string, Keyword>> = {
       ? []
       : [`${at}: none of ${tried.flat().join('; ')}`];
   },
+  oneOf: ({ root, at }, rule: Schema[], value) => {
+    const met = rule.filter((option) => validate(root, value, option, at).length === 0);
+    return met.length === 1 ? [] : [`${at}: ${met.length} of the alternatives`];
+  },
   allOf: ({ root, at }, rule: Schema[], value) => rule.flatMap((one) => validate(root, value, one, at)),
   if: ({ root, schema, at }, rule: Schema, value) =>
     validate(root, value, rule, at).length === 0 ? validate(root, value, schema.then as Schema, at) : [],

@@ -6,6 +6,7 @@ import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 import { createComparison } from '../../../src/experiment/compare.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { vegaLite } from '../../reports/charts/contract.js';
 import { chooseCharts } from '../../support/charts.js';
 import { parsed } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
@@ -53,6 +54,7 @@ describe('a step in load', () => {
     const [missed] = report.sizeCourse!.missed;
     expect(Math.abs(missed!.from_s - 40) + Math.abs(missed!.to_s - 72)).toBeLessThanOrEqual(6);
     expect(chooseCharts(report, undefined).drawn[0]!.name).toBe('autoscaling');
+    expect(vegaLite.safeParse(autoscaling.spec(report)).error?.issues[0] ?? 'pass').toBe('pass');
     expect(summary(report, { width: 200, color: false })).toMatch(/Cause: Capacity arrived about \d+ s late/);
   });
 
@@ -88,6 +90,7 @@ describe('a step in load', () => {
     expect(new Set(b!.sizeCourse.groups[0]!.ready)).toEqual(new Set([6]));
     const spec = comparedAutoscaling.spec({ a, b, seeds: ['1'] } as unknown as ComparisonResult);
     expect(JSON.stringify(spec.title)).toMatch(/missed for \d+ s in A, and at no time in B/);
+    expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   });
 
   test('a backlog is not said to grow without bound while nodes are still starting', () => {

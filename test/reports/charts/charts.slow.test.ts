@@ -90,7 +90,7 @@ test('every chart over time shades the faults and names them', () => {
   const data = healthyRun();
   const timed = runCharts([])
     .map(withItsData)
-    .filter((chart) => texts(chart.spec(data)).includes('time (s)'));
+    .filter((chart) => chart.applies(data) && texts(chart.spec(data)).includes('time (s)'));
   expect(timed.length).toBeGreaterThanOrEqual(6);
   for (const chart of timed) {
     const label = expect.stringMatching(/^db(\/1| leader) is partitioned$/);

@@ -38,7 +38,8 @@ const manyRows = (): ComparisonResult => {
 
 describe('comparison', () => {
   keepsContract({
-    charts: comparisonCharts,
+    // The chart of autoscaling needs runs, and is tested in `models/scaling/findings.slow.test.ts`.
+    charts: comparisonCharts.filter(({ name }) => name !== 'autoscaling'),
     pinned: () =>
       one('ms', [
         [20, 10],
