@@ -5,6 +5,7 @@ import { createReferenceQueue } from '../../src/kernel/queue/reference.js';
 import type { Link } from '../../src/language/links/link.js';
 import type { Selector } from '../../src/language/selectors/selector.js';
 import type { AnyModel, Context, Message, NodeId } from '../../src/model/index.js';
+import { Control } from '../../src/sim/deployments/control-plane.js';
 import type { Fault, FaultAction } from '../../src/sim/faults/index.js';
 import { compileLink } from '../../src/sim/world/network.js';
 import type { WorldOptions } from '../../src/sim/world/options.js';
@@ -28,14 +29,17 @@ type Options = Partial<Omit<WorldOptions, 'link' | 'queue'>> & {
   readonly heap?: boolean;
 };
 
-export const createWorld = ({ link, heap, ...options }: Options = {}): World =>
-  new World({
+export function createWorld({ link, heap, ...options }: Options = {}): World {
+  const world = new World({
     seed: '1',
     freeze: true,
     queue: heap === true ? createReferenceQueue() : createFastQueue(),
     ...options,
     link: compileLink({ ...perfectLink, ...link }),
   });
+  world.control = new Control(world);
+  return world;
+}
 
 export interface Arrival {
   readonly at: number;
