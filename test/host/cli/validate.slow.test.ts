@@ -12,7 +12,7 @@ afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 const foretell = foretellIn(DIR);
 
 function file(name: string, text: string): string {
-  writeFileSync(join(DIR, name), `name: a\nduration: 1s\n${text}\n`);
+  writeFileSync(join(DIR, name), `name: a\nduration: 2h\n${text}\n`);
   return name;
 }
 const resultsOf = (...files: string[]) =>
@@ -51,7 +51,7 @@ test('--json reports positions, and errors in sweeps, hunts, models and missing 
 test('every product snippet is valid and uses no deprecated name', () => {
   const products = builtinFamilies.flatMap((family) => family.products);
   const files = products.map(({ snippet }, i) =>
-    file(`${i}.yaml`, `duration: 2h\nnodes:\n${snippet.replace(/^/gm, '  ')}`),
+    file(`${i}.yaml`, `nodes:\n${snippet.replace(/^/gm, '  ')}`),
   );
   expect(resultsOf(...files).flatMap(({ problems, warnings }) => [...problems, ...warnings])).toEqual([]);
   for (const { model, snippet, approximation } of products) {
