@@ -28,5 +28,6 @@ test('long lists are cut, and say so', () => {
   expect(oneOf([])).toBe('nothing');
   expect(oneOf(['a'])).toBe('a');
   expect(oneOf(['a', 'b', 'c'])).toBe('a, b or c');
-  expect(oneOf(['a', 'b', 'c'], 2)).toBe('a, b or 1 more');
+  expect(oneOf(['a', 'b', 'c'], 2)).toBe('a, b or c');
+  expect(oneOf(['a', 'b', 'c', 'd'], 2)).toBe('a, b or 2 more');
 });
