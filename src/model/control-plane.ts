@@ -31,13 +31,13 @@ export const resizes =
 /** Declares that the nodes are machines, and returns how many nodes of other groups fit on each. */
 export const hostsNodes = defineTrait<(params: Params) => number>('hosts nodes');
 
-/** The message that a model with such a handler receives when `ControlPlane.isListed` has changed for a group. */
+/** Sent to models with a handler for `endpoints` when `ControlPlane.isListed` has changed for a group. */
 export type EndpointsChanged = { readonly kind: 'endpoints'; readonly group: string };
 
-/** The message that a model with such a handler receives when an instance of a group has changed its phase. */
+/** Sent to models with a handler for `instance` when an instance of a group has changed its phase. */
 export type InstanceChanged = { readonly kind: 'instance'; readonly group: string; readonly node: NodeId };
 
-/** The message that a model with such a handler receives when the desired size of a group has changed. */
+/** Sent to models with a handler for `desired` when the desired size of a group has changed. */
 export type DesiredChanged = { readonly kind: 'desired'; readonly group: string };
 
 /** The version that all nodes run when a run begins. */

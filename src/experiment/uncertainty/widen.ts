@@ -32,9 +32,9 @@ export function widen(
   const named = (name: string | undefined) => found.effects.find(({ of }) => of === name);
   const effectOf = (row: Row) =>
     named(expectations.find(({ metric }) => metric && isRowOf(metric, row))?.metric?.name) ?? ofRow(row);
-  const judged = expectations.map((each, i) => judge(each, named(each.metric?.name), scenario, i));
+  const rechecked = expectations.map((each, i) => recheck(each, named(each.metric?.name), scenario, i));
   const valued = rows.filter((row) => row.value !== null && effectOf(row)?.shares.some((share) => share > 0));
-  const doubted = judged.find((each, i) => each.verdict !== expectations[i]!.verdict)?.metric;
+  const doubted = rechecked.find((each, i) => each.verdict !== expectations[i]!.verdict)?.metric;
   // The mean has the least noisy gradient, so it ranks the inputs unless a bound on another kind of metric is in doubt.
   const subject =
     valued.find((row) => doubted !== undefined && doubted.unit !== 'ms' && isRowOf(doubted, row)) ??
@@ -42,7 +42,7 @@ export function widen(
     valued[0];
   return {
     rows: rows.map((row) => widened(row, effectOf(row))),
-    expectations: judged,
+    expectations: rechecked,
     uncertainty: describe(found, subject, subject && effectOf(subject)),
   };
 }
@@ -72,7 +72,7 @@ function widened<E extends Estimate>(estimate: E, effect: Effect | undefined): E
 }
 
 /** Widens the interval of a bounded metric. A bound inside that interval is inconclusive. */
-function judge(
+function recheck(
   own: ExpectationResult,
   effect: Effect | undefined,
   { expect }: Scenario,
