@@ -1,4 +1,5 @@
 /** Whatever the simulator cannot reproduce ends the run as inconclusive, and never as a pass or a failure. */
+import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { createWatch } from '../../../src/host/programs/realm.js';
 import { foretellIn } from '../../support/foretell.js';
@@ -111,3 +112,19 @@ test.each([
   expect(before.violations).not.toEqual([]);
   expect(logged(healthy).record).toMatchObject({ digest: before.digest, violations: before.violations });
 });
+
+test.skipIf(Number.parseInt(process.versions.node, 10) > 22)(
+  'asynchronous contexts that were not left are unwound',
+  () => {
+    const script = `
+    import { executionAsyncId } from 'node:async_hooks';
+    import { unwindTo } from '${new URL('../../../dist/src/host/programs/realm.js', import.meta.url)}';
+    const before = executionAsyncId();
+    for (const id of [1, 2]) process.binding('async_wrap').pushAsyncContext(before + id, before);
+    const entered = executionAsyncId();
+    unwindTo(before);
+    console.log(entered - before, executionAsyncId() - before);`;
+    const options = ['--no-deprecation', '--input-type=module', '--eval', script];
+    expect(execFileSync(process.execPath, options, { encoding: 'utf8' })).toBe('2 0\n');
+  },
+);
