@@ -14,7 +14,14 @@ export const WHOLE_SYSTEM = 'the system';
 /** One item of the bill. */
 export interface CostRecord {
   readonly group: string;
-  readonly item: 'nodes' | 'cores' | 'requests' | 'execution' | 'transfer';
+  readonly item:
+    | 'nodes'
+    | 'cores'
+    | 'requests'
+    | 'execution'
+    | 'transfer'
+    | 'transfer between zones'
+    | 'transfer between regions';
   readonly perMonth: number;
 }
 

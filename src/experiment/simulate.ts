@@ -133,7 +133,14 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
           : createRecorder(name, positions, digest, world.kinds);
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     const active = group.until >= scenario.duration ? endless(group) : group;
-    return addClients(world, active, recorder, () => sessions++, keyspaces.get(group.target));
+    return addClients(
+      world,
+      active,
+      recorder,
+      () => sessions++,
+      keyspaces.get(group.target),
+      needs.measures.get(name),
+    );
   });
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);

@@ -52,7 +52,8 @@ export function theoryOf(stated: Scenario, models: Models, quantiles: readonly n
     !scenario.nodes.some(({ lifecycle }) => lifecycle) &&
     network.loss === 0 &&
     network.duplicate === 0 &&
-    network.links.length === 0;
+    network.links.length === 0 &&
+    scenario.regions === undefined;
   if (!perfect) return { ...NO_THEORY, loads: statedQueues(stationsOf(scenario, models), undefined) };
   const queues = ofQueues(scenario, models, quantiles);
   const predicted = new Map(

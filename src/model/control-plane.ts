@@ -4,9 +4,11 @@
  * It takes no simulated time and is not affected by network faults. A model adds the sampling and the delays of the
  * real component itself. Times are in ns of simulated time, without the errors of any node's clock.
  */
+
 import type { Duration, Instant } from '../kernel/time.js';
 import { defineTrait } from './extensions.js';
 import type { NodeId, Reply } from './message.js';
+import type { Address, NameQuery, Place } from './places.js';
 
 type Params = Readonly<Record<string, unknown>>;
 
@@ -120,6 +122,12 @@ export interface ControlPlane {
   /** Whether callers have the node in their list. This is always true in a group of fixed size. */
   isListed(node: NodeId): boolean;
   isUp(node: NodeId): boolean;
+  /** `undefined` if the node has no place. */
+  placeOf(node: NodeId): Place | undefined;
+  /** The time that their distance adds to the one-way latency between two nodes. */
+  distance(from: NodeId, to: NodeId): Duration;
+  /** Asks a group whose model is a `nameService`. Returns `undefined` if none of its nodes answers. */
+  lookUp(group: string, query: NameQuery): Address | undefined;
   versionOf(node: NodeId): string;
   /** A number that grows whenever the process of the node ends. */
   incarnationOf(node: NodeId): number;

@@ -104,6 +104,8 @@ export {
   size,
   steps,
 } from './params.js';
+export type { Address, NameQuery, NameService, Place } from './places.js';
+export { nameService } from './places.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process, Wait } from './process.js';
 export { type Given, type ScopeGroup, structured } from './structured.js';

@@ -29,6 +29,8 @@ export interface Policy {
   readonly breaker: Breaker;
   readonly limit: Limit;
   readonly balance: Balance;
+  readonly prefer: Prefer;
+  readonly resolve: Resolve;
   readonly eject: Eject;
   /** How long a member that refuses connections is skipped. */
   readonly reconnect: Backoff;
@@ -232,6 +234,23 @@ export interface PrimaryBalance {
   /** The time from a promotion until callers use the new primary. */
   readonly failoverDelay: Duration;
 }
+
+/** Whether the caller uses the nodes in its own zone or region first. */
+export type Prefer =
+  | { readonly kind: 'none' }
+  /** A node is skipped while it has `pending` requests of the caller, and for `pause` after a refusal or a timeout. */
+  | { readonly kind: 'zone' | 'region'; readonly pending: number; readonly pause: Duration };
+
+/** When the caller of a name service looks the name up again. `src/sim/calls/resolve.ts` describes the arguments. */
+export type Resolve =
+  | { readonly kind: 'ttl' }
+  | { readonly kind: 'once' }
+  | ({ readonly kind: 'every'; readonly cached: boolean } & Readonly<
+      Record<'interval' | 'negative' | 'hold', Duration>
+    >)
+  | ({ readonly kind: 'on-connect'; readonly timeouts: boolean } & Readonly<
+      Record<'min' | 'idle' | 'keepalive' | 'keepaliveTimeout', Duration>
+    >);
 
 interface Ejection {
   /** The interval between checks for outliers. */

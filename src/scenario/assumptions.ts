@@ -1,11 +1,12 @@
 /** Lists what a scenario assumes, in the notation of scenario files, for the readers of a report. */
 
-import { formatCount } from '../analysis/format.js';
+import { formatCount, formatDuration } from '../analysis/format.js';
 import type { Assumption } from '../analysis/results/assumption.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
 import { firstFew } from '../kernel/text.js';
 import { LINK_DEFAULTS, printLink } from '../language/links/link.js';
 import { durationNotation } from '../language/quantity-format.js';
+import { rttBetween } from '../sim/places/regions.js';
 import { clientTree, nodeTree, type Tree } from './print.js';
 import { defaultSettings } from './read/params.js';
 import type { Scenario } from './scenario.js';
@@ -46,6 +47,7 @@ export function assumptionsOf(
       const topic = `Nodes of ${group.name}`;
       return settings === '' ? { topic, text: `${text} default parameters` } : { topic, text, settings };
     }),
+    ...regionsOf(scenario),
     networkOf(scenario),
     { topic: 'Faults', text: faultsText(scenario) },
     { topic: 'Duration', text: durationText(scenario) },
@@ -55,6 +57,19 @@ export function assumptionsOf(
   ];
 }
 
+const PAIRS_MAX = 10;
+
+function regionsOf({ regions }: Scenario): Assumption[] {
+  if (regions === undefined) return [];
+  const sizes = regions.map(({ name, zones }) => `${name} with ${formatCount(zones.length, 'zone')}`);
+  const times = regions.flatMap((a, i) =>
+    regions.slice(i + 1).map((b) => `${a.name} to ${b.name} ${formatDuration(rttBetween(a, b)!)}`),
+  );
+  const more = times.length > PAIRS_MAX ? `, and ${times.length - PAIRS_MAX} more` : '';
+  const rtts = times.length === 0 ? '' : `. Round trips: ${times.slice(0, PAIRS_MAX).join(', ')}${more}`;
+  return [{ topic: 'Regions', text: sizes.join(', ') + rtts }];
+}
+
 function networkOf({ network }: Scenario): Assumption {
   const { length } = network.links;
   const { latency, ...rest } = printLink(network);
@@ -62,7 +77,15 @@ function networkOf({ network }: Scenario): Assumption {
     ([name, value]) => value !== '0' && value !== LINK_DEFAULTS[name as keyof typeof rest],
   );
   const text = length === 0 ? '' : `${formatCount(length, 'link rule')}, and for all other links`;
-  return { topic: 'Network', text, settings: inline({ latency, ...Object.fromEntries(own) }) };
+  return {
+    topic: 'Network',
+    text,
+    settings: inline({
+      latency,
+      ...Object.fromEntries(own),
+      ...(network.zoneLatency !== undefined && { zoneLatency: durationNotation(network.zoneLatency) }),
+    }),
+  };
 }
 
 const faultsText = ({ faults }: Scenario): string =>

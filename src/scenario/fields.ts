@@ -12,11 +12,11 @@ import { byDefault, field } from '../language/field.js';
 import { KEY_CHOICES, parseKeys } from '../language/keys/index.js';
 import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../language/links/link.js';
 import type { Outside } from '../language/outside.js';
-import type { ParseContext } from '../language/section.js';
 import { selector } from '../language/selectors/field.js';
 import { MOST_NODES } from '../language/selectors/selector.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
+import type { PlacedContext } from '../sim/declared-groups.js';
 import { versionFields } from '../sim/deployments/defects.js';
 import { lifecycleFields } from '../sim/deployments/lifecycle.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
@@ -90,6 +90,12 @@ const networkFields = (outside: Outside) => {
     checksum: byDefault(link.checksum, LINK_DEFAULTS.checksum),
     order: byDefault(link.order, LINK_DEFAULTS.order),
     bandwidth: byDefault(link.bandwidth, LINK_DEFAULTS.bandwidth),
+    zoneLatency: field({
+      is: 'duration',
+      about:
+        'The median one-way latency between the zones of a region, and between a region’s clients and its zones. The key `latency` then applies within a zone, and its variation is the jitter of all links. The default is 0.5 ms more than the median of `latency`.',
+    }).optional(),
+    price: z.unknown().optional(),
     links: z.unknown().optional(),
   };
 };
@@ -128,6 +134,7 @@ const nodeFields = {
     }),
     1,
   ),
+  placement: z.unknown().optional(),
   params: z.unknown().optional(),
   calls: z.unknown().optional(),
   lifecycle: z.unknown().optional(),
@@ -188,6 +195,7 @@ const clientFields = (outside: Outside) => ({
     expected: 'the name of a node group',
     about: 'The node group that receives the requests.',
   }),
+  placement: z.unknown().optional(),
   driver: field({
     is: 'text',
     expected: 'the path of a driver, such as ./test/driver.ts',
@@ -315,7 +323,7 @@ export const allFields = (outside: Outside) => ({
 export type AllFields = ReturnType<typeof allFields>;
 
 /** The parse context of a scenario file, including the field definitions. */
-export interface ScenarioContext extends ParseContext {
+export interface ScenarioContext extends PlacedContext {
   readonly fields: AllFields;
   /** The paths that settings, the sweep or the hunt change. */
   readonly varied: readonly string[];

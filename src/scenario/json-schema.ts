@@ -32,7 +32,8 @@ import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
 import { expressionRef, GROUP_NAME, paramsSchema, type Schema } from './params-schema.js';
-import { priceFields } from './price.js';
+import { placeSchemas } from './places/schema.js';
+import { priceFields, trafficFields } from './price.js';
 import type { Family } from './scenario.js';
 
 const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
@@ -49,6 +50,7 @@ export function scenarioJsonSchema(
   const all = families.flatMap(({ models }) => models);
   const faults = faultsWith(outside.keywords.fault);
   const charts: Schema = options.charts === undefined ? {} : { enum: options.charts };
+  const places = placeSchemas(section);
   const sections: Schema = {
     plugins: {
       type: 'array',
@@ -63,6 +65,8 @@ export function scenarioJsonSchema(
       additionalProperties: { enum: ['read', 'write'] },
       examples: [{ view: 'read', upload: 'write' }],
     },
+    regions: places.regions,
+    stacks: places.stacks,
     nodes: named('The groups of server nodes, keyed by name.', '#/$defs/nodeGroup', 1),
     network: {
       $ref: '#/$defs/network',
@@ -126,9 +130,10 @@ export function scenarioJsonSchema(
     title: 'Foretell scenario',
     ...section(fields.top, sections, ['nodes']),
     $defs: {
-      nodeGroup: nodeGroup(fields, all),
+      nodeGroup: nodeGroup(fields, all, places.ofNodes),
       clientGroup: {
         ...section(fields.client, {
+          placement: places.ofClients,
           operations: operations(),
           schedule: {
             type: 'array',
@@ -152,6 +157,10 @@ export function scenarioJsonSchema(
           'A call policy controls how requests are sent. A client group takes these keys directly, and a node group takes them under calls, once for each group that it calls. The mechanisms wrap each other in this order, from outermost to innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, and balance with eject and reconnect. For example, the breaker is inside the retry loop, so it counts each attempt. Each client and each node has its own breakers, budgets, connections and latency statistics.',
       },
       network: section(fields.network, {
+        price: {
+          ...section(trafficFields),
+          description: 'The prices of traffic between places. The group that sends the data pays.',
+        },
         links: {
           type: 'array',
           description: 'Overrides for specific links. The first matching entry applies.',
@@ -299,7 +308,7 @@ function operations(): Schema {
 }
 
 /** Builds the schema of a node group, whose valid parameters depend on its model. */
-function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
+function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Schema): Schema {
   const model: Schema = {
     description:
       'The model that the nodes run: the name of a model, or a file with a custom model, such as ./register.mjs.',
@@ -310,6 +319,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   };
   const parts: Schema = {
     model,
+    placement,
     params: { type: 'object', description: 'Parameters of the model.' },
     env: {
       type: 'object',
@@ -346,7 +356,8 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   };
   return {
     ...section(fields.node, parts),
-    oneOf: [{ required: ['model'] }, { required: ['code'] }],
+    // The entry for one copy of a stack has neither.
+    not: { required: ['model', 'code'] },
     allOf: models.map((one) => ({
       if: { properties: { model: { const: one.name } }, required: ['model'] },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword

@@ -6,6 +6,7 @@ import { FIRST_VERSION } from '../model/control-plane.js';
 import type { Policy } from '../model/policy.js';
 import type { Defects } from '../sim/deployments/defects.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
+import type { Placement } from '../sim/places/placement.js';
 import type { OperationSteps } from '../sim/steps/index.js';
 import type { Price } from './price.js';
 
@@ -16,6 +17,8 @@ export interface NodeGroup {
   /** The environment variables of a program. Only a group that runs a program has this field. */
   readonly env?: Readonly<Record<string, string>>;
   readonly count: number;
+  /** Absent if the nodes have no place. */
+  readonly placement?: Placement;
   /** Every parameter of the model, with defaults. */
   readonly params: Readonly<Record<string, ParamSetting>>;
   /** The call policy for each called group. These settings override the model's defaults. */

@@ -24,13 +24,17 @@ import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
+import { readRegions } from './places/regions.js';
+import { expandStacks } from './places/stacks.js';
+import { readClients } from './read/clients.js';
 import { readClock } from './read/daily.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
 import { readNetwork } from './read/network.js';
 import { variedPaths } from './read/no-effect.js';
-import { readClients, readNodes, sketchGroups } from './read/nodes.js';
+import { readNodes, sketchGroups } from './read/nodes.js';
+import { readTrafficPrices } from './read/price.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
@@ -185,6 +189,8 @@ function readWith(
 const SECTIONS = {
   plugins: z.unknown().optional(),
   operations: z.unknown().optional(),
+  regions: z.unknown().optional(),
+  stacks: z.unknown().optional(),
   nodes: z.unknown().optional(),
   network: z.unknown().optional(),
   clients: z.unknown().optional(),
@@ -197,9 +203,12 @@ const SECTIONS = {
   unknown: z.unknown().optional(),
 };
 
-function readScenario(context: ScenarioContext, root: Node, options: ParseOptions): Scenario | undefined {
-  const { values, node } = readFields(context, root, '', { ...context.fields.top, ...SECTIONS }, root.offset);
+function readScenario(outer: ScenarioContext, written: Node, options: ParseOptions): Scenario | undefined {
+  const root = expandStacks(outer, written, options.models);
+  const { values, node } = readFields(outer, root, '', { ...outer.fields.top, ...SECTIONS }, root.offset);
   if (root.kind !== 'map') return undefined;
+  const regions = readRegions(outer, node('regions'));
+  const context = { ...outer, regions };
   const seed = readSeed(context, node('seed'));
   const { duration, warmUp } = values;
   const warmUpNode = node('warmUp');
@@ -212,7 +221,7 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   const operations = readDeclaredOperations(context, node('operations'));
   const known = { models: options.models, families: options.families, kinds: new OperationKinds(operations) };
   const sketch = sketchGroups({ ...context, duration }, node('nodes'), node('clients'), known, root.offset);
-  const nodes = readNodes({ ...context, duration }, sketch);
+  const nodes = readNodes({ ...context, duration }, sketch, readTrafficPrices(context, node('network')));
   const stated = readClients(context, sketch, duration);
   const clients =
     duration && warmUp ? readClock(context, sketch, stated, { duration, warmUp, warmUpNode }) : stated;
@@ -235,7 +244,12 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
   const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs, operations };
-  const parts = { plugins, families: options.families, ...(unknown.length > 0 && { unknown }) };
+  const parts = {
+    plugins,
+    families: options.families,
+    ...(unknown.length > 0 && { unknown }),
+    ...(regions.length > 0 && { regions }),
+  };
   return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
 }
 
@@ -306,7 +320,13 @@ function located(
       set === '' || position.setting !== undefined ? undefined : `the file was read with ${set}`;
     return { ...position, path, expected, received: got, hint: hint ?? withSettings };
   });
-  return problems.sort(byPosition).slice(0, MOST_PROBLEMS);
+  // The copies of a stack share their text, and therefore their mistakes.
+  const seen = new Set<string>();
+  const isNew = (key: string) => !seen.has(key) && seen.add(key);
+  return problems
+    .filter(({ path, ...rest }) => isNew(JSON.stringify([rest, /^(nodes|clients)\./.test(path) || path])))
+    .sort(byPosition)
+    .slice(0, MOST_PROBLEMS);
 }
 
 function warningsOf(

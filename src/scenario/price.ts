@@ -4,7 +4,9 @@ import { field } from '../language/field.js';
 import { notation } from '../language/quantity-format.js';
 import { type Money, moneyPer } from './money.js';
 
-export const PRICE_KEYS = ['node', 'core', 'request', 'execution', 'transfer'] as const;
+/** The prices that `network.price` can set for all groups. */
+export const TRAFFIC_KEYS = ['betweenZones', 'betweenRegions'] as const;
+export const PRICE_KEYS = ['node', 'core', 'request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const;
 
 export interface Price extends Readonly<Record<(typeof PRICE_KEYS)[number], Money | undefined>> {
   readonly currency: Currency;
@@ -19,6 +21,19 @@ const price = (kind: Parameters<typeof moneyPer>[0], example: string, about: str
     examples: [example],
     about,
   }).optional();
+
+export const trafficFields = {
+  betweenZones: price(
+    'bytes',
+    '$0.02/GB',
+    'The price of the data that nodes send to nodes in another zone of their region. If both ends pay, give the sum.',
+  ),
+  betweenRegions: price(
+    'bytes',
+    '$0.02/GB',
+    'The price of the data that nodes send to nodes in another region. Data for clients does not count.',
+  ),
+};
 
 export const priceFields = {
   node: price(
@@ -42,11 +57,12 @@ export const priceFields = {
     '$0.09/GB',
     'The price of the data that the nodes send to other nodes and to clients.',
   ),
+  ...trafficFields,
   responseSize: field({
     is: 'size',
     positive: true,
     about:
-      'The mean size of a successful response, for the price of transfer. Other messages have 256 bytes, unless the model states their size.',
+      'The mean size of a successful response, for the prices of data. Other messages have 256 bytes, unless the model states their size.',
   }).optional(),
 };
 

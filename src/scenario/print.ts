@@ -30,6 +30,8 @@ import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { unusedParams } from './applies-when.js';
 import type { Version } from './node-group.js';
+import { printClientPlacement, printPlacement } from './places/placement.js';
+import { printRegions } from './places/regions.js';
 import { type CountOf, calleesOf, usageByClients, usageByNodes } from './policy-usage.js';
 import { printPrice } from './price.js';
 import { defaultSettings } from './read/params.js';
@@ -70,9 +72,11 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     maxEvents: unless(scenario.maxEvents, 100_000_000),
     unknown: scenario.unknown?.filter((path) => groups.some((prefix) => path.startsWith(prefix))),
     operations: unlessEmpty(Object.fromEntries(declared)),
+    regions: scenario.regions && printRegions(scenario.regions),
     nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
     network: unlessEmpty({
       ...withoutDefaults(network),
+      zoneLatency: network.zoneLatency === undefined ? undefined : durationNotation(network.zoneLatency),
       links: unlessEmpty(network.links.map(ruleTree)),
     }),
     clients: unlessEmpty(
@@ -118,6 +122,8 @@ function toYaml(tree: Tree): string {
         for (const each of short) if (isMap(each)) each.flow = true;
       },
     });
+  const regions = document.get('regions');
+  if (isMap(regions)) for (const { value } of regions.items) if (isMap(value)) value.flow = true;
   for (const key of ['plugins', 'operations', 'report']) {
     const section = document.get(key);
     if (isSeq(section) || isMap(section)) section.flow = true;
@@ -167,6 +173,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
   return {
     ...(group.env ? { code: group.model, env: unlessEmpty(group.env) } : { model: group.model }),
     count: unless(group.count, 1),
+    placement: group.placement && printPlacement(group.placement, countOf(group.name) !== group.count),
     params: unlessEmpty(Object.fromEntries(params)),
     calls: unlessEmpty(
       Object.fromEntries(
@@ -283,6 +290,7 @@ export function clientTree(
   const operations = group.operations.map(({ f, weight }) => [f, notation('ratio', weight)]);
   return {
     count: unless(group.count, 1),
+    placement: group.placement && printClientPlacement(group.placement, group.count),
     target: group.target,
     driver: group.driver,
     arrivals: printArrivals(group.arrivals),

@@ -21,6 +21,7 @@ import type { Selector } from '../language/selectors/selector.js';
 import type { AnyModel } from '../model/model.js';
 import type { DeclaredOperations } from '../model/operations.js';
 import type { AnyFault, Fault } from '../sim/faults/index.js';
+import type { Region } from '../sim/places/regions.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import type { FamilyObserver } from '../sim/world/observed-run.js';
 import type { Expectation } from './expectations/index.js';
@@ -45,6 +46,8 @@ export interface Scenario {
   readonly runs: number;
   /** The operation names that are declared as reads or writes. */
   readonly operations: DeclaredOperations;
+  /** Absent if the scenario has no regions. */
+  readonly regions?: readonly Region[];
   readonly nodes: readonly NodeGroup[];
   readonly network: Network;
   readonly clients: readonly ClientGroup[];
@@ -196,6 +199,8 @@ export type WarmUpFound = 'not yet' | 'found' | 'late' | 'too few';
 export type { NodeGroup, ParamSetting } from './node-group.js';
 
 export interface Network extends Link {
+  /** The median one-way latency between the zones of a region, if the scenario states it. */
+  readonly zoneLatency?: Duration;
   /** Overrides for specific links. The first rule that matches both ends applies. */
   readonly links: readonly (Link & {
     readonly from: Selector;

@@ -8,10 +8,12 @@
  * A setting becomes part of the document and has its own position. The parser therefore checks it like the rest of the
  * file, and problems point to the setting. A setting creates missing mappings, but not missing node or client groups.
  */
+
 import { type Entry, type FoundProblem, type Node, readDocument } from '../language/document.js';
 import { join, quoted, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
+import { copiesIn } from './places/stacks.js';
 
 export interface Setting {
   /** A path such as `nodes.server.params.servers`. List indices start at 0: `faults.0.for` or `faults[0].for`. */
@@ -159,7 +161,23 @@ function putValue(root: Node, path: string, value: Node, offset: number): Node |
   const empty = steps.find(({ key }) => key === '');
   if (steps.length === 0 || empty !== undefined)
     return wrong(path, empty?.offset ?? offset, 'a path such as nodes.db.count', quoted(path));
-  return putAt(root, steps, '', value);
+  return putAt(withCopy(root, steps), steps, '', value);
+}
+
+/** Adds an empty entry for the copy of a stack that the path names, so that the setting overrides only that copy. */
+function withCopy(root: Node, [section, group]: readonly Step[]): Node {
+  if (root.kind !== 'map' || group === undefined || !SECTIONS_OF_GROUPS.includes(section!.key)) return root;
+  const original = copiesIn(root).get(group.key);
+  const entries = root.entries.map((entry) => {
+    const { key, value } = entry;
+    if (key !== section!.key || value.kind !== 'map') return entry;
+    const has = (name: string | undefined) => value.entries.some((each) => each.key === name);
+    const added = { key: group.key, keyOffset: group.offset, value: nothing(group.offset) };
+    return has(original) && !has(group.key)
+      ? { ...entry, value: { ...value, entries: [...value.entries, added] } }
+      : entry;
+  });
+  return { ...root, entries };
 }
 
 const wrong = (

@@ -5,6 +5,8 @@ import type { ParseContext } from '../language/section.js';
 import type { Selector } from '../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
+import type { Placement } from './places/placement.js';
+import type { Region } from './places/regions.js';
 
 /**
  * A group as parsed from the scenario file. A property that failed to parse is `undefined`, and later checks skip it.
@@ -21,6 +23,11 @@ export interface Group {
     readonly isOnDemand: boolean;
     readonly isRollout: boolean;
   }[];
+  /** For a group that changes size, the largest number of nodes that are not terminating. */
+  readonly sizeMax?: number | undefined;
+  readonly placement?: Placement | undefined;
+  /** For clients in several regions: the names of those regions. */
+  readonly regions?: readonly string[] | undefined;
   readonly initialCount?: number | undefined;
   /** The names of all versions, if there are several. */
   readonly versions?: readonly string[] | undefined;
@@ -51,6 +58,11 @@ export interface Group {
 
 export type Groups = ReadonlyMap<string, Group>;
 
+/** A parse context with the regions of the scenario, once they have been read. */
+export interface PlacedContext extends ParseContext {
+  readonly regions?: readonly Region[] | undefined;
+}
+
 /** What a selector may contain at its position in the file. */
 interface Allowed {
   /** Whether client groups are allowed. Clients can be partitioned but not crashed. */
@@ -75,9 +87,9 @@ export function declarationHint(names: readonly string[], accepted: readonly str
   return `add operations: { ${entries} } at the top level of the file, where each KIND is ${kinds.join(' or ')}`;
 }
 
-/** Reports all groups, nodes and roles in a selector that do not exist. */
+/** Reports all groups, nodes, places and roles in a selector that do not exist. */
 export function checkSelector(
-  context: ParseContext,
+  context: PlacedContext,
   selector: Selector,
   groups: Groups,
   allowed: Allowed,
@@ -86,6 +98,28 @@ export function checkSelector(
 ): void {
   for (const one of partsOf(selector, groups)) checkSelector(context, one, groups, allowed, node, path);
   if ('group' in selector) checkNamed(context, selector, groups, allowed, node, path);
+  if ('place' in selector) checkPlace(context, selector, node, path);
+}
+
+function checkPlace(
+  context: PlacedContext,
+  { kind, place }: Extract<Selector, { place: string }>,
+  node: Node,
+  path: string,
+): void {
+  const { regions = [] } = context;
+  const names = { region: regions.map(({ name }) => name), zone: regions.flatMap(({ zones }) => zones) };
+  const other = kind === 'zone' ? 'region' : 'zone';
+  if (names[kind].includes(place)) return;
+  context.report(node, path, {
+    expected:
+      regions.length === 0
+        ? `a ${kind}, but the scenario has no regions`
+        : `a ${kind}: ${oneOf(names[kind])}`,
+    received: place,
+    hint: names[other].includes(place) ? `did you mean ${other}(${place})?` : didYouMean(place, names[kind]),
+    offset: offsetOf(place, node),
+  });
 }
 
 /** Returns the selectors nested in a selector. */
@@ -94,6 +128,8 @@ function partsOf(selector: Selector, groups: Groups): readonly Selector[] {
     case 'random':
     case 'majority':
     case 'minority':
+    case 'zone':
+    case 'region':
       return [selector.of];
     case 'others': {
       // `others(leader(db))` is parsed as `others(db, leader(db))`; report a missing group once.

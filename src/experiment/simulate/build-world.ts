@@ -1,4 +1,5 @@
 /** Builds the world of a run from a scenario. */
+
 import { windowStep } from '../../analysis/metrics/windows.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -11,10 +12,11 @@ import type { ParamSpec } from '../../model/params.js';
 import { versionsOf } from '../../scenario/node-group.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
-import { versionMeasures } from '../../sim/deployments/version-measures.js';
 import { type Journal, JournalledWorld } from '../../sim/journal/world.js';
+import { topologyOf } from '../../sim/places/regions.js';
 import { compileLink } from '../../sim/world/network.js';
 import type { WorldOptions } from '../../sim/world/options.js';
+import { partMeasures } from '../../sim/world/part-measures.js';
 import type { WatchFor } from '../../sim/world/resource/watch.js';
 import type { Trace } from '../../sim/world/trace.js';
 import { World } from '../../sim/world/world.js';
@@ -47,6 +49,9 @@ export function buildWorld(
     queue,
     operations: scenario.operations,
     link: compileLink(scenario.network),
+    topology:
+      scenario.regions &&
+      topologyOf(scenario.regions, scenario.network.latency, scenario.network.zoneLatency),
     linkRules: linkRules(scenario, () => world),
     freeze: options.freeze ?? false,
     shuffleTies: options.shuffleTies ?? false,
@@ -68,6 +73,7 @@ export function buildWorld(
     world.addGroup({
       name: group.name,
       count: slots.get(group.name) ?? group.count,
+      placement: group.placement,
       model: programs?.hosting(model) ?? model,
       params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),
@@ -75,7 +81,7 @@ export function buildWorld(
         preparation &&
         ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
       bounded,
-      measures: versions && versionMeasures(versions, bounded),
+      measures: versions && partMeasures(versions, bounded),
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,

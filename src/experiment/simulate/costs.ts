@@ -21,7 +21,8 @@ export interface Billing {
 export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): Billing | undefined {
   if (currencyIn(nodes) === undefined) return undefined;
   const metered = nodes.flatMap(({ name: group, price }) => {
-    const { request, execution, transfer, responseSize } = price ?? {};
+    const { request, execution, responseSize } = price ?? {};
+    const transfer = price?.transfer ?? price?.betweenZones ?? price?.betweenRegions;
     const has = { hasExecution: execution !== undefined, hasTransfer: transfer !== undefined };
     return (request ?? execution ?? transfer) ? { group, responseSize, ...has } : [];
   });
@@ -53,7 +54,7 @@ export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): 
 export const fixedCostsOf = ({ nodes }: Scenario): readonly CostRecord[] =>
   nodes.flatMap((group) => (group.lifecycle === undefined ? itemsOf(group, group.count) : []));
 
-const UNUSED: Usage = { requests: 0, execution: 0, bytes: 0 };
+const UNUSED: Usage = { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 };
 
 /** `size` is the mean number of nodes, and `usage` was measured over `seconds`. */
 function itemsOf({ name: group, price, params }: NodeGroup, size: number, usage = UNUSED, seconds = 1) {
@@ -65,5 +66,7 @@ function itemsOf({ name: group, price, params }: NodeGroup, size: number, usage 
     ...item('requests', price?.request, usage.requests / seconds),
     ...item('execution', price?.execution, usage.execution / SECOND / seconds),
     ...item('transfer', price?.transfer, usage.bytes / seconds),
+    ...item('transfer between zones', price?.betweenZones, usage.betweenZones / seconds),
+    ...item('transfer between regions', price?.betweenRegions, usage.betweenRegions / seconds),
   ];
 }

@@ -5,6 +5,7 @@
  *     random(X), random(X, 2), majority(X), minority(X)
  *     others(X)                                      the rest of X's group
  *     others(X, X')                                  the nodes of X that are not in X'
+ *     zone(us-a), region(us), zone(us-a, X)          the nodes in a place, or those of X
  *     leader(db)                                     any other word is a role that the group's model defines
  *
  * This file only parses; `groups.ts` checks that the nodes exist.
@@ -26,6 +27,8 @@ export type Selector =
   /** The nodes of `of` that are not in `but`. */
   | { readonly kind: 'others'; readonly of: Selector; readonly but: Selector }
   | { readonly kind: 'union'; readonly of: readonly Selector[] }
+  /** The nodes of `of` that are in a zone or a region. */
+  | { readonly kind: 'zone' | 'region'; readonly place: string; readonly of: Selector }
   /** A role defined by the group's model: `leader(db)`, `follower(db)`. */
   | { readonly kind: 'role'; readonly role: string; readonly group: string };
 
@@ -57,6 +60,18 @@ export const SELECTORS: readonly Keyword[] = [
     example: 'others(leader(db))',
     about:
       'All nodes of a group except the given ones. With two arguments, as in others(all, db), it selects the nodes of the first argument that are not in the second.',
+  },
+  {
+    name: 'zone',
+    example: 'zone(us-a)',
+    about:
+      'The nodes in a zone, except clients. With a second argument, as in zone(us-a, api), it selects only among those nodes.',
+  },
+  {
+    name: 'region',
+    example: 'region(us)',
+    about:
+      'The nodes in a region, except clients. With a second argument, as in region(us, users), it selects only among those nodes or clients.',
   },
 ];
 
@@ -107,7 +122,18 @@ function chosenOf(call: Call): Read<Selector> {
       andThen(selectorOf(bound.get('of') as Expression), (of) => ok({ kind: name, of })),
     );
   if (name === 'others') return othersOf(call);
-  return roleOf(call);
+  return name === 'zone' || name === 'region' ? placeOf(call, name) : roleOf(call);
+}
+
+function placeOf(call: Call, kind: 'zone' | 'region'): Read<Selector> {
+  const example = SELECTORS.find(({ name }) => name === kind)!.example;
+  return andThen(bind(call, ['name', 'of'], 1, example), (bound) => {
+    const [place, among] = [bound.get('name') as Expression, bound.get('of')];
+    if (place.kind !== 'word') return fail(place, `the name of a ${kind}, as in ${example}`, show(place));
+    return andThen(among === undefined ? ok<Selector>({ kind: 'all' }) : selectorOf(among), (of) =>
+      ok({ kind, place: place.text, of }),
+    );
+  });
 }
 
 function othersOf(call: Call): Read<Selector> {
@@ -148,6 +174,8 @@ export function groupsOf(selector: Selector): ReadonlySet<string> {
     case 'random':
     case 'majority':
     case 'minority':
+    case 'zone':
+    case 'region':
       return groupsOf(selector.of);
     case 'others':
       return new Set([...groupsOf(selector.of), ...groupsOf(selector.but)]);
@@ -169,6 +197,9 @@ export function printSelector(selector: Selector): string {
     case 'majority':
     case 'minority':
       return `${selector.kind}(${printSelector(selector.of)})`;
+    case 'zone':
+    case 'region':
+      return `${selector.kind}(${selector.place}${selector.of.kind === 'all' ? '' : `, ${printSelector(selector.of)}`})`;
     case 'others':
       return printOthers(selector);
     case 'union':

@@ -23,7 +23,7 @@ import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
-import { measuresOfVersion } from '../../sim/deployments/version-measures.js';
+import { measuresOfPart } from '../../sim/world/part-measures.js';
 import type { Bound } from './bound.js';
 import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
@@ -103,7 +103,9 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
     return { keyword: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
   }
   if (group.kind === 'nodes')
-    return ofVersion(read, group) ?? ofModel(read, group) ?? ofStation(read as Bound, group, known);
+    return ofPart(read, group) ?? ofModel(read, group) ?? ofStation(read as Bound, group, known);
+  const ofRegion = ofPart(read, group);
+  if (ofRegion !== undefined) return ofRegion;
   if (read.kind === 'measured')
     return {
       keyword: read.measure,
@@ -125,8 +127,9 @@ function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Mi
   }
   const { name, operations } = group;
   if (operation === undefined || operations === undefined || operations.includes(operation)) return bound;
-  const expected = `an operation of ${name}: ${oneOf(operations)}`;
-  return { keyword: operation, expected, hint: didYouMean(operation, operations) };
+  const known = [...operations, ...(group.regions ?? [])];
+  const expected = `an operation${group.regions ? ' or a region' : ''} of ${name}: ${oneOf(known)}`;
+  return { keyword: operation, expected, hint: didYouMean(operation, known) };
 }
 
 const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
@@ -134,20 +137,23 @@ const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
 
 const UNITS = { duration: 'a duration', share: 'a share', count: 'a number' } as const;
 
-/** Resolves a bound on one version, as in `errors(api.v2) < 1%`, or returns `undefined` if it refers to something else. */
-function ofVersion(read: Bound | Measured, { name, versions }: Group): Measured | Misuse | undefined {
+/**
+ * Resolves a bound on one version or on the clients in one region, as in `errors(api.v2) < 1%` and `p99(users.eu) < 1s`.
+ * Returns `undefined` if it refers to something else.
+ */
+function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Measured | Misuse | undefined {
   const part = read.kind === 'bound' ? read.operation : read.measure;
-  if (part === undefined || versions?.includes(part) !== true) return undefined;
+  if (part === undefined || (versions ?? regions)?.includes(part) !== true) return undefined;
   const { text, metric, comparison, bound } = read;
   const isShare = metric.kind === 'errors' || metric.kind === 'availability';
   if (read.kind === 'measured' || read.during !== 'always' || !(isShare || isOfMeasure(metric)))
     return {
       keyword: part,
-      expected: 'a bound on the latency, the errors or the availability of a version over the whole run',
+      expected: `a bound on the latency, the errors or the availability of a ${versions ? 'version' : 'region'} over the whole run`,
       hint: `such as p99(${name}.${part}) < 200ms or errors(${name}.${part}) < 1%`,
     };
   const common = { kind: 'measured', text, group: name, comparison, bound } as const;
-  const keys = measuresOfVersion(part);
+  const keys = measuresOfPart(part);
   return isOfMeasure(metric)
     ? { ...common, metric, measure: keys.latency, unit: 'duration' }
     : {

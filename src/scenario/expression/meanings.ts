@@ -19,9 +19,11 @@ import { EJECTS } from '../../sim/calls/eject.js';
 import { FALLBACKS } from '../../sim/calls/fallback.js';
 import { HEDGES } from '../../sim/calls/hedge.js';
 import { LIMITS } from '../../sim/calls/limit.js';
+import { PREFERS } from '../../sim/calls/locality.js';
 import { PACES } from '../../sim/calls/pace.js';
 import { LIKES } from '../../sim/calls/programs.js';
 import { PUSHBACKS } from '../../sim/calls/pushback.js';
+import { RESOLVES } from '../../sim/calls/resolve.js';
 import { RETRY_RULES } from '../../sim/calls/retry-rule.js';
 import { STEPS } from '../../sim/steps/index.js';
 import { TRANSACTIONS } from '../../sim/workload/transaction-kinds/index.js';
@@ -95,6 +97,8 @@ const policies = {
   breaker: { about: 'When to stop calling a failing callee temporarily.', keywords: withDefaults(BREAKERS) },
   limit: { about: 'How many calls may be in flight concurrently.', keywords: withDefaults(LIMITS) },
   balance: { about: 'Which member of a group gets the request.', keywords: withDefaults(BALANCES) },
+  prefer: { about: 'Whether a caller uses the nearest nodes first.', keywords: withDefaults(PREFERS) },
+  resolve: { about: 'When a caller looks a name up again.', keywords: withDefaults(RESOLVES) },
   eject: {
     about: 'When to take a failing member out of rotation temporarily.',
     keywords: withDefaults(EJECTS),

@@ -1,16 +1,10 @@
 /** Reads the key `calls` of a node group, which holds one call policy for each group that it calls. */
 
 import type { Entry, Node } from '../../language/document.js';
-import {
-  entriesOf,
-  join,
-  type ParseContext,
-  quoted,
-  readFields,
-  type Section,
-} from '../../language/section.js';
+import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { ParamSpec } from '../../model/params.js';
+import { nameService } from '../../model/places.js';
 import type { Policy } from '../../model/policy.js';
 import { policyOf } from '../../sim/calls/defaults.js';
 import { type Unused, type Usage, unusedIn } from '../../sim/calls/no-effect.js';
@@ -117,13 +111,21 @@ export function fieldsFor<F>(section: Node, fields: F): F {
   return program === undefined ? fields : { ...fields, ...fieldsLike(program) };
 }
 
+/** The balancers whose choice of a node cannot depend on its distance. */
+const FIXED: readonly Policy['balance']['kind'][] = ['primary', 'by-key', 'weighted'];
+
 /** Checks that a policy's settings are compatible, that its groups exist, and that the callee supports the balancer. */
 export function checkPolicy(
-  context: ParseContext,
+  context: ScenarioContext,
   {
     values,
     node,
-  }: Section<Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge'>>,
+  }: Section<
+    Pick<
+      ScenarioContext['fields']['call'],
+      'attempts' | 'balance' | 'fallback' | 'hedge' | 'prefer' | 'resolve'
+    >
+  >,
   path: string,
   groups: Groups,
   target: string | undefined,
@@ -143,13 +145,36 @@ export function checkPolicy(
       hint: didYouMean(fallback.group, known),
     });
   const { model, changesSize } = groups.get(target ?? '') ?? {};
+  const isName = nameService.of(model) !== undefined;
+  if (model !== undefined && !isName)
+    reportNoEffect(context, node('resolve'), join(path, 'resolve'), {
+      needs: 'a callee that is a name, such as a DNS record',
+      hint: `${target} is called directly; remove resolve`,
+      causes: [join(path, 'target'), `nodes.${target}.model`],
+    });
+  if (values.prefer !== undefined && values.prefer.kind !== 'none') {
+    const isFixed = balance === undefined ? model?.primary === 'default' : FIXED.includes(balance.kind);
+    const [needs, hint] =
+      context.regions?.length === 0
+        ? ['a scenario with regions', 'add regions at the top level of the file, or remove prefer']
+        : [
+            'a balancer that has a choice of nodes',
+            'use balance: read-replicas or round-robin, or remove prefer',
+          ];
+    if (isFixed || context.regions?.length === 0)
+      reportNoEffect(context, node('prefer'), join(path, 'prefer'), {
+        needs,
+        hint,
+        causes: ['regions', join(path, 'balance')],
+      });
+  }
   if (balance?.kind === 'weighted' && changesSize)
     context.report(node('balance')!, join(path, 'balance'), {
       expected: `a load-balancing policy without a weight for each node, because ${target} changes size`,
       received: balance.kind,
       hint: 'use round-robin',
     });
-  if (usesPrimary(balance) && model !== undefined && model.primary === undefined) {
+  if (usesPrimary(balance) && model !== undefined && model.primary === undefined && !isName) {
     const withPrimary = known.filter((name) => groups.get(name)?.model?.primary !== undefined);
     context.report(node('balance')!, join(path, 'balance'), {
       expected: `a different load-balancing policy, because ${model.name} has no primary`,

@@ -85,6 +85,10 @@ export function completeGroups(
         count: slots.get(name),
         initialCount: group.count === undefined ? undefined : initialOf(name, group.count),
         changesSize: true,
+        sizeMax: Math.max(
+          initialOf(name, group.count ?? 1),
+          ...ranges.flatMap((each) => (each.group === name ? each.max : [])),
+        ),
         ...(!isUnknown && { resizers: resizersOf(name) }),
       });
     // `readLifecycle` reports this count, so selectors are not checked against it.

@@ -1,10 +1,12 @@
 /** Reads `network`: the defaults of all links, and overrides. */
+
 import type { Node } from '../../language/document.js';
 import type { Link } from '../../language/links/link.js';
 import { itemsOf, join, readFields } from '../../language/section.js';
 import { checkSelector, type Groups } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Network } from '../scenario.js';
+import { reportNoEffect } from './no-effect.js';
 
 /** Maximum number of overrides, because each message may have to check all of them. */
 const MOST_RULES = 1000;
@@ -31,13 +33,25 @@ export function readNetwork(
       received: String(items.length),
       hint: undefined,
     });
+  if (context.regions?.length === 0)
+    for (const key of ['zoneLatency', 'price'] as const)
+      reportNoEffect(context, at(key), join('network', key), {
+        needs: 'a scenario with regions',
+        hint: `add regions at the top level of the file, or remove ${key}`,
+        causes: ['regions'],
+      });
+  const { zoneLatency } = values;
   const network = asLink(values);
   const rules = items
     .slice(0, MOST_RULES)
     .map((item, index) => readRule(context, item, index, groups, network));
   return network === undefined
     ? undefined
-    : { ...network, links: rules.filter((rule) => rule !== undefined) };
+    : {
+        ...network,
+        ...(zoneLatency !== undefined && { zoneLatency }),
+        links: rules.filter((rule) => rule !== undefined),
+      };
 }
 
 function readRule(

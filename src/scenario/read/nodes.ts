@@ -1,5 +1,5 @@
 /**
- * Reads the keys `nodes` and `clients`.
+ * Reads the key `nodes`, and the outlines of the client groups.
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
@@ -7,33 +7,25 @@
 import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { Entry, Node } from '../../language/document.js';
-import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
-import { entriesOf, isNull, join, quoted, readFields, received } from '../../language/section.js';
+import { entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
-import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { ParamSpec } from '../../model/params.js';
-import type { Policy } from '../../model/policy.js';
-import { TXN } from '../../model/transaction.js';
-import { CLIENT_DEFAULTS, defaultsFor, policyOf, withTimeoutOfDeadline } from '../../sim/calls/defaults.js';
-import { withProgram } from '../../sim/calls/programs.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import { declarationHint, namesOf } from '../../sim/declared-groups.js';
+import { regionsOf } from '../../sim/places/placement.js';
 import { checkSteps, type OperationSteps, OTHER } from '../../sim/steps/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { scheduled } from '../../sim/workload/schedule.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
-import { usageByClients } from '../policy-usage.js';
+import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
 import type { NodeGroup, ParamSetting } from '../scenario.js';
-import { checkPolicy, fieldsFor, MISPLACED, readCalls, reportUnused } from './calls.js';
+import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
-import { readObject } from './operations.js';
 import { readParams } from './params.js';
+import type { TrafficPrices } from './price.js';
 import { readPrice } from './price.js';
-import { readSchedule } from './schedule.js';
-import { checkScript, withScript } from './script.js';
+import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
 
@@ -48,7 +40,7 @@ const FORMER = {
 const TAKEN: readonly string[] = ['all'];
 
 type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
-type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
+export type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
 
 /** Groups as in the file, before references to other groups are resolved. */
 export interface Sketch {
@@ -90,6 +82,11 @@ export function sketchGroups(
       kind: 'nodes',
       count: section.values.count,
       model,
+      placement: readPlacement(
+        context,
+        { node: section.node('placement'), path, keyOffset: entry.keyOffset },
+        model,
+      ),
       versions: versionNames(section),
       operations: accepted && kinds.extend(accepted),
       target: undefined,
@@ -108,9 +105,18 @@ export function sketchGroups(
     const { operations, transactions } = readWorkload(context, section, path, groups);
     checkDriver(context, section, path, known);
     const names = operations?.map(({ f }) => f);
+    const placement = readClientPlacement(context, {
+      node: section.node('placement'),
+      path,
+      keyOffset: entry.keyOffset,
+    });
+    const regions = placement && regionsOf(placement, context.regions!);
     addGroup(context, groups, entry, path, {
       kind: 'clients',
-      count: section.values.count,
+      count:
+        section.node('count') === undefined && placement ? placement.places.length : section.values.count,
+      placement,
+      regions: regions && regions.length > 1 ? regions : undefined,
       model: undefined,
       operations: names,
       checkedAs: names?.map((f) => kinds.kindOf(f)),
@@ -156,7 +162,11 @@ function addGroup(
 }
 
 /** Reads the node groups, and returns the groups that have no errors. */
-export function readNodes(context: ScenarioContext, sketch: Sketch): readonly NodeGroup[] {
+export function readNodes(
+  context: ScenarioContext,
+  sketch: Sketch,
+  traffic: TrafficPrices,
+): readonly NodeGroup[] {
   let currency: Currency | undefined;
   const nodes = sketch.nodes.flatMap(({ entry, section, path }) => {
     const at = entry.keyOffset;
@@ -177,7 +187,12 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const count = sketch.groups.get(entry.key)!.initialCount ?? section.values.count;
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
-    const price = readPrice(context, section.node('price'), join(path, 'price'), { model, params, currency });
+    const price = readPrice(context, section.node('price'), join(path, 'price'), {
+      model,
+      params,
+      currency,
+      traffic,
+    });
     currency ??= price?.currency;
     const caller = { name: entry.key, model: name ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
@@ -192,9 +207,17 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
         hint: 'split the nodes into several groups',
       });
     }
+    const declared = sketch.groups.get(entry.key)!;
+    const { placement, sizeMax = count } = declared;
+    const machines = sketch.groups.get(lifecycle?.machines ?? '');
+    checkPlacement(context, { node: section.node('placement'), path, keyOffset: at }, declared, {
+      sizeMax,
+      machines,
+    });
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
+      ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),
       ...(price && { price }),
@@ -227,142 +250,4 @@ function readPart<F extends AllFields['clock'] | AllFields['disk']>(
 ) {
   const node = section.node(key) ?? ({ kind: 'map', entries: [], offset: at } as const);
   return readFields(context, node, join(path, key), fields, node.offset);
-}
-
-/**
- * Reads the client groups, and returns the groups that have no errors. By default, clients are active until the end of
- * the run.
- */
-export function readClients(
-  context: ScenarioContext,
-  sketch: Sketch,
-  duration: number | undefined,
-): readonly ClientGroup[] {
-  const clients = sketch.clients.flatMap(({ entry, section, path, operations, transactions }) => {
-    const { values, node } = section;
-    const target = node('target');
-    const targets = namesOf(sketch.groups, 'nodes');
-    if (target !== undefined && values.target !== undefined && !targets.includes(values.target))
-      context.report(target, join(path, 'target'), {
-        expected: `a node group: ${oneOf(targets)}`,
-        received: received(target),
-        hint: didYouMean(values.target, targets),
-      });
-    checkOperations(
-      context,
-      section,
-      path,
-      { operations, transactions },
-      sketch.groups.get(values.target ?? ''),
-    );
-    checkPolicy(context, section, path, sketch.groups, values.target);
-    const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
-    const defaults = defaultsFor(CLIENT_DEFAULTS, sketch.groups.get(values.target ?? '')?.model);
-    const causes = [`nodes.${values.target}.count`, join(path, 'target')];
-    reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
-    const object =
-      operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
-    checkScript(context, section, path, sketch.groups);
-    checkTimes(context, section, path, duration);
-    const complete = {
-      name: entry.key,
-      ...values,
-      operations,
-      transactions,
-      object,
-      until: values.until ?? duration,
-    };
-    const schedule = readSchedule(context, section, path, sketch.groups, duration);
-    if (!isComplete(complete)) return [];
-    const group = asClientGroup(complete, defaults);
-    return schedule === undefined ? group : scheduled(group, schedule);
-  });
-  const traced = clients.filter(({ keys }) => keys.kind === 'trace');
-  const traces = numberedTogether(traced.map(({ keys }) => keys as TraceKeys));
-  return clients.map((group) => ({ ...group, keys: traces[traced.indexOf(group)] ?? group.keys }));
-}
-
-/** If the target group lists its operations, checks that it accepts every operation that the clients send. */
-function checkOperations(
-  context: ScenarioContext,
-  { node }: ClientSection,
-  path: string,
-  { operations = [], transactions }: Workload,
-  target: Group | undefined,
-): void {
-  const known = target?.kind === 'nodes' ? target.operations : undefined;
-  const section = node('operations') ?? node('target');
-  if (known === undefined || section === undefined || (node('script') ?? node('driver')) !== undefined)
-    return;
-  for (const { f } of operations) {
-    if (known.includes(sentAs(f, transactions))) continue;
-    const entry = section.kind === 'map' ? section.entries.find(({ key }) => key === f) : undefined;
-    context.reportAt(entry?.keyOffset ?? section.offset, join(path, 'operations'), {
-      expected: `an operation of ${target!.name}: ${oneOf(known)}`,
-      received: sentAs(f, transactions),
-      hint: known.includes(TXN)
-        ? (didYouMean(f, Object.keys(transactions ?? {})) ??
-          [`define ${f} under transactions`, declarationHint([f], known) ?? []].flat().join(', or '))
-        : (didYouMean(f, known) ?? declarationHint([f], known)),
-    });
-  }
-}
-
-function checkTimes(
-  context: ScenarioContext,
-  { values, node }: ClientSection,
-  path: string,
-  duration: number | undefined,
-): void {
-  const { from = 0, until } = values;
-  const end = Math.min(until ?? Infinity, duration ?? Infinity);
-  const late = node('from');
-  const early = node('until');
-  if (until !== undefined && until <= from && early !== undefined)
-    context.report(early, join(path, 'until'), {
-      expected: 'a time later than the value of from',
-      received: received(early),
-      hint: undefined,
-    });
-  else if (from >= end && late !== undefined)
-    context.report(late, join(path, 'from'), {
-      expected: 'a time before the run ends',
-      received: received(late),
-      hint: undefined,
-    });
-}
-
-type Draft = Partial<Record<keyof ClientGroup, unknown>>;
-
-const REQUIRED = [
-  'count',
-  'target',
-  'arrivals',
-  'operations',
-  'keys',
-  'object',
-  'from',
-  'until',
-  'maxInFlight',
-  'maxOperations',
-  'history',
-] as const;
-
-/** Whether the client group has all required values. Missing values have already been reported. */
-function isComplete(draft: Draft): draft is ClientGroup {
-  return REQUIRED.every((key) => draft[key] !== undefined);
-}
-
-/** A client group with its keys in a fixed order. */
-function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
-  const { name, count, target, arrivals, operations, keys, object, priority } = draft;
-  const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
-  return {
-    ...{ name, count, target, arrivals, operations, keys, object, ...defaults },
-    ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
-    ...{ priority, from, until, maxInFlight, maxOperations, history },
-    ...(transactions && { transactions, restarts }),
-    ...(draft.driver !== undefined && { driver: draft.driver }),
-    ...(draft.script && { script: draft.script }),
-  };
 }

@@ -3,12 +3,32 @@ import type { Currency } from '../../analysis/cost.js';
 import type { Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
 import type { AnyModel } from '../../model/model.js';
+import { settingsOf } from '../alternatives.js';
 import type { ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../node-group.js';
-import { PRICE_KEYS, type Price, priceFields } from '../price.js';
+import { PRICE_KEYS, type Price, priceFields, TRAFFIC_KEYS, trafficFields } from '../price.js';
 import { isInfrastructure } from '../resized.js';
 
+/** The prices under `network.price`, which apply to every group that has traffic and no such price of its own. */
+export type TrafficPrices = Partial<Pick<Price, (typeof TRAFFIC_KEYS)[number]>>;
+
+export function readTrafficPrices(context: ScenarioContext, network: Node | undefined): TrafficPrices {
+  const node = network && settingsOf(network).find(({ key }) => key === 'price')?.value;
+  if (node === undefined) return {};
+  const read = readFields(context, node, 'network.price', trafficFields, node.offset);
+  const { betweenZones, betweenRegions } = read.values;
+  if (betweenZones && betweenRegions && betweenZones.currency !== betweenRegions.currency)
+    context.report(read.node('betweenRegions')!, 'network.price.betweenRegions', {
+      ...{ expected: `an amount in ${betweenZones.currency}`, received: betweenRegions.text },
+      hint: SAME_CURRENCY,
+    });
+  return read.values;
+}
+
+const SAME_CURRENCY = 'all prices of a scenario have the same currency';
+
 interface Priced {
+  readonly traffic: TrafficPrices;
   readonly model: AnyModel;
   /** `undefined` after an error in the parameters. */
   readonly params: NodeGroup['params'] | undefined;
@@ -19,13 +39,17 @@ interface Priced {
 /** Returns `undefined` if the group has no valid price. */
 export function readPrice(
   context: ScenarioContext,
-  node: Node | undefined,
+  given: Node | undefined,
   path: string,
-  { model, params, currency: before }: Priced,
+  { model, params, currency: earlier, traffic }: Priced,
 ): Price | undefined {
-  if (node === undefined) return undefined;
+  const before = earlier ?? (traffic.betweenZones ?? traffic.betweenRegions)?.currency;
+  const shared = model.program === undefined && !isInfrastructure(model) ? traffic : {};
+  const node: Node = given ?? { kind: 'map', entries: [], offset: 0 };
   const read = readFields(context, node, path, priceFields, node.offset);
   const { node: ofNode, core, request, execution, transfer, responseSize } = read.values;
+  const { betweenZones = shared.betweenZones, betweenRegions = shared.betweenRegions } = read.values;
+  const prices = { node: ofNode, core, request, execution, transfer, betweenZones, betweenRegions };
   const report = (key: keyof typeof priceFields, expected: string, hint: string) => {
     if (read.values[key] === undefined) return;
     const at = read.node(key)!;
@@ -33,10 +57,9 @@ export function readPrice(
   };
   const never = (key: keyof typeof priceFields, needs: string, hint: string) =>
     report(key, `${needs}; otherwise this setting has no effect`, hint);
-  const currency = before ?? (ofNode ?? core ?? request ?? execution ?? transfer)?.currency;
+  const currency = before ?? Object.values(prices).find((each) => each !== undefined)?.currency;
   for (const key of PRICE_KEYS)
-    if (read.values[key]?.currency !== currency)
-      report(key, `an amount in ${currency}`, 'all prices of a scenario have the same currency');
+    if (read.values[key]?.currency !== currency) report(key, `an amount in ${currency}`, SAME_CURRENCY);
   if (params !== undefined && !Number.isFinite(params.cores))
     never(
       'core',
@@ -46,10 +69,10 @@ export function readPrice(
         : `${model.name} has no parameter cores; use the price node`,
     );
   if (model.program !== undefined)
-    for (const key of ['request', 'execution', 'transfer'] as const)
+    for (const key of ['request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const)
       never(key, 'a group that runs a model', 'the traffic of programs is not metered; use the price node');
   else if (isInfrastructure(model))
-    for (const key of ['request', 'execution', 'transfer'] as const)
+    for (const key of ['request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const)
       never(
         key,
         'a group that has traffic',
@@ -58,9 +81,12 @@ export function readPrice(
   else if (!('request' in model.on))
     for (const key of ['request', 'execution', 'responseSize'] as const)
       never(key, 'a group that receives requests', `${model.name} receives none`);
-  if (read.node('transfer') === undefined)
+  if (context.regions?.length === 0)
+    for (const key of TRAFFIC_KEYS)
+      never(key, 'a scenario with regions', 'add regions, or use the price transfer');
+  if ((read.node('transfer') ?? betweenZones ?? betweenRegions) === undefined)
     never('responseSize', 'a price for transfer', 'set transfer, or remove responseSize');
-  return currency === undefined || PRICE_KEYS.every((key) => read.values[key] === undefined)
+  return currency === undefined || PRICE_KEYS.every((key) => prices[key] === undefined)
     ? undefined
-    : { currency, node: ofNode, core, request, execution, transfer, responseSize };
+    : { currency, ...prices, responseSize };
 }

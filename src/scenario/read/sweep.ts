@@ -25,7 +25,17 @@ import { moved } from '../settings.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
 
 /** Top-level keys, which cannot be used as the key of named alternatives. */
-const SECTIONS: readonly string[] = ['nodes', 'network', 'clients', 'faults', 'expect', 'observe', 'report'];
+const SECTIONS: readonly string[] = [
+  'regions',
+  'stacks',
+  'nodes',
+  'network',
+  'clients',
+  'faults',
+  'expect',
+  'observe',
+  'report',
+];
 
 /** One swept parameter. `values` holds the values of a path, or the names of alternatives, in `--set` notation. */
 export interface SweptPath {

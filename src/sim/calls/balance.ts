@@ -156,6 +156,8 @@ export interface BalancePort {
   readonly uniform: () => number;
   readonly router: () => Router;
   readonly now: () => Instant;
+  /** A number that grows with the distance of a member from the caller. */
+  readonly rankOf: (member: NodeId, level: 'zone' | 'region') => number;
 }
 
 /** Returns the member that follows `member` in the list. Retries use this order. */

@@ -28,6 +28,8 @@ const HOPS_MAX = 1000;
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
 
+const RESET = { ...nothing('unknown', 'connection reset'), failure: { kind: 'reset' } };
+
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
   readonly ledger = new Ledger(this.waiting);
@@ -48,11 +50,12 @@ export class Calls implements Engine {
 
   /** Starts an operation. `onResponse` is called once, after this function has returned. */
   call(
-    edge: Edge,
+    callee: Edge,
     outgoing: OutgoingRequest,
     onResponse: Operation['onResponse'],
     given?: Partial<Policy>,
   ): Operation {
+    const edge = callee.carrying(outgoing.request);
     const policy = edge.with(given);
     const until =
       policy.deadline === Infinity
@@ -67,7 +70,8 @@ export class Calls implements Engine {
   }
 
   /** Sends a request without waiting for a response. */
-  notify(edge: Edge, request: RequestSpec, session: number): void {
+  notify(callee: Edge, request: RequestSpec, session: number): void {
+    const edge = callee.carrying(request);
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
@@ -114,12 +118,7 @@ export class Calls implements Engine {
    */
   reset(from: NodeId): void {
     if (this.waiting.size === 0) return;
-    const reply = {
-      kind: 'reply',
-      from,
-      ...nothing('unknown', 'connection reset'),
-      failure: { kind: 'reset' },
-    };
+    const reply = { kind: 'reply', from, ...RESET };
     for (const { operation, to, id } of this.waiting.all())
       if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
         this.port.send(from, operation.edge.caller, { ...reply, id } as Reply);

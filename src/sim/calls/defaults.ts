@@ -21,6 +21,8 @@ export const POLICY_DEFAULTS: Policy = {
   breaker: none,
   limit: none,
   balance: { kind: 'round-robin' },
+  prefer: none,
+  resolve: { kind: 'ttl' },
   eject: none,
   reconnect: none,
   fallback: none,

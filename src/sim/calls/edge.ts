@@ -10,13 +10,13 @@ import { cached } from '../../kernel/cached.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { NodeId } from '../../model/message.js';
+import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Router } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Pauses } from './backoff.js';
-import { type Balancer, createBalancer } from './balance.js';
+import { type BalancePort, type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import { changing, refusing } from './changing.js';
@@ -25,10 +25,12 @@ import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
 import type { Tokens } from './identity.js';
 import { createPool, type Pool } from './limit.js';
+import { withLocality } from './locality.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
 import { Pace } from './pace.js';
 import { type Promotion, primaryBalancer, usesPrimary } from './primary.js';
 import { withProgram } from './programs.js';
+import { type NamePort, Resolver } from './resolve.js';
 import { Throttle } from './throttle.js';
 
 /** Converts durations between the caller's clock and virtual time. */
@@ -53,6 +55,11 @@ export interface EdgePort {
   readonly router: () => Router;
   readonly now: () => number;
   readonly meter: (spec: MeterSpec) => Meter;
+  readonly rankOf: BalancePort['rankOf'];
+  /** Set if the callee is a name service. */
+  readonly name?: NamePort<Edge> | undefined;
+  /** Set if the callee is an address of a name: the edge to that name. */
+  readonly via?: Edge | undefined;
 }
 
 export class Edge {
@@ -63,6 +70,8 @@ export class Edge {
   /** The nodes that the caller knows. They change if the callee's group changes size. */
   members: readonly NodeId[];
   balancer: Balancer;
+  /** Chooses the edge for each attempt, if the callee is a name or one of its addresses. */
+  readonly resolver: Resolver<Edge> | undefined;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
@@ -102,10 +111,24 @@ export class Edge {
     this.callee = port.callee;
     this.group = group;
     this.members = members;
-    const balancing = { members, place, router, now: port.now, uniform: () => this.uniform() };
-    this.balancer = usesPrimary(policy.balance)
-      ? primaryBalancer(policy.balance, policy, { ...balancing, promotions, kinds })
-      : withHealth(createBalancer(policy.balance, balancing), policy, balancing);
+    const balancing = {
+      members,
+      place,
+      router,
+      now: port.now,
+      rankOf: port.rankOf,
+      uniform: () => this.uniform(),
+    };
+    this.resolver = port.name
+      ? new Resolver(policy.resolve, port.name, port.now, balancing.uniform)
+      : port.via?.resolver;
+    // Requests stay on the edge to a name only while the name has no address.
+    if (port.name !== undefined) this.balancer = refusing(members[0]!);
+    else if (!usesPrimary(policy.balance)) this.balancer = this.watched(balancerOf(policy, balancing));
+    else
+      this.balancer = this.watched(
+        primaryBalancer(policy.balance, policy, { ...balancing, promotions, kinds }),
+      );
     const { pace } = policy;
     if (pace.kind === 'throttle') this.pace = new Throttle(pace, port.now, balancing.uniform);
     else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
@@ -124,10 +147,19 @@ export class Edge {
   setMembers(members: readonly NodeId[]): void {
     const { port, shared, balancer } = this;
     const balancing = { ...port, members, uniform: () => this.uniform() };
-    const create = () => withHealth(createBalancer(shared.balance as never, balancing), shared, balancing);
+    const create = () => this.watched(balancerOf(shared, balancing));
     this.members = members.length === 0 ? port.members.slice(0, 1) : members;
     this.balancer = changing(balancer, members.length === 0 ? refusing(this.members[0]!) : create(), members);
     this.hasGates ||= members.length === 0;
+  }
+
+  private watched(balancer: Balancer): Balancer {
+    return this.resolver?.watching(this, balancer) ?? balancer;
+  }
+
+  /** The edge on which a request travels. It differs from this edge only if the callee is a name. */
+  carrying(request: RequestSpec): Edge {
+    return this.resolver === undefined ? this : (this.resolver.edgeFor(request) ?? this.port.via ?? this);
   }
 
   /** Returns a uniform random number in [0, 1). */
@@ -155,6 +187,18 @@ export class Edge {
     return this.merged;
   }
 }
+
+const balancerOf = (policy: Policy, port: BalancePort): Balancer =>
+  withLocality(
+    policy.balance.kind === 'by-key' || policy.balance.kind === 'weighted'
+      ? POLICY_DEFAULTS.prefer
+      : policy.prefer,
+    port,
+    (members) => {
+      const own = members === port.members ? port : { ...port, members };
+      return withHealth(createBalancer(policy.balance as never, own), policy, own);
+    },
+  );
 
 /** A call in progress, with all its attempts. */
 export class Operation {
@@ -187,7 +231,8 @@ export class Operation {
   traced: unknown = undefined;
 
   constructor(
-    readonly edge: Edge,
+    /** A retry to a name may change it. */
+    public edge: Edge,
     readonly policy: Policy,
     readonly outgoing: OutgoingRequest,
     readonly until: Instant,
@@ -231,6 +276,13 @@ export function remove(operation: Operation, attempt: Attempt): void {
   else
     for (let each = operation.last; each !== undefined; each = each.before)
       if (each.before === attempt) each.before = attempt.before;
+}
+
+/** Looks the name up again before a retry, unless a hedged request is still in progress. */
+export function resolveAgain(operation: Operation): void {
+  const edge =
+    operation.last === undefined ? operation.edge.carrying(operation.outgoing.request) : operation.edge;
+  if (edge !== operation.edge) Object.assign(operation, { edge, lastTarget: -1, firstTarget: -1 });
 }
 
 /** The first attempt in progress; there must be one. */

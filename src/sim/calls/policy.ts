@@ -3,6 +3,7 @@
  *
  * The same properties apply to clients and under `calls:` of a node group.
  */
+
 import type { z } from 'zod';
 import type { Json } from '../../kernel/json.js';
 import { rounderAbove } from '../../kernel/samples.js';
@@ -28,9 +29,11 @@ import { EJECTS } from './eject.js';
 import { FALLBACKS } from './fallback.js';
 import { HEDGES } from './hedge.js';
 import { LIMITS } from './limit.js';
+import { PREFERS } from './locality.js';
 import { PACES } from './pace.js';
 import { argumentsOf, LIKES, type Program, programOf, readLike } from './programs.js';
 import { PUSHBACKS } from './pushback.js';
+import { RESOLVES } from './resolve.js';
 import { RETRY_RULES } from './retry-rule.js';
 
 interface PolicyKeyword<T> {
@@ -175,6 +178,16 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     BALANCES,
     'a balancing algorithm',
     'How to choose the node that receives a request.',
+  ),
+  prefer: variantProperty(
+    PREFERS,
+    'a locality',
+    'Whether the caller uses the nodes in its own zone or region first.',
+  ),
+  resolve: variantProperty(
+    RESOLVES,
+    'a rule for look-ups',
+    'When a caller whose callee is a name, such as a DNS record, looks that name up again.',
   ),
   eject: variantProperty(
     EJECTS,

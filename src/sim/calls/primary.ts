@@ -4,6 +4,7 @@
  * A caller learns of a promotion only after `failoverDelay`, as it would from a DNS record or from the health check of
  * a proxy. A write therefore never follows a redirect. The caller detects failed replicas from its own reads.
  */
+
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
@@ -12,6 +13,7 @@ import { isReadOnlyTransaction } from '../../model/transaction.js';
 import { Pauses } from './backoff.js';
 import type { BalancePort, Balancer } from './balance.js';
 import { createEjector } from './eject.js';
+import { tiersOf } from './locality.js';
 
 /** A node began to accept writes; see `ctx.announcePrimary`. */
 export interface Promotion {
@@ -69,13 +71,14 @@ interface Outage {
   until: Instant;
 }
 
-/** Sends reads to the healthy replicas in turn, or to the primary if there is no healthy replica. */
+/** Sends reads to the healthy replicas in turn, or to the primary if no healthy replica is as near. */
 function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, port: PrimaryPort): Balancer {
   const { members, now } = port;
   const ejector = createEjector(policy.eject, members, now);
   const afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
   const outages = new Map<NodeId, Outage>();
   const respondedAt = new Map<NodeId, Instant>();
+  const tiers = tiersOf(policy.prefer, port);
   let turn = port.place;
 
   /** Whether a read may go to the member. If the member has an outage, this read is its probe. */
@@ -89,11 +92,14 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
   };
   const healthy = (except?: NodeId): NodeId | undefined => {
     const writer = primary();
-    for (let i = 0; i < members.length; i++) {
-      const member = members[turn++ % members.length]!;
-      if (member !== writer && member !== except && admits(member)) return member;
+    for (const tier of tiers) {
+      for (let i = 0; i < tier.length; i++) {
+        const member = tier[turn++ % tier.length]!;
+        if (member !== writer && member !== except && admits(member)) return member;
+      }
+      if (writer !== except && (tier === members || tier.includes(writer)) && admits(writer)) return writer;
     }
-    return writer !== except && admits(writer) ? writer : undefined;
+    return undefined;
   };
   const responded = (member: NodeId): void => {
     respondedAt.set(member, now());

@@ -2,7 +2,7 @@
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
-import type { Operation } from './edge.js';
+import { type Operation, resolveAgain } from './edge.js';
 import { type Engine, nothing, TIMEOUT } from './engine.js';
 import type { Response } from './outgoing.js';
 import { agreedPause } from './pushback.js';
@@ -77,6 +77,7 @@ function scheduleRetry(engine: Engine, operation: Operation, response: Response,
     else if (edge.budget?.allows?.() === false) engine.giveUp(operation, response);
     else {
       engine.port.count(edge.caller, 'retries');
+      if (edge.resolver !== undefined) resolveAgain(operation);
       engine.attempt(operation);
     }
   };

@@ -1,16 +1,19 @@
 /** Implements `ctx.controlPlane()`, and owns the groups that change size. Only runs that need it have one. */
+
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { ControlPlane, ResourceUsage, ResponseListener } from '../../model/control-plane.js';
 import { FIRST_VERSION, hostsNodes, isSuccess } from '../../model/control-plane.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { Address, NameQuery, Place } from '../../model/places.js';
 import { handlerOf } from '../world/handlers.js';
+import { lookUp } from '../world/names.js';
 import type { Group, Node } from '../world/node.js';
+import { measuresOfPart } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import { type Deployed, type DeploymentPort, GroupDeployment } from './deployment.js';
 import { ResponseListeners } from './responses.js';
-import { measuresOfVersion } from './version-measures.js';
 
 export class Control implements ControlPlane, DeploymentPort {
   private readonly deployments = new Map<string, GroupDeployment>();
@@ -45,7 +48,7 @@ export class Control implements ControlPlane, DeploymentPort {
   private measureVersions({ name: group, versions }: Deployed): void {
     const { measures, nodes } = this.world;
     const names = [FIRST_VERSION, ...versions.map(({ name }) => name)];
-    const keys = new Map(names.map((name) => [name, measuresOfVersion(name)]));
+    const keys = new Map(names.map((name) => [name, measuresOfPart(name)]));
     const record = (node: NodeId, time: Duration): void => {
       const { latency, errors, availability } = keys.get(nodes[node]!.version)!;
       measures.note(group, latency, time);
@@ -133,6 +136,18 @@ export class Control implements ControlPlane, DeploymentPort {
 
   isUp(node: NodeId): boolean {
     return this.world.nodes[node]!.mode === 'up';
+  }
+
+  placeOf(node: NodeId): Place | undefined {
+    return this.world.nodes[node]!.site;
+  }
+
+  distance(from: NodeId, to: NodeId): Duration {
+    return this.world.network.distance(from, to);
+  }
+
+  lookUp(group: string, query: NameQuery): Address | undefined {
+    return lookUp(this.world, this.world.groups.get(group)!, query);
   }
 
   versionOf(node: NodeId): string {

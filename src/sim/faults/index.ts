@@ -20,6 +20,7 @@ import type { FaultKeyword } from './fault.js';
 import type { Cluster, Moment, Target } from './generate/cluster.js';
 import { interrupt } from './interrupt.js';
 import { dropNext, holdNext } from './next-message.js';
+import { outage } from './outage.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
 import { request } from './request.js';
@@ -69,6 +70,7 @@ const BUILT_IN = [
   dropNext,
   interrupt,
   reset,
+  outage,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 

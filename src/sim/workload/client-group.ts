@@ -1,9 +1,11 @@
 /** A group of clients as a scenario describes it. Durations in ns. */
+
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Arrivals } from '../../language/arrivals/index.js';
 import type { Keys } from '../../language/keys/index.js';
 import type { Policy } from '../../model/policy.js';
+import type { Placement } from '../places/placement.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 
@@ -12,6 +14,7 @@ export interface ClientGroup extends Policy {
   /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
   readonly count: number;
   readonly target: string;
+  readonly placement?: Placement | undefined;
   /** The path of the program that performs the operations, if any. */
   readonly driver?: string | undefined;
   readonly arrivals: Arrivals;

@@ -12,7 +12,6 @@ import { cached } from '../../kernel/cached.js';
 import { mapped } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
-import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
 import { ownKey } from '../../language/keys/own.js';
@@ -28,6 +27,7 @@ import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
 import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
+import { clientPicker, type RegionMetrics, regionMetrics } from './regional.js';
 import { type Session, Sessions } from './sessions.js';
 import { type Keyspace, shown, type Transaction, Transactions } from './transactions.js';
 
@@ -59,6 +59,7 @@ export interface Clients {
 
 /**
  * Adds the group's client nodes to the world and schedules their operations. `allocate` returns new session numbers.
+ * `bounded` are the measures of the group that expectations name.
  */
 export function addClients(
   world: World,
@@ -66,13 +67,15 @@ export function addClients(
   recorder: Recorder,
   allocate: () => number,
   keyspace?: Keyspace,
+  bounded: readonly string[] = [],
 ): Clients {
-  const driver = new Driver(world, group, recorder, allocate, keyspace);
+  const driver = new Driver(world, group, recorder, allocate, keyspace, bounded);
   driver.start();
   return {
     close: (ended) => driver.close(ended),
     balance: () => driver.balance(),
     record() {
+      driver.regions?.finish();
       recorder.end(world.kernel.now);
       return recorder.record();
     },
@@ -110,7 +113,8 @@ class Driver {
   private readonly thinkTime: () => Duration;
   /** Returns the time of the next arrival in an open-loop workload. */
   private next: (previous: Instant) => Instant | undefined = nothing;
-  private readonly pickClient: Stream;
+  private readonly pickClient: () => number;
+  readonly regions: RegionMetrics | undefined;
 
   constructor(
     private readonly world: World,
@@ -118,12 +122,14 @@ class Driver {
     private readonly recorder: Recorder,
     allocate: () => number,
     keyspace: Keyspace | undefined,
+    bounded: readonly string[],
   ) {
     const stream = (purpose: string) => world.stream(`workload/${group.name}/${purpose}`);
     const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
     this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
     this.isClosed = arrivals.kind === 'closed';
-    this.nodes = world.addGroup({ name, count, calls: callsOf(group) });
+    this.nodes = world.addGroup({ name, count, placement: group.placement, calls: callsOf(group) });
+    this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     const { members } = this.nodes;
     const targets = world.groups.get(target)!.members;
     this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
@@ -144,7 +150,7 @@ class Driver {
       describe: (index) => `an operation arrives at ${clientName(index)}`,
     });
     kernel.describe(this.event.think, { describe: (index) => `${clientName(index)} starts an operation` });
-    this.pickClient = stream('client');
+    this.pickClient = clientPicker(world, members, group.placement, stream('client'));
     const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
     this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
   }
@@ -181,7 +187,7 @@ class Driver {
     const { group, world } = this;
     const at = this.next(previous);
     if (at === undefined || at >= group.until || this.started >= group.maxOperations) return;
-    const drawn = group.count === 1 ? 0 : Math.floor(this.pickClient() * group.count);
+    const drawn = group.count === 1 ? 0 : this.pickClient();
     const client = this.schedule === undefined ? drawn : this.schedule[this.started]!.client - 1;
     world.kernel.post(Math.max(at, world.kernel.now), this.event.arrive, client, 0, undefined);
   }
@@ -206,7 +212,9 @@ class Driver {
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
+    this.regions?.began(client, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
+      this.regions?.ended(client, intendedAt, false);
       world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations in flight');
       this.finish(client, session, true);
@@ -259,6 +267,7 @@ class Driver {
     }
     this.inFlight--;
     this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);
+    this.regions?.ended(client, intendedAt, outcome !== 'fail' && outcome !== 'info');
     if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);

@@ -65,7 +65,12 @@ export class ScriptedClients implements Clients {
     const { name, count, target, script = [] } = group;
     const { kernel } = world;
     const policy = { ...policyOf(group), attempts: Infinity };
-    const { members } = world.addGroup({ name, count, calls: { [target]: policy } });
+    const { members } = world.addGroup({
+      name,
+      count,
+      placement: group.placement,
+      calls: { [target]: policy },
+    });
     this.edge = world.callers.edge(world.nodes[members[0]!]!, world.groups.get(target)!.members, undefined);
     this.ids = idsOf(script);
     // Begin with a read of the whole table, which waits until every shard has a leader.

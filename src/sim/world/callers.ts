@@ -28,6 +28,7 @@ import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
+import { namePort, rankOf } from './names.js';
 import { type Group, type Node, ownSession, releaseHeld } from './node.js';
 import { PooledConnections } from './pooled-connections.js';
 import type { ProgramHooks } from './program-hooks.js';
@@ -46,6 +47,8 @@ type CallersPort = Pick<
   | 'stream'
   | 'send'
   | 'callback'
+  | 'asNode'
+  | 'topology'
 >;
 
 const NOT_STATED: Partial<Policy> = {};
@@ -94,14 +97,21 @@ export class Callers {
     return node.lastEdge;
   }
 
-  private addEdge(node: Node, to: Callee, given: Partial<Policy> | undefined, isPlain: boolean): Edge {
+  /** `via` is the edge to the name of which the callee is an address. The policy for that name applies. */
+  private addEdge(
+    node: Node,
+    to: Callee,
+    given: Partial<Policy> | undefined,
+    isPlain: boolean,
+    via?: Edge,
+  ): Edge {
     const { world } = this;
     const members = typeof to === 'number' ? [to] : to;
     const first = world.nodes[members[0]!];
     if (first === undefined)
       throw new Error(`${node.name} made a call to an empty or nonexistent set of nodes`);
     const { name: group, model, promotions } = first.group;
-    const stated = (isPlain ? undefined : node.group.calls[group]) ?? NOT_STATED;
+    const stated = (isPlain ? undefined : node.group.calls[via?.group ?? group]) ?? NOT_STATED;
     const all = first.group.members;
     const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
     const isToPrimary = model?.primary === 'default' && isWholeGroup && given?.balance === undefined;
@@ -123,6 +133,11 @@ export class Callers {
           return router;
         },
         now: () => world.kernel.now,
+        rankOf: (member, level) => rankOf(world, node, world.nodes[member]!, level),
+        name: namePort(world, node.id, first.group, (address) =>
+          this.addEdge(node, address, given, isPlain, edge),
+        ),
+        via,
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),

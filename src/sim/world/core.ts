@@ -10,6 +10,7 @@ import type { Stream } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
+import type { Topology } from '../places/regions.js';
 import type { Conditions } from './conditions.js';
 import type { FamilyObservers } from './family-observers.js';
 import type { Inboxes } from './inbox.js';
@@ -29,6 +30,8 @@ export interface WorldCore extends TimerPort {
   readonly nodes: Node[];
   readonly groups: ReadonlyMap<string, Group>;
   readonly kinds: OperationKinds;
+  /** `undefined` in a scenario without regions. */
+  readonly topology: Topology | undefined;
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   /** Whether messages and disk records are frozen, to detect models that modify them. */

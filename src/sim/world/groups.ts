@@ -13,8 +13,10 @@ import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { MeasuresSpec } from '../../model/params.js';
 import type { Policy } from '../../model/policy.js';
+import { type Placement, placesOfNodes } from '../places/placement.js';
 import { type Clock, createClock } from './clock.js';
 import { type ContextPort, NodeContext } from './context.js';
+import type { WorldCore } from './core.js';
 import { createDisk } from './disk.js';
 import { compileDraw } from './draw.js';
 import { handlersOf } from './handlers.js';
@@ -25,6 +27,7 @@ export interface GroupOptions {
   readonly name: string;
   readonly count: number;
   readonly model?: AnyModel | undefined;
+  readonly placement?: Placement | undefined;
   /** Creates the parameters of one node. Called after the nodes of all groups have their ids. */
   readonly params?: (node: NodeId, name: string) => unknown;
   readonly prepared?: Group['prepared'];
@@ -71,11 +74,19 @@ export function createGroup(
 }
 
 /** Adds the nodes of a group to the world, in the order of their numbers. */
-export function addNodes(world: ContextPort, group: Group, options: GroupOptions): void {
+export function addNodes(
+  world: ContextPort & Pick<WorldCore, 'topology' | 'network'>,
+  group: Group,
+  options: GroupOptions,
+): void {
   const sync = compileDraw(options.disk?.sync ?? NO_TIME);
   const clock = compileClock(options.clock);
   const hasModel = group.model !== undefined;
+  const { topology } = world;
+  const places = options.placement && placesOfNodes(options.placement, topology!.regions, options.count);
   group.members.forEach((id, i) => {
+    const site = places && topology!.sites.get(places[i]!);
+    if (topology !== undefined) world.network.sites.push(site?.index ?? 0);
     const name = nodeName(group.name, i + 1);
     const ctx = new NodeContext(world, id, group.members);
     world.nodes.push({
@@ -83,7 +94,9 @@ export function addNodes(world: ContextPort, group: Group, options: GroupOptions
       name,
       group,
       receive: options.receive,
+      site,
       mode: hasModel ? 'down' : 'up',
+      outages: 0,
       exists: true,
       isListed: true,
       version: FIRST_VERSION,

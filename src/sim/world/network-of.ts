@@ -6,7 +6,10 @@ import { type CompiledLink, type LinkRule, Network } from './network.js';
 import type { Node } from './node.js';
 
 /** What the network needs from the world. */
-type NetworkHost = Pick<WorldCore, 'kernel' | 'nodes' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'>;
+type NetworkHost = Pick<
+  WorldCore,
+  'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'
+>;
 
 const DEFAULT_BYTES = 256;
 
@@ -20,6 +23,7 @@ export function networkOf(
   const port = {
     kernel,
     deliver,
+    topology: world.topology,
     stream: (node: number, purpose: string) => world.stream(`net/${nodes[node]!.name}/${purpose}`),
     bytes: (from: number, message: Message) => bytesOf(world, nodes[from]!, message),
     meter: (from: number, to: number) =>

@@ -2,7 +2,7 @@
  * The network, which decides whether and when each message arrives.
  *
  * The rules of `partition` and `hold` faults are checked first, and the first matching rule applies. Then the link's
- * loss, corruption, bandwidth, latency, ordering and duplication are applied. Every sender has its own random streams,
+ * loss, corruption, bandwidth, latency, ordering and duplication are applied, and the distance is added. Every sender has its own random streams,
  * so that nodes do not affect each other's random numbers. Only links with limited bandwidth or ordered delivery need
  * memory for each pair of nodes.
  */
@@ -15,6 +15,8 @@ import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Link } from '../../language/links/link.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
+import type { Topology } from '../places/regions.js';
+import { corrupted } from './corrupted.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
@@ -61,6 +63,7 @@ export interface NetworkPort {
   readonly kernel: Kernel;
   /** Number of the event handler that delivers a message: `(to, from, message)`. */
   readonly deliver: number;
+  readonly topology?: Topology | undefined;
   readonly stream: (node: NodeId, purpose: string) => Stream;
   readonly bytes: (from: NodeId, message: Message) => number;
   /** Opens the meter of a link with a limited bandwidth. */
@@ -119,6 +122,10 @@ export class Network {
   delivered = 0;
   /** Is told about each lost message, in order to retransmit it. */
   losses: { lost(to: NodeId, message: Message): void } | undefined = undefined;
+  /** The number of each node's site, if there is a topology. */
+  readonly sites: number[] = [];
+  private readonly distances: Topology['distances'] | undefined;
+  private readonly siteCount: number;
   private duplicated = 0;
   private dropped = 0;
   private readonly senders = objectList<Sender | undefined>();
@@ -133,6 +140,8 @@ export class Network {
     private readonly linkRules: readonly LinkRule[],
   ) {
     const plain = linkRules.length === 0 && port.trace === undefined && isPlain(byDefault);
+    this.distances = port.topology?.distances;
+    this.siteCount = (port.topology?.sites.size ?? 0) + 1;
     this.always = plain ? byDefault.fixed : -1;
   }
 
@@ -140,9 +149,16 @@ export class Network {
     this.sent++;
     if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0) {
       const { kernel, deliver } = this.port;
-      if (this.always === 0) kernel.postNow(deliver, to, from, message);
-      else kernel.post(kernel.now + this.always, deliver, to, from, message);
+      const latency = this.always + this.distance(from, to);
+      if (latency === 0) kernel.postNow(deliver, to, from, message);
+      else kernel.post(kernel.now + latency, deliver, to, from, message);
     } else this.pass(from, to, message);
+  }
+
+  /** The time that the distance between two nodes adds to the latency of their link. */
+  distance(from: NodeId, to: NodeId): Duration {
+    const { distances, sites } = this;
+    return distances === undefined ? 0 : distances[sites[from]! * this.siteCount + sites[to]!]!;
   }
 
   /** Returns the message counts for the conservation audit. A retransmission counts as another message. */
@@ -280,7 +296,8 @@ export class Network {
   private carry(link: CompiledLink, from: NodeId, to: NodeId, message: Message, latency: Duration): Instant {
     const { kernel } = this.port;
     const isFree = link.bandwidth === Infinity && link.order === 'any';
-    const at = isFree ? kernel.now + latency : this.arrivalInTurn(link, from, to, message, latency);
+    const delay = latency + this.distance(from, to);
+    const at = isFree ? kernel.now + delay : this.arrivalInTurn(link, from, to, message, delay);
     this.port.trace?.(from, to, message, at, 'delivered');
     kernel.post(at, this.port.deliver, to, from, message);
     return at;
@@ -338,23 +355,4 @@ export class Network {
     this.senders[from] = sender;
     return sender;
   }
-}
-
-/**
- * A copy of the message with one of its numbers, strings or booleans changed; unchanged if it has none. Sender and kind
- * are never changed.
- */
-function corrupted(message: Message, draw: Stream): Message {
-  const fields = Object.entries(message).filter(
-    ([key, value]) =>
-      key !== 'kind' && key !== 'from' && ['number', 'string', 'boolean'].includes(typeof value),
-  );
-  if (fields.length === 0) return message;
-  const [key, value] = fields[Math.floor(draw() * fields.length)]!;
-  return { ...message, [key]: altered(value, draw) };
-}
-
-function altered(value: unknown, draw: Stream): unknown {
-  if (typeof value === 'number') return value + 1 + Math.floor(draw() * 8);
-  return typeof value === 'boolean' ? !value : `${String(value)}\u0000`;
 }

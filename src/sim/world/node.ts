@@ -20,6 +20,7 @@ import type { Callee, Policy } from '../../model/policy.js';
 import type { Process } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
 import type { Promotion } from '../calls/primary.js';
+import type { Site } from '../places/regions.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
 import type { NodeTimers } from './node-timers.js';
@@ -90,7 +91,10 @@ export interface Node {
   readonly name: string;
   readonly group: Group;
   readonly receive: Receiver | undefined;
+  readonly site: Site | undefined;
   mode: Mode;
+  /** The number of active `outage` faults that include it. */
+  outages: number;
   /** False while no instance runs on the node, in a group that changes size. */
   exists: boolean;
   /** Whether callers send requests to the node. It follows the node's readiness after a delay. */

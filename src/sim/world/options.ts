@@ -3,6 +3,7 @@
 import type { EventQueue } from '../../kernel/queue.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { DeclaredOperations } from '../../model/operations.js';
+import type { Topology } from '../places/regions.js';
 import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
@@ -17,6 +18,7 @@ export interface WorldOptions {
   readonly queue: EventQueue;
   readonly link: CompiledLink;
   readonly linkRules?: readonly LinkRule[];
+  readonly topology?: Topology | undefined;
   readonly operations?: DeclaredOperations;
   /** Disabled only in benchmarks. */
   readonly digest?: boolean;

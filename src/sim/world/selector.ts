@@ -35,6 +35,11 @@ export function resolve(world: World, selector: Selector, draw: Stream): readonl
     }
     case 'union':
       return unique(selector.of.flatMap((part) => resolve(world, part, draw)));
+    case 'zone':
+    case 'region':
+      return resolve(world, selector.of, draw).filter(
+        (id) => world.nodes[id]!.site?.[selector.kind] === selector.place,
+      );
     case 'role':
       return role(world, selector.role, selector.group);
   }

@@ -11,6 +11,9 @@ export interface Usage {
   requests: number;
   execution: Duration;
   bytes: number;
+  /** The parts of `bytes` that went to nodes in other zones of the region, and in other regions. */
+  betweenZones: number;
+  betweenRegions: number;
 }
 
 export interface Metered {
@@ -38,7 +41,11 @@ export const usageObserver = (
     const meters = new Map(
       groups.map((each) => [
         each.group,
-        { ...each, usage: { requests: 0, execution: 0, bytes: 0 }, arrivals: new Map<number, Instant>() },
+        {
+          ...each,
+          usage: { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 },
+          arrivals: new Map<number, Instant>(),
+        },
       ]),
     );
     const isMeasured = () => now() >= start && now() < end;
@@ -70,7 +77,18 @@ export const usageObserver = (
         if (!meter.hasTransfer || from === to || !isMeasured()) return;
         const stated =
           kind === 'reply' && (message as Reply).status === 'ok' ? meter.responseSize : undefined;
-        meter.usage.bytes += stated ?? bytesOf(world, node, message);
+        const bytes = stated ?? bytesOf(world, node, message);
+        meter.usage.bytes += bytes;
+        const [here, there] = [node.site, nodes[to]!.site];
+        if (
+          here === there ||
+          here === undefined ||
+          there === undefined ||
+          nodes[to]!.group.model === undefined
+        )
+          return;
+        if (here.region !== there.region) meter.usage.betweenRegions += bytes;
+        else if (here.zone !== undefined && there.zone !== undefined) meter.usage.betweenZones += bytes;
       },
       finish: () => new Map(Array.from(meters, ([group, { usage }]) => [group, usage])),
     };

@@ -56,6 +56,7 @@ export class World implements WorldCore {
   readonly nodes = objectList<Node>();
   readonly groups = new Map<string, Group>();
   readonly kinds: OperationKinds;
+  readonly topology: WorldOptions['topology'];
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   readonly callers: Callers;
@@ -92,6 +93,7 @@ export class World implements WorldCore {
   constructor(options: WorldOptions) {
     this.streams = createStreams(options.seed);
     this.kinds = new OperationKinds(options.operations);
+    this.topology = options.topology;
     this.freeze = options.freeze ?? false;
     this.byOperation = options.byOperation ?? false;
     this.trace = options.trace;

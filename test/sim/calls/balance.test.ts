@@ -6,7 +6,14 @@ import { createBalancer } from '../../../src/sim/calls/balance.js';
 const REQUEST = { f: 'read' } as RequestSpec;
 
 const balancer = (balance: Parameters<typeof createBalancer>[0], place = 0, now = () => 0) =>
-  createBalancer(balance, { members: [4, 5, 6], place, now, uniform: () => 0, router: () => ({}) as Router });
+  createBalancer(balance, {
+    members: [4, 5, 6],
+    place,
+    now,
+    uniform: () => 0,
+    rankOf: () => 0,
+    router: () => ({}) as Router,
+  });
 
 test('least-connections: callers start with different members, and a repeated pick takes another idle one', () => {
   const calls = balancer({ kind: 'least-connections' }, 1);

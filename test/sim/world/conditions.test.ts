@@ -31,6 +31,7 @@ const RESPOND = { kind: 'respond', nodes: one, status: 503, headers: [], close: 
 const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own' | 'reset'> | 'respond', FaultAction>> = {
   partition: { kind: 'partition', shape: { kind: 'isolate', of: one } },
   hold: { kind: 'hold', shape: { kind: 'isolate', of: one } },
+  outage: { kind: 'outage', nodes: one },
   'hold-next': { kind: 'hold-next', nodes: one },
   'drop-next': { kind: 'drop-next', nodes: one },
   interrupt: {

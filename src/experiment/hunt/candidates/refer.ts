@@ -126,6 +126,8 @@ function mapped(selector: Selector, leaf: (selector: Selector) => Selector): Sel
     case 'random':
     case 'majority':
     case 'minority':
+    case 'zone':
+    case 'region':
       return { ...selector, of: other(selector.of) };
     case 'others':
       return { ...selector, of: other(selector.of), but: other(selector.but) };

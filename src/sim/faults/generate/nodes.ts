@@ -94,6 +94,7 @@ export function generateMembers(choose: Choose, group: Named, count: number): Se
 /** Whether resolving the selector twice at the same instant can give different nodes. */
 export function isRandom(selector: Selector): boolean {
   if (selector.kind === 'union') return selector.of.some(isRandom);
+  if ('place' in selector) return isRandom(selector.of);
   if (selector.kind === 'others') return isRandom(selector.of) || isRandom(selector.but);
   return selector.kind === 'random' || selector.kind === 'majority' || selector.kind === 'minority';
 }
@@ -109,6 +110,8 @@ export function mayHit(selector: Selector, name: string, index: number): boolean
     case 'random':
     case 'majority':
     case 'minority':
+    case 'zone':
+    case 'region':
       return mayHit(selector.of, name, index);
     case 'others':
       return mayHit(selector.of, name, index) && !surelyHits(selector.but, name, index);

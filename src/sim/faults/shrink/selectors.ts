@@ -80,6 +80,9 @@ function breadthOf(selector: Selector): number {
       return 40;
     case 'group':
       return 50;
+    case 'zone':
+    case 'region':
+      return Math.ceil(breadthOf(selector.of) * (selector.kind === 'zone' ? 0.6 : 0.8));
     case 'all':
       return 100;
     case 'union':
@@ -92,6 +95,8 @@ function depthOf(selector: Selector): number {
     case 'random':
     case 'minority':
     case 'majority':
+    case 'zone':
+    case 'region':
       return 1 + depthOf(selector.of);
     case 'others':
       return 1 + depthOf(selector.of) + depthOf(selector.but);

@@ -1,0 +1,167 @@
+import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
+import { join, received } from '../../language/section.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import type { Policy } from '../../model/policy.js';
+import { TXN } from '../../model/transaction.js';
+import { CLIENT_DEFAULTS, defaultsFor, policyOf, withTimeoutOfDeadline } from '../../sim/calls/defaults.js';
+import { withProgram } from '../../sim/calls/programs.js';
+import type { Group } from '../../sim/declared-groups.js';
+import { declarationHint, namesOf } from '../../sim/declared-groups.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { scheduled } from '../../sim/workload/schedule.js';
+import type { ScenarioContext } from '../fields.js';
+import { usageByClients } from '../policy-usage.js';
+import { checkPolicy, reportUnused } from './calls.js';
+import type { ClientSection, Sketch } from './nodes.js';
+import { readObject } from './operations.js';
+import { readSchedule } from './schedule.js';
+import { checkScript } from './script.js';
+import { sentAs, type Workload } from './transactions.js';
+
+/**
+ * Reads the client groups, and returns the groups that have no errors. By default, clients are active until the end of
+ * the run.
+ */
+export function readClients(
+  context: ScenarioContext,
+  sketch: Sketch,
+  duration: number | undefined,
+): readonly ClientGroup[] {
+  const clients = sketch.clients.flatMap(({ entry, section, path, operations, transactions }) => {
+    const { values, node } = section;
+    const target = node('target');
+    const targets = namesOf(sketch.groups, 'nodes');
+    if (target !== undefined && values.target !== undefined && !targets.includes(values.target))
+      context.report(target, join(path, 'target'), {
+        expected: `a node group: ${oneOf(targets)}`,
+        received: received(target),
+        hint: didYouMean(values.target, targets),
+      });
+    checkOperations(
+      context,
+      section,
+      path,
+      { operations, transactions },
+      sketch.groups.get(values.target ?? ''),
+    );
+    checkPolicy(context, section, path, sketch.groups, values.target);
+    const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
+    const defaults = defaultsFor(CLIENT_DEFAULTS, sketch.groups.get(values.target ?? '')?.model);
+    const causes = [`nodes.${values.target}.count`, join(path, 'target')];
+    reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
+    const object =
+      operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
+    checkScript(context, section, path, sketch.groups);
+    checkTimes(context, section, path, duration);
+    const { placement, count } = sketch.groups.get(entry.key) ?? {};
+    if (placement !== undefined && count !== undefined && count < placement.places.length)
+      context.report(node('count')!, join(path, 'count'), {
+        expected: `at least ${placement.places.length} clients, one for each place`,
+        received: String(count),
+        hint: undefined,
+      });
+    const complete = {
+      name: entry.key,
+      ...values,
+      ...(placement && { count }),
+      placement,
+      operations,
+      transactions,
+      object,
+      until: values.until ?? duration,
+    };
+    const schedule = readSchedule(context, section, path, sketch.groups, duration);
+    if (!isComplete(complete)) return [];
+    const group = asClientGroup(complete, defaults);
+    return schedule === undefined ? group : scheduled(group, schedule);
+  });
+  const traced = clients.filter(({ keys }) => keys.kind === 'trace');
+  const traces = numberedTogether(traced.map(({ keys }) => keys as TraceKeys));
+  return clients.map((group) => ({ ...group, keys: traces[traced.indexOf(group)] ?? group.keys }));
+}
+
+/** If the target group lists its operations, checks that it accepts every operation that the clients send. */
+function checkOperations(
+  context: ScenarioContext,
+  { node }: ClientSection,
+  path: string,
+  { operations = [], transactions }: Workload,
+  target: Group | undefined,
+): void {
+  const known = target?.kind === 'nodes' ? target.operations : undefined;
+  const section = node('operations') ?? node('target');
+  if (known === undefined || section === undefined || (node('script') ?? node('driver')) !== undefined)
+    return;
+  for (const { f } of operations) {
+    if (known.includes(sentAs(f, transactions))) continue;
+    const entry = section.kind === 'map' ? section.entries.find(({ key }) => key === f) : undefined;
+    context.reportAt(entry?.keyOffset ?? section.offset, join(path, 'operations'), {
+      expected: `an operation of ${target!.name}: ${oneOf(known)}`,
+      received: sentAs(f, transactions),
+      hint: known.includes(TXN)
+        ? (didYouMean(f, Object.keys(transactions ?? {})) ??
+          [`define ${f} under transactions`, declarationHint([f], known) ?? []].flat().join(', or '))
+        : (didYouMean(f, known) ?? declarationHint([f], known)),
+    });
+  }
+}
+
+function checkTimes(
+  context: ScenarioContext,
+  { values, node }: ClientSection,
+  path: string,
+  duration: number | undefined,
+): void {
+  const { from = 0, until } = values;
+  const end = Math.min(until ?? Infinity, duration ?? Infinity);
+  const late = node('from');
+  const early = node('until');
+  if (until !== undefined && until <= from && early !== undefined)
+    context.report(early, join(path, 'until'), {
+      expected: 'a time later than the value of from',
+      received: received(early),
+      hint: undefined,
+    });
+  else if (from >= end && late !== undefined)
+    context.report(late, join(path, 'from'), {
+      expected: 'a time before the run ends',
+      received: received(late),
+      hint: undefined,
+    });
+}
+
+type Draft = Partial<Record<keyof ClientGroup, unknown>>;
+
+const REQUIRED = [
+  'count',
+  'target',
+  'arrivals',
+  'operations',
+  'keys',
+  'object',
+  'from',
+  'until',
+  'maxInFlight',
+  'maxOperations',
+  'history',
+] as const;
+
+/** Whether the client group has all required values. Missing values have already been reported. */
+function isComplete(draft: Draft): draft is ClientGroup {
+  return REQUIRED.every((key) => draft[key] !== undefined);
+}
+
+/** A client group with its keys in a fixed order. */
+function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
+  const { name, count, target, arrivals, operations, keys, object, priority } = draft;
+  const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
+  return {
+    ...{ name, count, target, arrivals, operations, keys, object, ...defaults },
+    ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
+    ...{ priority, from, until, maxInFlight, maxOperations, history },
+    ...(transactions && { transactions, restarts }),
+    ...(draft.driver !== undefined && { driver: draft.driver }),
+    ...(draft.placement && { placement: draft.placement }),
+    ...(draft.script && { script: draft.script }),
+  };
+}

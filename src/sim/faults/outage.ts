@@ -1,0 +1,62 @@
+/** Outage: nodes crash and are unreachable, as when a zone loses power. Callers get no refusal, and must time out. */
+import { crash, start } from '../world/lifecycle.js';
+import type { Rule } from '../world/network.js';
+import { lostRecords } from './crash.js';
+import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
+
+export interface Outage extends OnNodes {
+  readonly kind: 'outage';
+}
+
+export const outage = hitsNodes<Outage>({
+  name: 'outage',
+  about:
+    'Nodes crash and are unreachable, as when a zone or a region is lost. Unlike after `crash`, their callers get no response at all. The nodes restart when the fault ends.',
+  example: 'outage: zone(us-a)',
+  hits: 'Nodes that crash and are unreachable, and restart when the fault ends.',
+  canHit: hasModel,
+  hit(world, nodes, _, draw) {
+    const isLost = new Uint8Array(world.nodes.length);
+    for (const node of nodes) {
+      isLost[node.id] = 1;
+      node.outages++;
+    }
+    // The rule comes first, so that it also drops the connection resets of the crashes.
+    const rule: Rule = {
+      action: 'drop',
+      blocks: (from, to) => isLost[from] === 1 || isLost[to] === 1,
+      affected: 0,
+      held: [],
+    };
+    world.network.rules.push(rule);
+    const running = nodes.filter(({ mode }) => mode !== 'down');
+    // The crash of a machine ends the nodes that run on it.
+    const records = running.flatMap((node) =>
+      node.mode === 'down'
+        ? []
+        : { node: node.name, lost: crash(world, node, node.group.onCrash === 'tear' ? draw() : 0) },
+    );
+    const crashed = remember(running);
+    return {
+      nodes: ids(nodes),
+      unit: 'nodes lost',
+      affected: () => running.length,
+      end() {
+        world.network.lift(rule);
+        for (const node of nodes) node.outages--;
+        for (const { node, incarnation } of crashed)
+          if (node.exists && node.mode === 'down' && node.incarnation === incarnation) start(world, node);
+      },
+      left: () => lostRecords(records),
+    };
+  },
+  isMarked: true,
+  isDrawnByDefault: false,
+  weight: 2,
+  canDraw: () => false,
+  draw: () => undefined,
+  *shrink({ nodes }) {
+    yield { kind: 'crash', nodes, disk: undefined } as OnNodes;
+  },
+  complexity: () => 10,
+});

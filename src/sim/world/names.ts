@@ -1,0 +1,52 @@
+/** Connects callers to name services, and ranks their callees by distance. */
+import { put } from '../../kernel/collect.js';
+import type { NodeId } from '../../model/message.js';
+import { type Address, type NameQuery, nameService } from '../../model/places.js';
+import type { NamePort } from '../calls/resolve.js';
+import { distanceBetween } from '../places/regions.js';
+import type { WorldCore } from './core.js';
+import type { Group, Node } from './node.js';
+
+/** Asks the first node of a name service that works. Returns `undefined` if none answers. */
+export function lookUp(
+  world: Pick<WorldCore, 'nodes' | 'asNode'>,
+  { members, model }: Group,
+  query: NameQuery,
+): Address | undefined {
+  for (const id of members) {
+    const node = world.nodes[id]!;
+    if (node.mode === 'up')
+      return world.asNode(node, () => nameService.of(model)!.lookUp(node.state, query, node.ctx));
+  }
+  return undefined;
+}
+
+/** Returns `undefined` unless the group is a name service. `connect` creates the caller's edge to the members of a group. */
+export function namePort<Edge>(
+  world: Pick<WorldCore, 'nodes' | 'groups' | 'asNode'>,
+  caller: NodeId,
+  group: Group,
+  connect: (members: readonly NodeId[]) => Edge,
+): NamePort<Edge> | undefined {
+  const service = nameService.of(group.model);
+  if (service === undefined) return undefined;
+  const edges = new Map<string, Edge>();
+  return {
+    kind: service.kind,
+    lookUp: ({ key }) => lookUp(world, group, { caller, key }),
+    // Edges are found by the identity of their list, so a copy keeps these apart from direct calls to the group.
+    edgeTo: (name) => edges.get(name) ?? put(edges, name, connect([...world.groups.get(name)!.members])),
+  };
+}
+
+/** A number that orders the callees of a node: its own zone, its own region, and then other regions by distance. */
+export function rankOf(
+  { topology }: Pick<WorldCore, 'topology'>,
+  { site: own }: Node,
+  { site }: Node,
+  level: 'zone' | 'region',
+): number {
+  if (own === undefined || site === undefined) return 1;
+  if (own.region !== site.region) return 2 + distanceBetween(topology, own, site);
+  return level === 'zone' && own.zone !== undefined && own.zone === site.zone ? 0 : 1;
+}

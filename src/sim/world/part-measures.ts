@@ -1,0 +1,34 @@
+/**
+ * The metrics of a part of a group, which is a version or a region of clients: `p99(api.v2)`, `errors(users.eu)`. They are
+ * measures of the group.
+ */
+import { duration, type MeasuresSpec, share } from '../../model/params.js';
+
+/** The keys of the measures of a part, by metric. */
+export const measuresOfPart = (part: string) => ({
+  latency: part,
+  errors: `${part}.errors`,
+  availability: `${part}.availability`,
+});
+
+/**
+ * `bounded` are the keys that expectations refer to. Availability only repeats the errors, so it is measured on demand.
+ * `prefix` precedes the name of the part in descriptions.
+ */
+export function partMeasures(
+  parts: readonly string[],
+  bounded: readonly string[],
+  prefix = '',
+): MeasuresSpec {
+  return Object.fromEntries(
+    parts.flatMap((part) => {
+      const { latency, errors, availability } = measuresOfPart(part);
+      const name = prefix + part;
+      return [
+        [latency, duration(`response time of ${name}`)],
+        [errors, share(`errors of ${name}`)],
+        ...(bounded.includes(availability) ? [[availability, share(`availability of ${name}`)]] : []),
+      ];
+    }),
+  );
+}

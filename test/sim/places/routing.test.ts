@@ -1,0 +1,107 @@
+/** The policies `prefer` and `resolve`. */
+import { expect, test } from 'vitest';
+import { type AnyModel, type Context, defineModel, nameService, SECOND } from '../../../src/model/index.js';
+import { models as builtin, type Settings } from '../../support/small-scenario.js';
+import { distinct, run } from './support.js';
+
+const ZONES = `
+duration: 3s
+regions: { us: { rtt: { eu: 80ms, ap: 150ms } }, eu: { rtt: { ap: 200ms } }, ap: {} }
+nodes:
+  api: { model: service, count: 5, placement: [us-a, us-a, us-b, ap, eu], params: { operations: [wait 1ms] } }
+clients:
+  users: { target: api, placement: us-a, arrivals: constant(100/s), balance: round-robin, prefer: zone, attempts: 5 }
+`;
+
+const servers = (set: Settings) =>
+  distinct(run(ZONES, set).operations.flatMap(({ at, isOk, node }) => (at > 1000 && isOk ? node! : [])));
+
+test.each([
+  [{}, ['api/1', 'api/2']],
+  [{ 'clients.users.prefer': 'region' }, ['api/1', 'api/2', 'api/3']],
+  [{ 'clients.users.prefer': 'none' }, ['api/1', 'api/2', 'api/3', 'api/4', 'api/5']],
+  [{ faults: '[{ at: 0s, crash: zone(us-a) }]' }, ['api/3']],
+  [{ faults: '[{ at: 0s, crash: region(us) }]' }, ['api/5']],
+  [
+    { faults: '[{ at: 0s, for: 0.1s, crash: region(us) }]', 'clients.users.prefer': 'zone(pause=0.5s)' },
+    ['api/1', 'api/2'],
+  ],
+  [
+    { 'clients.users.prefer': 'zone(pending=1)', 'nodes.api.params.operations': '[wait 22ms]' },
+    ['api/1', 'api/2', 'api/3'],
+  ],
+  [
+    {
+      nodes: '{ api: { model: database, count: 3, placement: [eu, us, ap] } }',
+      'clients.users.balance': 'read-replicas',
+      'clients.users.operations': '{ read: 100% }',
+    },
+    ['api/2'],
+  ],
+])('with %j, requests go to %j', (set, nodes) => {
+  expect(servers(set)).toEqual(nodes);
+});
+
+/** Names `old` until 10 s and then `new`, with a TTL of 4 s. */
+const record = defineModel({
+  ...{ name: 'record', about: '', source: '', leavesOut: '', params: {} },
+  traits: [
+    nameService({
+      kind: 'authority',
+      lookUp: (_state, _query, ctx: Context<never>) => ({
+        group: ctx.controlPlane().now() < 10 * SECOND ? 'old' : 'new',
+        ttl: 4 * SECOND,
+      }),
+    }),
+  ],
+  init: () => null,
+  on: { request() {} },
+});
+const models = new Map<string, AnyModel>([...builtin, ['record', record]]);
+
+const NAMES = `
+duration: 60s
+nodes: { name: { model: record }, old: { model: service }, new: { model: service } }
+clients:
+  users: { target: name, arrivals: constant(4/s), timeout: 1s }
+`;
+
+/** The seconds from the change of the record until the first response of the new address, in several runs. */
+const delays = (resolve: string, fault?: string) =>
+  ['1', '2', '3', '4'].map((seed) => {
+    const faults = fault === undefined ? '[]' : `[{ at: 10s, ${fault}: old }]`;
+    const { operations } = run(NAMES, { 'clients.users.resolve': resolve, faults }, models, seed);
+    return (operations.find(({ node }) => node === 'new/1')?.at ?? Infinity) / 1000 - 10;
+  });
+
+test.each([
+  ['ttl', undefined, 0, 4.25],
+  ['once', 'crash', Infinity, Infinity],
+  ['every(1s, cached=false)', undefined, 0, 1.25],
+  ['every(30s)', 'crash', 0, 30.25],
+  ['on-connect', 'fail', Infinity, Infinity],
+  ['on-connect', 'crash', 0, 0.5],
+  ['on-connect', 'outage', 1, 1.5],
+  ['on-connect(idle=0.1s)', undefined, 0, 4.25],
+  ['on-connect(timeouts=false)', 'outage', Infinity, Infinity],
+  ['on-connect(timeouts=false, keepalive=10s, keepaliveTimeout=5s)', 'outage', 5, 15.5],
+])('with resolve: %s and the fault %s, traffic moves after %d to %d s', (resolve, fault, min, max) => {
+  const found = delays(resolve, fault);
+  expect(Math.min(...found)).toBeGreaterThanOrEqual(min);
+  expect(Math.max(...found)).toBeLessThanOrEqual(max);
+});
+
+test('a retry looks the name up again', () => {
+  const { operations } = run(
+    NAMES,
+    { 'clients.users.attempts': '6', faults: '[{ at: 10s, outage: old }]' },
+    models,
+  );
+  expect(operations.filter(({ isOk, at }) => !isOk && at < 59_000)).toEqual([]);
+});
+
+test('requests are refused once the name service is down and the cached answer has expired', () => {
+  const { operations } = run(NAMES, { faults: '[{ at: 20s, for: 10s, crash: name }]' }, models);
+  const failed = operations.filter(({ isOk, at }) => !isOk && at < 59_000).map(({ at }) => at);
+  expect([failed[0]! >= 20_000 && failed[0]! <= 24_250, failed.at(-1)! <= 30_000]).toEqual([true, true]);
+});
