@@ -20,6 +20,7 @@ import type { Load } from '../sim/spans/loads.js';
 import { ratio } from '../sim/spans/series.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { blame, type Evidence } from './blame.js';
+import { linksOf, placesOf, roleOf } from './diagram-places.js';
 import { busiestOf } from './limit/resources.js';
 import type { Models } from './simulate.js';
 
@@ -53,26 +54,30 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const failure: Diagram['failure'] =
     blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
   const busiest = busiestOf(scenario, used);
-  return {
-    step_s: metrics.step / SECOND,
-    groups: [
-      ...scenario.clients.map(({ name }) => ({ name, kind: 'client' as const, count: 1 })),
-      ...scenario.nodes.map(({ name, model, count, params }) => ({
-        name,
-        kind: kindOf(models.get(model)!, params),
-        ...sizeOf(
-          record.deployments?.find(({ group }) => group === name),
-          count,
-        ),
-      })),
-    ].map((group) => ({ ...group, resources: resources(group.name) })),
-    edges,
-    faults: record.faults
+  const faults = record.faults
       .filter((fault) => !isIdle(fault) && fault.notReached !== true)
       .map(({ kind, text, nodes, from, to }) => ({
         ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
         isCause: causes.includes(text),
+      }));
+  const links = linksOf(scenario, models, edges);
+  return {
+    step_s: metrics.step / SECOND,
+    groups: [
+      ...scenario.clients.map((group) => ({ name: group.name, kind: 'client' as const, count: 1, ...placesOf(scenario, group, faults) })),
+      ...scenario.nodes.map(({ name, model, count, params, placement }) => ({
+        name,
+        kind: roleOf(models.get(model)!) ?? kindOf(models.get(model)!, params),
+        ...sizeOf(
+          record.deployments?.find(({ group }) => group === name),
+          count,
+        ),
+ ...placesOf(scenario, { name, count, placement }, faults),
       })),
+    ].map((group) => ({ ...group, resources: resources(group.name) })),
+    edges,
+    ...(links.length > 0 && { links }),
+    faults,
     ...(busiest && { busiest: busiest.group }),
     ...(failure && { failure }),
   };

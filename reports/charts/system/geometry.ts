@@ -16,8 +16,8 @@ export interface Box extends Point, Size {}
 
 /** `from` and `to` are indices of nodes. */
 export interface Graph {
-  /** `left` is room to keep free on the left of a node, in a layout from top to bottom. */
-  readonly nodes: readonly (Size & { readonly left?: Size })[];
+  /** `left` is room to keep free on the left of a node, in a layout from top to bottom. Frames are numbered from 0. */
+  readonly nodes: readonly (Size & { readonly left?: Size; readonly frame?: number | undefined })[];
   readonly edges: readonly { readonly from: number; readonly to: number; readonly label: Size }[];
 }
 
@@ -32,4 +32,5 @@ export interface Layout extends Size {
   readonly direction: 'down' | 'right';
   readonly nodes: readonly Box[];
   readonly edges: readonly Route[];
+  readonly frames: readonly Box[];
 }

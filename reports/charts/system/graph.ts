@@ -9,7 +9,7 @@ import { FAILING, INK } from '../theme.js';
 import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
 import { PAGE_WIDTH } from './layout.js';
-import { type SceneEdge, type SceneNode, sceneOf } from './scene.js';
+import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
 
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
 const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
@@ -26,20 +26,22 @@ const PAINT = {
 
 /** @param name the name of the variant, or an empty string for a single run */
 export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
-  const { width, height, title, nodes, edges } = sceneOf(diagram);
+  const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram);
   const margin = Math.max(0, Math.floor((PAGE_WIDTH - width) / 2));
   const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
   const styles = groupedBy(
-    [...nodes, ...edges].flatMap(({ texts }) => texts),
+    [...frames, ...nodes, ...edges].flatMap(({ texts }) => texts),
     ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
   );
   const layer = [
+ ...boxes(frames.map(region), 12),
+ ...paths(links.map(({ path }) => stroked(path, LINES.normal, 1.2)), { strokeDash: [1, 4] }),
     ...paths(edges.filter(({ isOneWay }) => !isOneWay).map(line)),
     ...paths(edges.filter(({ isOneWay }) => isOneWay).map(line), { strokeDash: [5, 4], strokeCap: 'butt' }),
     ...boxes(nodes.flatMap(cards), 8),
-    ...boxes(nodes.flatMap(bars), 2.5),
-    ...paths([...edges.map(arrowhead), ...nodes.map(icon)]),
+    ...boxes([...nodes.flatMap(bars), ...nodes.flatMap(tags)], 2.5),
+    ...paths([...edges.map(arrowhead), ...links.map((link) => arrowhead({ ...link, state: 'normal' })), ...nodes.map(icon)]),
     ...[...styles.values()].flatMap((texts) => {
       const { size, isBold, anchor } = texts[0]!;
       const font = { fontSize: size, fontWeight: isBold ? 'bold' : 'normal' };
@@ -104,7 +106,7 @@ const stroked = (path: string, stroke: string, thickness: number) => ({
 
 const line = ({ path, state, thickness }: SceneEdge) => stroked(path, LINES[state], thickness);
 
-const arrowhead = (edge: SceneEdge) => ({
+const arrowhead = (edge: Pick<SceneEdge, 'arrowhead' | 'state'>) => ({
   ...stroked(edge.arrowhead, LINES[edge.state], 0),
   fill: LINES[edge.state],
 });
@@ -121,6 +123,19 @@ const cards = ({ box, stack, kind, state }: SceneNode) =>
     fill: state === 'cause' ? '#fdf1f0' : KINDS[kind].tint,
     stroke: state === 'normal' ? KINDS[kind].line : LINES[state],
     thickness: state !== 'normal' && each === box ? 1.8 : 1,
+  }));
+
+const region = ({ box, state }: SceneFrame) => ({
+  ...corners(box),
+  ...(state === 'normal' ? { fill: '#fafbfc', stroke: '#d5dae3' } : { fill: '#fffaf1', stroke: LINES.fault }),
+  thickness: 1,
+});
+
+const tags = ({ zones, kind }: SceneNode) =>
+  zones.map(({ box, isHit }) => ({
+    ...corners(box),
+    ...(isHit ? { fill: '#fdeccb', stroke: LINES.fault } : { fill: '#ffffff', stroke: KINDS[kind].line }),
+    thickness: 0.8,
   }));
 
 function bars({ bar, kind, state }: SceneNode): Row[] {

@@ -3,6 +3,9 @@ import type { DiagramGroup } from '../../../src/analysis/results/diagram.js';
 
 export type Kind = DiagramGroup['kind'];
 
+const GREY = { ink: '#526077', tint: '#ffffff', line: '#c5ccd8' };
+const GLOBE = 'M2 10a8 8 0 1 0 16 0a8 8 0 1 0 -16 0H18M10 2c-5 4 -5 12 0 16c5 -4 5 -12 0 -16';
+
 /**
  * `icon` is an SVG path in a square of 20 pixels, to be stroked and not filled. `ink` is for the icon and the bar, `tint`
  * for the box and `line` for its border. Red and amber are left out, because they mark failures and faults.
@@ -32,4 +35,8 @@ export const KINDS: Readonly<Record<Kind, Readonly<Record<'icon' | 'ink' | 'tint
     icon: 'M2 5H18V15H2M14 5V15M10 5V15M6 5V15',
     ...{ ink: '#77701c', tint: '#faf9ec', line: '#d5d09a' },
   },
+  dns: { icon: GLOBE, ...GREY },
+  anycast: { icon: GLOBE, ...GREY },
+  controller: { icon: 'M2 5H18M2 10H18M2 15H18M13 3V7M6 8V12M11 13V17', ...GREY },
+  machines: { icon: 'M3 3H17V9H3zM3 11H17V17H3zM6 6H8M6 14H8', ...GREY },
 };

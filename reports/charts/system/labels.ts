@@ -60,7 +60,7 @@ export function groupLine(group: DiagramGroup, window: Window): string {
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
-  return group.kind === 'client' ? 'clients' : `${group.kind} ${replicas}`.trim();
+  return group.kind === 'client' ? 'clients' : `${group.kind === 'dns' ? 'DNS' : group.kind} ${replicas}`.trim();
 }
 
 export const wholePercent = (share: number): string =>
@@ -69,6 +69,7 @@ export const wholePercent = (share: number): string =>
 /** What a fault did to a node. Other kinds of faults are shown by their name. */
 const HAPPENED: Readonly<Record<string, string>> = {
   crash: 'crashed',
+  outage: 'lost',
   restart: 'restarted',
   pause: 'paused',
   hold: 'cut off',

@@ -22,6 +22,8 @@ export interface Slot extends Extent {
   readonly down: Link[];
   /** The position within the layer. */
   at: number;
+  /** The slots of a layer are sorted by their bands, if they have any. */
+  band?: number | undefined;
 }
 
 /** The part of an arrow between two adjacent layers. */

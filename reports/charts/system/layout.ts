@@ -6,6 +6,7 @@
  */
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { CHART_WIDTH, PADDING } from '../theme.js';
+import { assignBands, FRAME_HEAD, FRAME_PADDING, rowsOf } from './bands.js';
 import { folded } from './folding.js';
 import type { Graph, Layout } from './geometry.js';
 import { breadthOf, layersOf } from './layers.js';
@@ -29,7 +30,8 @@ interface Candidate {
  * @param aspect the width of the available area divided by its height; by default the area is a page of a document
  */
 export function layoutOf(graph: Graph, aspect?: number): Layout {
-  const folds = [1, 2].flatMap((count) => {
+  const hasFrames = graph.nodes.some(({ frame }) => frame !== undefined);
+  const folds = (hasFrames ? [] : [1, 2]).flatMap((count) => {
     const fold = folded(graph, count);
     if (fold === undefined) return [];
     // A fold must save much space, because a straight chain is easier to read.
@@ -56,8 +58,9 @@ function candidates(graph: Graph, direction: Layout['direction']): readonly Cand
     if (limit > widest) continue;
     const { layers, chains } = layersOf(shape, limit);
     widest = Math.max(...layers.filter((_, i) => i % 2 === 0).map(breadthOf));
+    assignBands(graph, layers, chains);
     const crossings = order(layers);
-    place(layers, chains);
+    place(rowsOf(layers, 2 * FRAME_PADDING + (direction === 'right' ? FRAME_HEAD : 0)), chains);
     const skipped = sumOf(chains, ({ length }) => Math.max(0, length / 2 - 1));
     const clutter = 1 + (0.6 * crossings + 0.5 * skipped) / (graph.edges.length + 4);
     found.push({ layout: routed(graph, direction, layers, chains), clutter });

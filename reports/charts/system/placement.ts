@@ -1,11 +1,10 @@
 /** Orders the slots of each layer so that few arrows cross, and positions them so that arrows are short and straight. */
 import { sumOf } from '../../../src/kernel/collect.js';
+import type { Row } from './bands.js';
 import { APART, breadthOf, type Link, type Slot } from './layers.js';
 
 const SWEEPS = 12;
 const ROUNDS = 30;
-/** How far slots may stand outside the widest layer on each side, in pixels. */
-const SLACK = 16;
 
 /** Sorts the layers in place by the barycentre heuristic, and returns the number of crossings. */
 export function order(layers: Slot[][]): number {
@@ -26,6 +25,7 @@ export function order(layers: Slot[][]): number {
       if (sweep % 4 > 1) movable.reverse();
       movable.sort((a, b) => centres.get(a)! - centres.get(b)!);
       for (const [i, slot] of layer.entries()) if (centres.has(slot)) layer[i] = movable.shift()!;
+      layer.sort((a, b) => (a.band ?? 0) - (b.band ?? 0));
       renumber(layer);
     }
     const crossings = sumOf(layers, crossingsBelow);
@@ -46,11 +46,10 @@ function crossingsBelow(layer: readonly Slot[]): number {
   return crossings;
 }
 
-/** Moves each slot towards its neighbours, without making the picture much wider than its widest layer. */
-export function place(layers: readonly (readonly Slot[])[], chains: readonly (readonly Link[])[]): void {
-  const half = Math.max(...layers.map(breadthOf)) / 2 + SLACK;
+/** Moves each slot towards its neighbours, within the room of its row. */
+export function place(rows: readonly (readonly Row[])[], chains: readonly (readonly Link[])[]): void {
   for (let round = 0; round <= ROUNDS; round++)
-    for (const layer of round % 2 === 0 ? layers : layers.toReversed()) {
+    for (const { slots: layer, from, to } of (round % 2 === 0 ? rows : rows.toReversed()).flat()) {
       let previous = 0;
       const wishes = layer.map((slot) => {
         let [sum, weight] = [0, 1e-6];
@@ -65,7 +64,7 @@ export function place(layers: readonly (readonly Slot[])[], chains: readonly (re
         previous = slot.after;
         return { wish: sum / weight, weight, apart };
       });
-      let [low, high] = [-half, half - breadthOf(layer)];
+      let [low, high] = [from, to - breadthOf(layer)];
       for (const [i, at] of spread(wishes).entries()) {
         const slot = layer[i]!;
         slot.at = slot.before + Math.min(high, Math.max(low, at - slot.before));
@@ -73,7 +72,7 @@ export function place(layers: readonly (readonly Slot[])[], chains: readonly (re
         high += slot.before + slot.after + APART;
       }
     }
-  for (const chain of [...chains, ...chains.toReversed(), ...chains]) straighten(chain, layers, half);
+  for (const chain of [...chains, ...chains.toReversed(), ...chains]) straighten(chain, rows);
 }
 
 /** An arrow bends where it fans out or in, and rarely between two of its own lanes. */
@@ -81,16 +80,17 @@ const stiffnessOf = ({ upper, lower }: Link) =>
   upper.node === undefined && lower.node === undefined ? 4 : 1 / Math.max(upper.down.length, lower.up.length);
 
 /** Aligns as many consecutive lanes of an arrow as there is room for, beginning at its lower end. */
-function straighten(chain: readonly Link[], layers: readonly (readonly Slot[])[], half: number): void {
+function straighten(chain: readonly Link[], rows: readonly (readonly Row[])[]): void {
   const lanes = chain.slice(1).map(({ upper }) => upper);
   while (lanes.length > 0) {
     const run: Slot[] = [];
     let [low, high] = [-Infinity, Infinity];
     for (const lane of lanes.toReversed()) {
-      const layer = layers[lane.layer]!;
+      const row = rows[lane.layer]!.find(({ slots }) => slots.includes(lane))!;
+      const layer = row.slots;
       const [left, right] = [layer[layer.indexOf(lane) - 1], layer[layer.indexOf(lane) + 1]];
-      const from = Math.max(low, lane.before + (left ? left.at + left.after + APART : -half));
-      const to = Math.min(high, (right ? right.at - right.before - APART : half) - lane.after);
+      const from = Math.max(low, lane.before + (left ? left.at + left.after + APART : row.from));
+      const to = Math.min(high, (right ? right.at - right.before - APART : row.to) - lane.after);
       if (from > to + 0.01 && run.length > 0) break;
       [low, high] = [from, to];
       run.push(lanes.pop()!);

@@ -1,6 +1,7 @@
 /** Converts layers to pixels: the boxes of the nodes, and the arrows with their labels. */
 import { sumOf } from '../../../src/kernel/collect.js';
-import type { Graph, Layout, Point, Route, Size } from './geometry.js';
+import { FRAME_HEAD, FRAME_PADDING } from './bands.js';
+import type { Box, Graph, Layout, Point, Route, Size } from './geometry.js';
 import type { Link, Shape, Slot } from './layers.js';
 import { spread } from './placement.js';
 
@@ -54,14 +55,23 @@ export function routed(
     connect(slot, reach, slot.up, 'upper', entries);
   }
   const depths = layers.map((layer) => Math.max(0, ...layer.map(({ depth }) => depth)));
-  const gaps = layers.map((layer) => {
+  const framed = Array.from(
+    { length: Math.max(0, ...graph.nodes.map(({ frame = -1 }) => frame + 1)) },
+    (_, frame) => slots.filter(({ band }) => band === frame),
+  );
+  const padding = framed.length === 0 ? 0 : FRAME_PADDING;
+  const head = turned({ width: padding, height: padding && padding + FRAME_HEAD }, direction);
+  // The slots of a frame are in the order of their layers.
+  const roomBefore = (i: number) => (framed.some((own) => own[0]!.layer === i) ? head.along : 0);
+  const roomAfter = (i: number) => (framed.some((own) => own.at(-1)!.layer === i) ? padding : 0);
+  const gaps = layers.map((layer, i) => {
     const shifts = layer.flatMap(({ down }) =>
       down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
     );
-    return ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))));
+    return roomAfter(i) + roomBefore(i + 1) + ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))));
   });
-  const starts = layers.map((_, i) => MARGIN + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
-  const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN;
+  const starts = layers.map((_, i) => MARGIN + roomBefore(0) + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
+  const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN - head.across;
   const point = (across: number, along: number): Point =>
     direction === 'down' ? { x: across - least, y: along } : { x: along, y: across - least };
   const nodes = ofNode.map(({ at, layer }, i) => {
@@ -110,9 +120,16 @@ export function routed(
       label: { ...point(across, starts[slot.layer]!), ...label },
     };
   });
-  const most = Math.max(...slots.map(({ at, after }) => at + after)) + MARGIN;
-  const corner = slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN);
-  return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges };
+  const frames = framed.map((own): Box => {
+    const [first, last] = [own[0]!.layer, own.at(-1)!.layer];
+    const [low, high] = [own.map(({ at, before }) => at - before), own.map(({ at, after }) => at + after)];
+    const from = point(Math.min(...low) - head.across, starts[first]! - head.along);
+    const to = point(Math.max(...high) + padding + 3, starts[last]! + depths[last]! + padding + 3);
+    return { ...from, width: to.x - from.x, height: to.y - from.y };
+  });
+  const most = Math.max(...slots.map(({ at, after }) => at + after)) + MARGIN + padding;
+  const corner = slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN + padding);
+  return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges, frames };
 }
 
 /** Chooses where arrows meet one side of a slot: at most `reach` from its centre, and as straight as possible. */

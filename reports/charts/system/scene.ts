@@ -3,7 +3,7 @@
  * browser page both draw this scene.
  */
 import { edgeName } from '../../../src/analysis/format.js';
-import type { Diagram, DiagramEdge, DiagramGroup } from '../../../src/analysis/results/diagram.js';
+import type { Diagram, DiagramEdge, DiagramFault, DiagramGroup } from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
 import { textWidth } from '../theme.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
@@ -22,6 +22,7 @@ import {
 } from './labels.js';
 import { layoutOf } from './layout.js';
 import { titleOf } from './title.js';
+import { framedRegions, heightOf, isLost, regionOf, TAG, tagsOf } from './zones.js';
 
 /** `fault` means that a fault hit the node or that calls on the edge fail. `cause` means that it made an expectation fail. */
 export type State = 'normal' | 'fault' | 'cause';
@@ -47,7 +48,20 @@ export interface SceneNode {
   readonly texts: readonly SceneText[];
   /** The utilisation of the busiest resource, from 0 to 1, is the share of `track` that is filled from the left. */
   readonly bar: { readonly track: Box; readonly utilisation: number } | undefined;
+  /** The backgrounds of the texts that count the nodes in each zone. */
+  readonly zones: readonly { readonly box: Box; readonly isHit: boolean }[];
 }
+
+/** A region, drawn behind the groups that lie entirely in it. */
+export interface SceneFrame {
+  readonly name: string;
+  readonly state: State;
+  readonly box: Box;
+  readonly texts: readonly SceneText[];
+}
+
+/** A relation that carries no requests. It is drawn as a dotted line. */
+export type SceneLink = Pick<SceneEdge, 'path' | 'arrowhead'>;
 
 export interface SceneEdge {
   /** Such as `shop → payments`. */
@@ -71,6 +85,8 @@ export interface Scene extends Size {
   readonly title: string;
   readonly nodes: readonly SceneNode[];
   readonly edges: readonly SceneEdge[];
+  readonly links: readonly SceneLink[];
+  readonly frames: readonly SceneFrame[];
 }
 
 export interface View {
@@ -83,6 +99,8 @@ export interface View {
 const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
 const [PADDING, TEXT_LEFT] = [10, 38];
 const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
+/** The tags of the zones wrap at this width. */
+const TAGS_WIDTH = 170;
 /** The heights of the parts of a node, and the offset between the boxes of a stack. */
 const [HEAD, BAR, FAULT, STACKED] = [44, 26, 16, 3];
 
@@ -102,7 +120,22 @@ export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
     title: titleOf(diagram),
     nodes: groups.map((group, i) => nodeOf(diagram, group, layout.nodes[i]!, window, at_s)),
     edges: edges.map((edge, i) => edgeOf(diagram, edge, layout.edges[i]!, window, at_s)),
+    links: layout.edges.slice(edges.length).map(arrowOf),
+    frames: framedRegions(diagram).map((name, i) => frameOf(diagram, name, layout.frames[i]!, at_s)),
   };
+}
+
+/** A fault without a duration is shown for one time window. */
+const activeAt = ({ step_s }: Diagram, faults: readonly DiagramFault[], at_s: number | undefined) =>
+  faults.filter(
+    ({ from_s, to_s }) => at_s === undefined || (at_s >= from_s && at_s < Math.max(to_s, from_s + step_s)),
+  );
+
+function frameOf(diagram: Diagram, name: string, box: Box, at_s: number | undefined): SceneFrame {
+  const lost = isLost(diagram, name, activeAt(diagram, diagram.faults, at_s));
+  const text = fitted(lost ? `${name} lost` : name, box.width - 2 * PADDING, TEXT_SIZE, 'bold');
+  const texts = [textAt(box.x + PADDING, box.y + 16, text, lost ? 'fault' : 'soft', { isBold: true })];
+  return { name, state: lost ? 'fault' : 'normal', box, texts };
 }
 
 function windowsIn({ groups, edges }: Diagram): readonly number[] {
@@ -115,13 +148,14 @@ function windowsIn({ groups, edges }: Diagram): readonly number[] {
 
 /** Gives each node and label the room that its texts need at any moment. */
 function graphOf(diagram: Diagram) {
-  const { groups, edges } = diagram;
+  const { groups, edges, links = [] } = diagram;
+  const regions = framedRegions(diagram);
   const windows = [undefined, ...windowsIn(diagram)];
   const widest = (texts: readonly string[]) =>
     Math.max(0, ...[...new Set(texts)].map((text) => textWidth(text, TEXT_SIZE)));
   const indexOf = (name: string) => groups.findIndex((group) => group.name === name);
   return {
-    nodes: groups.map((group): Size => {
+    nodes: groups.map((group) => {
       const { busiest } = loadOf(group, undefined);
       const faults = faultsOf(diagram, group).map((fault) => faultLine(group, fault));
       const cause = causeLine(diagram, group);
@@ -130,12 +164,14 @@ function graphOf(diagram: Diagram) {
         TEXT_LEFT + widest(windows.map((window) => groupLine(group, window))),
         PADDING + widest([...faults, cause ?? '']),
         PADDING + textWidth(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
+ ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
       const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0) + (cause ? FAULT : 0);
-      return { width, height };
+      const region = regionOf(group);
+      return { width, height: height + heightOf(tagsOf(diagram, group, TAGS_WIDTH)), frame: region === undefined ? undefined : regions.indexOf(region) };
     }),
-    edges: edges.map((edge) => {
+    edges: [...edges.map((edge) => {
       const labels = windows.map((window) => edgeLines(edge, window));
       const width = Math.max(
         ...labels
@@ -144,7 +180,7 @@ function graphOf(diagram: Diagram) {
       );
       const height = LINE * Math.max(...labels.map(({ length }) => length));
       return { from: indexOf(edge.from), to: indexOf(edge.to), label: { width: Math.ceil(width), height } };
-    }),
+    }), ...links.map(({ from, to }) => ({ from: indexOf(from), to: indexOf(to), label: { width: 0, height: 1 } }))],
   };
 }
 
@@ -166,11 +202,10 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   const { name, kind, count } = group;
   const { x, y, width, height } = box;
   const { busiest } = loadOf(group, window);
-  // A fault without a duration is shown for one time window.
-  const active = faultsOf(diagram, group).filter(
-    ({ from_s, to_s }) =>
-      at_s === undefined || (at_s >= from_s && at_s < Math.max(to_s, from_s + diagram.step_s)),
-  );
+  const active = activeAt(diagram, faultsOf(diagram, group), at_s);
+  const tags = tagsOf(diagram, group, TAGS_WIDTH, active);
+  const zones = tags.map(({ text, isHit, ...tag }) => ({ isHit, box: { ...tag, x: x + PADDING + tag.x, y: y + HEAD - 2 + tag.y } }));
+  const below = y + HEAD + heightOf(tags);
   const cause = diagram.failure && active.find(({ isCause }) => isCause);
   const fault = cause ?? active[0];
   const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
@@ -182,18 +217,19 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
       size: NAME_SIZE,
     }),
     textAt(x + TEXT_LEFT, y + 34, groupLine(group, window), 'soft'),
+ ...zones.map(({ box: at, isHit }, i) => textAt(at.x + TAG.padding, at.y + 11, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size })),
     busiest &&
       textAt(
         left,
-        y + HEAD + 8,
+        below + 8,
         fitted(busiest.name, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
         'soft',
       ),
-    busiest && textAt(right, y + HEAD + 8, share, 'ink', { anchor: 'end' }),
+    busiest && textAt(right, below + 8, share, 'ink', { anchor: 'end' }),
     fault &&
       textAt(
         left,
-        y + HEAD + (busiest ? BAR : 0) + 8,
+        below + (busiest ? BAR : 0) + 8,
         fitted(faultLine(group, fault), room, TEXT_SIZE),
         cause ? 'cause' : 'fault',
       ),
@@ -207,8 +243,9 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
     stack: [2, 1].filter((n) => n < count).map((n) => ({ ...box, x: x + n * STACKED, y: y + n * STACKED })),
     icon: { path: KINDS[kind].icon, x: left, y: y + 12 },
     texts: texts.filter((text) => text !== undefined),
+    zones,
     bar: busiest && {
-      track: { x: left, y: y + HEAD + 13, width: room, height: 5 },
+      track: { x: left, y: below + 13, width: room, height: 5 },
       utilisation: busiest.utilisation,
     },
   };
@@ -216,7 +253,7 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
 
 function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Window, at_s?: number): SceneEdge {
   const { from, to, isOneWay } = edge;
-  const { points, tip, label } = route;
+  const { label } = route;
   const name = edgeName(edge);
   const lines = edgeLines(edge, window);
   const state = isBlamed(diagram, name, at_s)
@@ -226,17 +263,23 @@ function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Windo
       : 'normal';
   const rate = window === undefined ? edge.rate_per_s : (edge.rates_per_s[window] ?? 0);
   const most = Math.max(rate, ...diagram.edges.map(({ rate_per_s }) => rate_per_s));
-  const base = points.at(-1)!;
-  const [dx, dy] = [0.55 * (tip.y - base.y), 0.55 * (tip.x - base.x)];
   return {
     ...{ name, from, to, state, isOneWay, label },
-    path: `M${pairs(points.slice(0, 1))}C${pairs(points.slice(1))}`,
-    arrowhead: `M${pairs([tip])}L${pairs([-1, 1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy })))}Z`,
+    ...arrowOf(route),
     thickness: Number((1.1 + 1.5 * Math.sqrt(rate / (most || 1))).toFixed(1)),
     texts: lines.map(({ text, tone }, i) =>
       textAt(label.x, label.y + 11 + i * LINE, text, state === 'cause' && i === 1 ? 'cause' : tone),
     ),
   };
+}
+
+function arrowOf({ points, tip }: Route): SceneLink {
+  const base = points.at(-1)!;
+  const [dx, dy] = [0.55 * (tip.y - base.y), 0.55 * (tip.x - base.x)];
+  return {
+    path: `M${pairs(points.slice(0, 1))}C${pairs(points.slice(1))}`,
+    arrowhead: `M${pairs([tip])}L${pairs([-1, 1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy })))}Z`,
+};
 }
 
 const pairs = (points: readonly Point[]) =>

@@ -22,13 +22,26 @@ const resource = record('A resource that queues or rejects work.', {
   queues: windows('Mean queue length'),
 });
 
+const place = record('The nodes of a group in one zone, or in a region but in none of its zones.', {
+  region: text('The region.'),
+  zone: text('The zone.').exactOptional(),
+  count: count('Number of nodes at the start of the run.'),
+  faults: list('The faults that hit all of these nodes.', count('An index in the list of faults.')),
+});
+
+const link = record('A relation that carries no requests, such as that of an autoscaler to its group.', {
+  from: text('The group that controls, names, looks up or runs on the other.'),
+  to: text('The other group.'),
+});
+
 const group = record('A client group or a node group.', {
   name: text('Name of the group.'),
-  kind: oneOf('The kind of component.', ['client', 'balancer', 'service', 'cache', 'store', 'queue']),
+  kind: oneOf('The kind of component.', ['client', 'balancer', 'service', 'cache', 'store', 'queue', 'dns', 'anycast', 'controller', 'machines']),
   count: count(
     'Number of nodes. It is 1 for a client group, and the largest number for a group that changes size.',
   ),
   countMin: count('For a group that changes size, the smallest desired number of nodes.').exactOptional(),
+  places: list('Where the nodes are, if the group has a placement.', place).exactOptional(),
   resources: list('The resources that were used.', resource),
 });
 
@@ -73,6 +86,7 @@ export const diagram = record('The data of the system diagram.', {
   step_s: number('Length of a time window. Windows start at time 0. Sweeps and comparisons have no windows.'),
   groups: list('The client groups, then the node groups, in scenario order.', group),
   edges: list('The edges.', edge),
+  links: list('The links, if there are any.', link).exactOptional(),
   faults: list('The faults, in plan order.', fault),
   busiest: text(
     'The group with the busiest resource, not counting resources that merely wait for another. Absent if no resource has a utilisation.',

@@ -3,7 +3,7 @@
  * attribute holds its name.
  */
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
-import { type SceneEdge, type SceneNode, sceneOf } from '../../../../reports/charts/system/scene.js';
+import { type SceneEdge, type SceneFrame, type SceneLink, type SceneNode, type SceneText, sceneOf } from '../../../../reports/charts/system/scene.js';
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
@@ -22,14 +22,14 @@ export function createGraph() {
     const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.clientHeight || 1;
     // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
     const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
-    const { width, height, title, nodes, edges } = sceneOf(diagram, { at_s, aspect });
+    const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { at_s, aspect });
     const attributes = {
       viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
       style: `max-width: calc(var(--scale-max) * ${width}px)`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
-    refill(area, [svg('svg', attributes, ...nodes.map(node), ...edges.map(link))]);
+    refill(area, [svg('svg', attributes, ...frames.map(region), ...links.map(relation), ...nodes.map(node), ...edges.map(link))]);
     highlight(highlighted);
   }
 
@@ -51,6 +51,12 @@ export function createGraph() {
   };
 }
 
+const region = ({ box, state, texts }: SceneFrame) =>
+  svg('g', { class: 'region', 'data-state': state }, svg('rect', { ...box, rx: 12 }), ...texts.map(label));
+
+const relation = ({ path, arrowhead }: SceneLink) =>
+  svg('g', { class: 'relation' }, svg('path', { d: path, class: 'line' }), svg('path', { d: arrowhead }));
+
 const link = (edge: SceneEdge) =>
   part('link', edge, [
     svg('path', { d: edge.path, class: 'reach' }),
@@ -65,11 +71,12 @@ const link = (edge: SceneEdge) =>
   ]);
 
 function node(each: SceneNode): SVGElement {
-  const { box, stack, icon, bar, kind } = each;
+  const { box, stack, icon, bar, kind, zones } = each;
   const drawn = part('node', each, [
     ...stack.map((card) => svg('rect', { ...card, rx: 8, class: 'replica' })),
     svg('rect', { ...box, rx: 8, class: 'box' }),
     svg('path', { d: icon.path, transform: `translate(${icon.x} ${icon.y})`, class: 'icon' }),
+    ...zones.map((zone) => svg('rect', { ...zone.box, rx: 2.5, class: zone.isHit ? 'zone hit' : 'zone' })),
     ...(bar
       ? [
           svg('rect', { ...bar.track, rx: 2.5, class: 'track' }),
@@ -100,7 +107,9 @@ const part = (
         .join(', ')}`,
     },
     ...shapes,
-    ...texts.map(({ x, y, text, size, isBold, anchor, tone }) =>
+    ...texts.map(label));
+
+const label = ({ x, y, text, size, isBold, anchor, tone }: SceneText) =>
       svg(
         'text',
         {
@@ -112,6 +121,4 @@ const part = (
           'data-tone': tone,
         },
         text,
-      ),
-    ),
-  );
+      );
