@@ -55,7 +55,13 @@ const graphChart = (name: string, diagram: Diagram, variant: string): Chart<Sour
   title: 'System diagram',
   question: 'Which components call each other, at what rate, and how busy are they?',
   howToRead: () =>
-    'A box is a group of nodes, and its bar shows the utilisation of its busiest resource. An arrow shows the rate of calls and their latency as the caller sees it, or their error rate if calls fail. On a dashed arrow, the sender does not wait for a response. Amber marks faults and errors. Red marks what made an expectation fail.' + (diagram.links ? ' A dotted arrow carries no requests. It leads to a group that is controlled, named or looked up, or to the machines of a group.' : '') + (diagram.groups.some(({ places }) => places) ? ' A frame is a region, and the tags in a box count the initial nodes in each zone.' : ''),
+    'A box is a group of nodes, and its bar shows the utilisation of its busiest resource. An arrow shows the rate of calls and their latency as the caller sees it, or their error rate if calls fail. On a dashed arrow, the sender does not wait for a response. Amber marks faults and errors. Red marks what made an expectation fail.' +
+    (diagram.links
+      ? ' A dotted arrow carries no requests. It leads to a group that is controlled, named or looked up, or to the machines of a group.'
+      : '') +
+    (diagram.groups.some(({ places }) => places)
+      ? ' A frame is a region, and the tags in a box count the initial nodes in each zone.'
+      : ''),
   needs: 'calls',
   applies: () => diagram.edges.length > 0,
   spec: (source) => graphSpec(source, diagram, variant),

@@ -32,7 +32,12 @@ export function placesOf(
   const places = [...groupedBy(all.slice(0, count), (place) => place)].map(([place, { length }]) => {
     const region = regions.find((each) => each.name === place || each.zones.includes(place))!.name;
     const hitsAll = (i: number) => numbers[i]!.filter((each) => all[each - 1] === place).length >= length;
-    return { region, ...(place !== region && { zone: place }), count: length, faults: [...faults.keys()].filter(hitsAll) };
+    return {
+      region,
+      ...(place !== region && { zone: place }),
+      count: length,
+      faults: [...faults.keys()].filter(hitsAll),
+    };
   });
   const rankOf = (region: string) => regions.findIndex((each) => each.name === region);
   return { places: places.sort((a, b) => rankOf(a.region) - rankOf(b.region)) };
@@ -55,7 +60,10 @@ export function linksOf({ nodes, clients }: Scenario, models: Models, edges: Dia
   return [
     ...clients.flatMap(({ name, target }) => (isName(target) ? { from: name, to: target } : [])),
     ...nodes.flatMap((group) =>
-      [...named(group).filter((to) => withRole.includes(group) || isName(to)), group.lifecycle?.machines ?? []]
+      [
+        ...named(group).filter((to) => withRole.includes(group) || isName(to)),
+        group.lifecycle?.machines ?? [],
+      ]
         .flat()
         .map((to) => ({ from: group.name, to })),
     ),

@@ -55,16 +55,21 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
   const busiest = busiestOf(scenario, used);
   const faults = record.faults
-      .filter((fault) => !isIdle(fault) && fault.notReached !== true)
-      .map(({ kind, text, nodes, from, to }) => ({
-        ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
-        isCause: causes.includes(text),
-      }));
+    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+    .map(({ kind, text, nodes, from, to }) => ({
+      ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
+      isCause: causes.includes(text),
+    }));
   const links = linksOf(scenario, models, edges);
   return {
     step_s: metrics.step / SECOND,
     groups: [
-      ...scenario.clients.map((group) => ({ name: group.name, kind: 'client' as const, count: 1, ...placesOf(scenario, group, faults) })),
+      ...scenario.clients.map((group) => ({
+        name: group.name,
+        kind: 'client' as const,
+        count: 1,
+        ...placesOf(scenario, group, faults),
+      })),
       ...scenario.nodes.map(({ name, model, count, params, placement }) => ({
         name,
         kind: roleOf(models.get(model)!) ?? kindOf(models.get(model)!, params),
@@ -72,7 +77,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
           record.deployments?.find(({ group }) => group === name),
           count,
         ),
- ...placesOf(scenario, { name, count, placement }, faults),
+        ...placesOf(scenario, { name, count, placement }, faults),
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
     edges,

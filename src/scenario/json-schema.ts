@@ -36,6 +36,20 @@ import { placeSchemas } from './places/schema.js';
 import { priceFields, trafficFields } from './price.js';
 import type { Family } from './scenario.js';
 
+/** The keys that each group needs. */
+const COMPLETE_GROUPS: Schema = {
+  nodes: {
+    type: 'object',
+    additionalProperties: { type: 'object', anyOf: [{ required: ['model'] }, { required: ['code'] }] },
+  },
+  clients: {
+    additionalProperties: {
+      required: ['target'],
+      anyOf: [{ required: ['arrivals'] }, { required: ['script'] }, { required: ['schedule'] }],
+    },
+  },
+};
+
 const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
 /** A user-defined model is a file path relative to the scenario. */
 const MODEL_FILE = '^\\.\\.?/';
@@ -129,6 +143,9 @@ export function scenarioJsonSchema(
     $schema: DRAFT,
     title: 'Foretell scenario',
     ...section(fields.top, sections, ['nodes']),
+    // The entry for one copy of a stack only overrides values.
+    if: { required: ['stacks'] },
+    else: { properties: COMPLETE_GROUPS },
     $defs: {
       nodeGroup: nodeGroup(fields, all, places.ofNodes),
       clientGroup: {
@@ -148,8 +165,6 @@ export function scenarioJsonSchema(
             1,
           ),
         }),
-        required: ['target'],
-        anyOf: [{ required: ['arrivals'] }, { required: ['script'] }, { required: ['schedule'] }],
       },
       policy: {
         ...section(fields.call),
@@ -356,7 +371,6 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
   };
   return {
     ...section(fields.node, parts),
-    // The entry for one copy of a stack has neither.
     not: { required: ['model', 'code'] },
     allOf: models.map((one) => ({
       if: { properties: { model: { const: one.name } }, required: ['model'] },

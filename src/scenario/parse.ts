@@ -25,7 +25,7 @@ import { readFaults } from '../sim/faults/read.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readRegions } from './places/regions.js';
-import { expandStacks } from './places/stacks.js';
+import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
 import { readClients } from './read/clients.js';
 import { readClock } from './read/daily.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
@@ -118,7 +118,7 @@ export function parseScenario(
     );
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0)
-    return { ok: false, problems: located(text, placed, file, found) };
+    return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, found)) };
   return { ok: true, scenario, sweep, hunt, warnings: warningsOf(text, placed, file, context.used) };
 }
 

@@ -13,7 +13,7 @@ import { type Entry, type FoundProblem, type Node, readDocument } from '../langu
 import { join, quoted, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
-import { copiesIn } from './places/stacks.js';
+import { type Copies, copiesIn } from './places/stacks.js';
 
 export interface Setting {
   /** A path such as `nodes.server.params.servers`. List indices start at 0: `faults.0.for` or `faults[0].for`. */
@@ -114,7 +114,15 @@ export function textAt(text: string, path: string): string | undefined {
   return document.ok ? textIn(document.root, path) : undefined;
 }
 
+/** A copy of a stack has the values of its original, unless it overrides them. */
 export function textIn(root: Node, path: string): string | undefined {
+  const [section = '', group = '', ...rest] = path.split('.');
+  const original = SECTIONS_OF_GROUPS.includes(section) ? copiesIn(root).get(group) : undefined;
+  const inherited = original && writtenIn(root, [section, original, ...rest].join('.'));
+  return writtenIn(root, path) ?? inherited;
+}
+
+function writtenIn(root: Node, path: string): string | undefined {
   let node: Node | undefined = root;
   for (const { key } of stepsOf(path, 0)) {
     if (node?.kind === 'map') node = node.entries.find((entry) => entry.key === key)?.value;
@@ -132,6 +140,24 @@ export function valuesIn(text: string, settings: readonly Setting[]): readonly S
   };
   const document = readDocument(text);
   return document.ok ? below(applySettings(document.root, settings, text.length).root, []) : [];
+}
+
+/** The copies of the file's stacks after these settings. */
+export function copiesAfter(text: string, settings: readonly Setting[]): Copies {
+  const document = readDocument(text);
+  return document.ok ? copiesIn(applySettings(document.root, settings, text.length).root) : new Map();
+}
+
+/** Adds the values that the copies of stacks inherit. */
+export function withInherited(values: readonly Setting[], copies: Copies): readonly Setting[] {
+  const stated = new Set(values.map(({ path }) => path));
+  const inherited = values.flatMap(({ path, value }) => {
+    const [section = '', group, ...rest] = path.split('.');
+    return [...(SECTIONS_OF_GROUPS.includes(section) ? copies : [])].flatMap(([copy, original]) =>
+      original === group ? { path: [section, copy, ...rest].join('.'), value } : [],
+    );
+  });
+  return [...inherited.filter(({ path }) => !stated.has(path)), ...values];
 }
 
 interface Step {

@@ -1,6 +1,7 @@
 /** The interface for loading a scenario file and its models. A file can be reloaded with different settings. */
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
+import type { Copies } from './places/stacks.js';
 import type { SweptPath } from './read/sweep.js';
 import type { Rename } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
@@ -58,6 +59,8 @@ export interface ScenarioFile {
   valueAt(path: string): string | undefined;
   /** Every scalar value with its path, after these settings. */
   values(settings: readonly Setting[]): readonly Setting[];
+  /** The copies of the stacks, after these settings. */
+  copies(settings: readonly Setting[]): Copies;
   /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }

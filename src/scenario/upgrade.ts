@@ -3,10 +3,12 @@
  *
  * It runs after settings and sweep values have been put into the document, so they may use deprecated names too.
  */
+
 import type { Entry, Node } from '../language/document.js';
 import { join, type PathProblem, quoted } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
+import { copiesIn } from './places/stacks.js';
 import type { Rename } from './rename.js';
 import { textIn } from './settings.js';
 
@@ -42,7 +44,8 @@ export function upgrade(
   const root = upgradeModels(pass, written);
   const modelOf = (group: string) => models.get(textIn(root, `nodes.${group}.model`) ?? '');
   const isCustom = (group: string) => textIn(root, `nodes.${group}.model`)?.startsWith('.') === true;
-  const groups = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
+  const stated = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
+  const groups = new Set([...stated, ...copiesIn(root).keys()]);
   const upgraded = mapValues(renameKeys(pass, root, '', ofKind(renames, 'key')), (value, key) => {
     if (key === 'nodes' || key === 'clients')
       return mapValues(value, (group, name) =>

@@ -67,6 +67,8 @@ export function fluidOf(
   );
   if (!isPlain(broker) || !isConserved || !faults.every(stopsConsumers)) return undefined;
   if (consumers.some(({ lifecycle }) => lifecycle !== undefined)) return undefined;
+  // The distances between zones would change the round trip of an acknowledgement.
+  if (scenario.regions !== undefined) return undefined;
   if (network.loss > 0 || network.links.length > 0 || network.bandwidth !== Infinity) return undefined;
   const changes = [
     ...clients.flatMap(({ from, until }) => [from, until]),

@@ -25,7 +25,7 @@ const NS_PER_MS = 1e6;
 
 export const quorumTheory: Predictor = (scenario, models, quantiles) => {
   const { latency } = scenario.network;
-  if (latency.kind !== 'constant' || latency.value !== 0) return [];
+  if (latency.kind !== 'constant' || latency.value !== 0 || scenario.regions !== undefined) return [];
   return scenario.nodes.flatMap((group) => {
     const model = models.get(group.model);
     const names = quorumsTrait.of(model);

@@ -35,13 +35,20 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
     ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
   );
   const layer = [
- ...boxes(frames.map(region), 12),
- ...paths(links.map(({ path }) => stroked(path, LINES.normal, 1.2)), { strokeDash: [1, 4] }),
+    ...boxes(frames.map(region), 12),
+    ...paths(
+      links.map(({ path }) => stroked(path, LINES.normal, 1.2)),
+      { strokeDash: [1, 4] },
+    ),
     ...paths(edges.filter(({ isOneWay }) => !isOneWay).map(line)),
     ...paths(edges.filter(({ isOneWay }) => isOneWay).map(line), { strokeDash: [5, 4], strokeCap: 'butt' }),
     ...boxes(nodes.flatMap(cards), 8),
     ...boxes([...nodes.flatMap(bars), ...nodes.flatMap(tags)], 2.5),
-    ...paths([...edges.map(arrowhead), ...links.map((link) => arrowhead({ ...link, state: 'normal' })), ...nodes.map(icon)]),
+    ...paths([
+      ...edges.map(arrowhead),
+      ...links.map((link) => arrowhead({ ...link, state: 'normal' })),
+      ...nodes.map(icon),
+    ]),
     ...[...styles.values()].flatMap((texts) => {
       const { size, isBold, anchor } = texts[0]!;
       const font = { fontSize: size, fontWeight: isBold ? 'bold' : 'normal' };

@@ -60,7 +60,9 @@ export function groupLine(group: DiagramGroup, window: Window): string {
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
-  return group.kind === 'client' ? 'clients' : `${group.kind === 'dns' ? 'DNS' : group.kind} ${replicas}`.trim();
+  return group.kind === 'client'
+    ? 'clients'
+    : `${group.kind === 'dns' ? 'DNS' : group.kind} ${replicas}`.trim();
 }
 
 export const wholePercent = (share: number): string =>

@@ -68,9 +68,16 @@ export function routed(
     const shifts = layer.flatMap(({ down }) =>
       down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
     );
-    return roomAfter(i) + roomBefore(i + 1) + ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))));
+    return (
+      roomAfter(i) +
+      roomBefore(i + 1) +
+      ARROW +
+      Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))))
+    );
   });
-  const starts = layers.map((_, i) => MARGIN + roomBefore(0) + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n));
+  const starts = layers.map(
+    (_, i) => MARGIN + roomBefore(0) + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n),
+  );
   const least = Math.min(...slots.map(({ at, before }) => at - before)) - MARGIN - head.across;
   const point = (across: number, along: number): Point =>
     direction === 'down' ? { x: across - least, y: along } : { x: along, y: across - least };
@@ -128,7 +135,8 @@ export function routed(
     return { ...from, width: to.x - from.x, height: to.y - from.y };
   });
   const most = Math.max(...slots.map(({ at, after }) => at + after)) + MARGIN + padding;
-  const corner = slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN + padding);
+  const corner =
+    slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN + padding);
   return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges, frames };
 }
 

@@ -3,7 +3,12 @@
  * browser page both draw this scene.
  */
 import { edgeName } from '../../../src/analysis/format.js';
-import type { Diagram, DiagramEdge, DiagramFault, DiagramGroup } from '../../../src/analysis/results/diagram.js';
+import type {
+  Diagram,
+  DiagramEdge,
+  DiagramFault,
+  DiagramGroup,
+} from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
 import { textWidth } from '../theme.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
@@ -164,23 +169,34 @@ function graphOf(diagram: Diagram) {
         TEXT_LEFT + widest(windows.map((window) => groupLine(group, window))),
         PADDING + widest([...faults, cause ?? '']),
         PADDING + textWidth(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
- ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
+        ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
       const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0) + (cause ? FAULT : 0);
       const region = regionOf(group);
-      return { width, height: height + heightOf(tagsOf(diagram, group, TAGS_WIDTH)), frame: region === undefined ? undefined : regions.indexOf(region) };
+      return {
+        width,
+        height: height + heightOf(tagsOf(diagram, group, TAGS_WIDTH)),
+        frame: region === undefined ? undefined : regions.indexOf(region),
+      };
     }),
-    edges: [...edges.map((edge) => {
-      const labels = windows.map((window) => edgeLines(edge, window));
-      const width = Math.max(
-        ...labels
-          .flat()
-          .map(({ text, tone }) => textWidth(text, TEXT_SIZE, tone === 'ink' ? 'bold' : 'normal')),
-      );
-      const height = LINE * Math.max(...labels.map(({ length }) => length));
-      return { from: indexOf(edge.from), to: indexOf(edge.to), label: { width: Math.ceil(width), height } };
-    }), ...links.map(({ from, to }) => ({ from: indexOf(from), to: indexOf(to), label: { width: 0, height: 1 } }))],
+    edges: [
+      ...edges.map((edge) => {
+        const labels = windows.map((window) => edgeLines(edge, window));
+        const width = Math.max(
+          ...labels
+            .flat()
+            .map(({ text, tone }) => textWidth(text, TEXT_SIZE, tone === 'ink' ? 'bold' : 'normal')),
+        );
+        const height = LINE * Math.max(...labels.map(({ length }) => length));
+        return { from: indexOf(edge.from), to: indexOf(edge.to), label: { width: Math.ceil(width), height } };
+      }),
+      ...links.map(({ from, to }) => ({
+        from: indexOf(from),
+        to: indexOf(to),
+        label: { width: 0, height: 1 },
+      })),
+    ],
   };
 }
 
@@ -204,7 +220,10 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   const { busiest } = loadOf(group, window);
   const active = activeAt(diagram, faultsOf(diagram, group), at_s);
   const tags = tagsOf(diagram, group, TAGS_WIDTH, active);
-  const zones = tags.map(({ text, isHit, ...tag }) => ({ isHit, box: { ...tag, x: x + PADDING + tag.x, y: y + HEAD - 2 + tag.y } }));
+  const zones = tags.map(({ text, isHit, ...tag }) => ({
+    isHit,
+    box: { ...tag, x: x + PADDING + tag.x, y: y + HEAD - 2 + tag.y },
+  }));
   const below = y + HEAD + heightOf(tags);
   const cause = diagram.failure && active.find(({ isCause }) => isCause);
   const fault = cause ?? active[0];
@@ -217,7 +236,9 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
       size: NAME_SIZE,
     }),
     textAt(x + TEXT_LEFT, y + 34, groupLine(group, window), 'soft'),
- ...zones.map(({ box: at, isHit }, i) => textAt(at.x + TAG.padding, at.y + 11, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size })),
+    ...zones.map(({ box: at, isHit }, i) =>
+      textAt(at.x + TAG.padding, at.y + 11, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size }),
+    ),
     busiest &&
       textAt(
         left,
@@ -279,7 +300,7 @@ function arrowOf({ points, tip }: Route): SceneLink {
   return {
     path: `M${pairs(points.slice(0, 1))}C${pairs(points.slice(1))}`,
     arrowhead: `M${pairs([tip])}L${pairs([-1, 1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy })))}Z`,
-};
+  };
 }
 
 const pairs = (points: readonly Point[]) =>

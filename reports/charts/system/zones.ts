@@ -29,7 +29,8 @@ export function isLost({ groups, faults }: Diagram, name: string, active: readon
   const places = groups
     .flatMap(({ kind, places = [] }) => (kind === 'client' ? [] : places))
     .filter(({ region }) => region === name);
-  const hitsAll = (fault: DiagramFault) => places.every((each) => each.faults.includes(faults.indexOf(fault)));
+  const hitsAll = (fault: DiagramFault) =>
+    places.every((each) => each.faults.includes(faults.indexOf(fault)));
   return places.length > 0 && active.some((fault) => fault.kind === 'outage' && hitsAll(fault));
 }
 

@@ -36,7 +36,18 @@ const link = record('A relation that carries no requests, such as that of an aut
 
 const group = record('A client group or a node group.', {
   name: text('Name of the group.'),
-  kind: oneOf('The kind of component.', ['client', 'balancer', 'service', 'cache', 'store', 'queue', 'dns', 'anycast', 'controller', 'machines']),
+  kind: oneOf('The kind of component.', [
+    'client',
+    'balancer',
+    'service',
+    'cache',
+    'store',
+    'queue',
+    'dns',
+    'anycast',
+    'controller',
+    'machines',
+  ]),
   count: count(
     'Number of nodes. It is 1 for a client group, and the largest number for a group that changes size.',
   ),

@@ -12,7 +12,7 @@ import { SECOND } from '../../kernel/time.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts } from '../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../scenario/time-of-day.js';
 import { goodputOf, totalOf } from '../goodput.js';
@@ -130,7 +130,7 @@ function underLoad(
   { source, fixed }: LimitRequest,
   { clients, expect, observe: evaluate }: Scenario,
 ): readonly Setting[] {
-  const stated = new Set(source.values(fixed).map(({ path }) => path));
+  const stated = new Set(withInherited(source.values(fixed), source.copies(fixed)).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
   const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = keywords.some(

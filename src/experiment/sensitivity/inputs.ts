@@ -4,9 +4,10 @@
  * Each number is lowered and raised by 20 %. If `hunt` or `sweep` gives it a range, the ends of that range are used
  * instead. If the parser rejects a changed value, the value is rounded to a whole number or skipped.
  */
+
 import { parseQuantity } from '../../language/quantity.js';
 import type { SweptPath } from '../../scenario/read/sweep.js';
-import type { Setting } from '../../scenario/settings.js';
+import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts, type ScenarioFile } from '../../scenario/source.js';
 import { written } from '../../scenario/sweep-values.js';
 import { sweptNumbers } from '../../scenario/swept-number.js';
@@ -40,9 +41,10 @@ const MIX = /^clients\.[^.]+\.operations\./;
 /** Lists the inputs to vary. `ranges` holds, by path, the values that the file's `sweep` or `hunt` mapping gives. */
 export function inputsOf({ source, settings }: Design, ranges: readonly SweptPath[]): readonly VariedInput[] {
   const values = source.values(settings).filter(({ path }) => VARIED_PATH.test(path));
+  const all = withInherited(values, source.copies(settings));
   const isValid = (end: End) => accepts(source, [...settings, ...end.settings]);
   return values.flatMap(({ path, value }): readonly VariedInput[] => {
-    const end = (to: string, text: string): End => ({ to, settings: withMix({ path, value: text }, values) });
+    const end = (to: string, text: string): End => ({ to, settings: withMix({ path, value: text }, all) });
     const numbers = numbersIn(value);
     if (numbers.length > NUMBERS_MAX) {
       const kind = scaled(value, 'rate', 2) === value ? 'duration' : 'rate';

@@ -1,12 +1,15 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
+
 import { type Axis, axisOf, lastValid } from '../../experiment/size/axis.js';
 import type { SizingRequest } from '../../experiment/size/run.js';
 import { isLoad, requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
+import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
+import { type Copies, copiesOf } from '../../scenario/places/stacks.js';
 import { resizerOf } from '../../scenario/resized.js';
-import type { Setting } from '../../scenario/settings.js';
+import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
 import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
@@ -70,13 +73,16 @@ function faultOf(text: string): string {
 export function readVaried(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Varied {
   const read = parseVary(vary, (written) => {
     const loaded = source.loadAgain(fixed);
+    const copies = source.copies(fixed);
     const modelOf = (group: string) =>
-      loaded.models.get(loaded.scenario.nodes.find(({ name }) => name === group)?.model ?? '');
+      loaded.models.get(
+        loaded.scenario.nodes.find(({ name }) => name === copiesOf(copies, group)[0])?.model ?? '',
+      );
     const current = (each: string) => currentPath(each, source.renames, modelOf);
     const path = current(written);
-    refuseInitialSize(loaded, path);
-    const known = defaultAt(loaded, path);
-    const set = [...fixed, ...source.values(fixed)].findLast(
+    refuseInitialSize(loaded, path, copies);
+    const known = defaultAt(path, modelOf);
+    const set = [...fixed, ...withInherited(source.values(fixed), copies)].findLast(
       (setting) => current(setting.path) === path,
     )?.value;
     return { ...known, text: set ?? source.valueAt(path) ?? known.text };
@@ -104,9 +110,9 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
 }
 
 /** A search over the initial size of a group that a model resizes would not answer how large the group must be. */
-function refuseInitialSize({ scenario, models }: LoadedScenario, path: string): void {
+function refuseInitialSize({ scenario, models }: LoadedScenario, path: string, copies: Copies): void {
   const [, group = ''] = /^nodes\.([^.]+)\.count$/.exec(path) ?? [];
-  const resizer = resizerOf(group, scenario.nodes, models);
+  const resizer = copiesOf(copies, group).flatMap((each) => resizerOf(each, scenario.nodes, models) ?? [])[0];
   if (resizer === undefined) return;
   const limits = Object.keys(resizer.params).filter((name) => /^(min|max)/.test(name));
   const instead = limits.map((name) => `nodes.${resizer.name}.params.${name}`).join(' or ');
@@ -116,12 +122,11 @@ function refuseInitialSize({ scenario, models }: LoadedScenario, path: string): 
 }
 
 /** Returns the default value and the limits of a setting that the file does not specify. */
-function defaultAt({ scenario, models }: LoadedScenario, path: string): Current {
-  const [section, group, key, param] = path.split('.');
+function defaultAt(path: string, modelOf: (group: string) => AnyModel | undefined): Current {
+  const [section, group = '', key, param] = path.split('.');
   if (section !== 'nodes' && section !== 'clients') return { text: undefined };
   if (key === 'count') return { text: '1' };
-  const model = models.get(scenario.nodes.find(({ name }) => name === group)?.model ?? '');
-  const params = (model?.params ?? {}) as Readonly<Record<string, ParamSpec>>;
+  const params = (modelOf(group)?.params ?? {}) as Readonly<Record<string, ParamSpec>>;
   const spec = key === 'params' && section === 'nodes' ? params[param ?? ''] : undefined;
   if (spec === undefined) return { text: undefined };
   const text = String(spec.default);

@@ -13,7 +13,7 @@ import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, prepare } from '../../scenario/parse.js';
 import type { Warning } from '../../scenario/rename.js';
 import type { Family } from '../../scenario/scenario.js';
-import { type Setting, textAt, valuesIn } from '../../scenario/settings.js';
+import { copiesAfter, type Setting, textAt, valuesIn } from '../../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
 import { currentPath } from '../../scenario/upgrade.js';
 import { RENAMES } from '../renames.js';
@@ -115,6 +115,7 @@ export function openScenario(file: string, warn: (warning: Warning) => void = pr
     modelFiles: modelFilesOf,
     valueAt: (path) => textAt(text, path),
     values: (settings) => valuesIn(text, settings),
+    copies: (settings) => copiesAfter(text, settings),
     sources: () => [
       [file, text],
       ...[...data].map(([path, content]) => [path, content ?? ''] as const),

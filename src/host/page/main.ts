@@ -5,7 +5,7 @@
  */
 import { withMix } from '../../experiment/sensitivity/inputs.js';
 import { withFault, withValue } from '../../scenario/edit.js';
-import { type Setting, valuesIn } from '../../scenario/settings.js';
+import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 import { byId, html, notify } from './dom.js';
 import { createEngine } from './engine.js';
@@ -57,7 +57,7 @@ function typed(text: string): void {
 }
 
 function change(settings: readonly Setting[]): void {
-  const values = valuesIn(design.text, []);
+  const values = withInherited(valuesIn(design.text, []), copiesAfter(design.text, []));
   for (const { path } of settings) varied.add(path);
   const text = settings.flatMap((setting) => withMix(setting, values)).reduce(withValue, design.text);
   load({ ...design, text });

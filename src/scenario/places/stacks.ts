@@ -8,7 +8,8 @@
  * names of the stack's groups refer to that copy. Elsewhere, a list of nodes and an expectation refer to all copies. An
  * entry such as `api-eu` in the file overrides values of one copy.
  */
-import type { Entry, Node } from '../../language/document.js';
+import { cached } from '../../kernel/cached.js';
+import type { Entry, FoundProblem, Node } from '../../language/document.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
 import {
   createParseContext,
@@ -30,6 +31,9 @@ interface Stack {
   readonly copies: readonly { readonly suffix: string; readonly place: Node | undefined }[];
 }
 
+/** The name of the original of each copy. */
+export type Copies = ReadonlyMap<string, string>;
+
 type Models = ReadonlyMap<string, AnyModel>;
 /** The names that replace the name of a group. */
 type Renaming = ReadonlyMap<string, readonly string[]>;
@@ -47,12 +51,30 @@ const withValues = (node: Node, change: (value: Node, key: string) => Node): Nod
     : node;
 
 /** The names of all copies, each with the name of its original. Errors are reported when the stacks are expanded. */
-export const copiesIn = (root: Node): ReadonlyMap<string, string> =>
-  new Map(
-    readStacks(createParseContext(NOTHING_OUTSIDE, []), root).flatMap(({ groups, copies }) =>
-      groups.flatMap((group) => copies.map(({ suffix }) => [`${group}-${suffix}`, group] as const)),
+export const copiesIn = cached(
+  (root: Node): Copies =>
+    new Map(
+      readStacks(createParseContext(NOTHING_OUTSIDE, []), root).flatMap(({ groups, copies }) =>
+        groups.flatMap((group) => copies.map(({ suffix }) => [`${group}-${suffix}`, group] as const)),
+      ),
     ),
-  );
+);
+
+/** The copies of a repeated group, or else the group itself. */
+export function copiesOf(copies: Copies, group: string): readonly string[] {
+  const own = [...copies].flatMap(([copy, original]) => (original === group ? copy : []));
+  return own.length > 0 ? own : [group];
+}
+
+/** Explains the errors that name a repeated group, or one of its nodes, where only its copies are known. */
+export const withHintsAboutCopies = <P extends FoundProblem>(root: Node, problems: readonly P[]): readonly P[] =>
+  problems.map((problem) => {
+    const [, group = ''] = /^"?([\w-]+)(?:[/.]\S+)?"?$/.exec(problem.received) ?? [];
+    const [first, ...others] = copiesOf(copiesIn(root), group);
+    if (first === group || (problem.hint !== undefined && !problem.expected.includes(first!))) return problem;
+    const hint = `${group} is repeated by a stack, so name one copy: ${oneOf([first!, ...others])}; calls reach all copies through a load balancer or DNS name with upstream: ${group}`;
+    return { ...problem, hint };
+  });
 
 export function expandStacks(context: ParseContext, root: Node, models: Models): Node {
   const stacks = readStacks(context, root);
@@ -223,6 +245,7 @@ function words(node: Node, names: Renaming, pattern = WORD): Node {
 
 /** Repeats an expectation about a group for each of its copies. */
 function repeated(item: Node, names: Renaming): readonly Node[] {
-  const [, before, group = '', after] = /^([^(]*\(\s*)([\w-]+)(.*)$/s.exec(textOf(item)) ?? [];
+  const [, before, group = '', after] =
+    /^([^(]*\(\s*|(?=[\w-]+[./][^(]*$))([\w-]+)(.*)$/s.exec(textOf(item)) ?? [];
   return names.get(group)?.map((name) => withText(item, before + name + after)) ?? [item];
 }

@@ -6,6 +6,7 @@ import { roundedDown, roundedUp } from '../../../kernel/samples.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Fault } from '../../../sim/faults/index.js';
+import type { Region } from '../../../sim/places/regions.js';
 import type { TracedMessage } from '../../../sim/world/trace.js';
 import { type Models, simulate } from '../../simulate.js';
 import { inOrder } from '../candidates/plans.js';
@@ -52,13 +53,16 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const traced = trace!.messages.filter(({ from, to }) => from !== to);
   const latency = shortestLatency(traced);
   const duration = Math.max(scenario.duration, roundedUp(record.endedAt, 2));
+  const { regions } = scenario;
   const plain: Scenario = {
     ...scenario,
     duration,
     network: {
       ...{ latency: { kind: 'constant', value: latency }, order: 'any', bandwidth: Infinity, links: [] },
       ...{ loss: 0, duplicate: 0, corrupt: 0, checksum: true },
+      ...(regions && { zoneLatency: 0 }),
     },
+    ...(regions && { regions: withoutDistances(regions) }),
     clients: scenario.clients.map((group) => withSchedule(group, record, routes, duration)),
   };
   const mayOvertake = scenario.network.order === 'any' && scenario.network.latency.kind !== 'constant';
@@ -77,6 +81,13 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
     yield steered(others, traced);
   }
 }
+
+/** The recorded delay of each message already includes the distance. */
+const withoutDistances = (regions: readonly Region[]): readonly Region[] =>
+  regions.map((region, i) => ({
+    ...region,
+    rtt: Object.fromEntries(regions.slice(i + 1).map(({ name }) => [name, 0])),
+  }));
 
 /** Replaces a triggered fault by its effect, `later` ns after the trigger. The effects of `degrade` and `reset` are steered. */
 function timed(fault: Fault, { from, to, nodes, affected }: FaultRecord, later: Duration): readonly Fault[] {

@@ -9,7 +9,7 @@ import { unusedParams } from '../../../scenario/applies-when.js';
 import { calleesOf, usageByNodes } from '../../../scenario/policy-usage.js';
 import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import { valuesIn } from '../../../scenario/settings.js';
+import { copiesAfter, valuesIn, withInherited } from '../../../scenario/settings.js';
 import type { Models } from '../../../scenario/source.js';
 import { numbersIn, scaled } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
@@ -38,13 +38,14 @@ const LABELS = new Map([
 
 export function outlineOf(scenario: Scenario, text: string, models: Models): Outline {
   const { name, question, clients, nodes, network } = scenario;
-  const written: Written = new Map(valuesIn(text, []).map(({ path, value }) => [path, value]));
+  const values = valuesIn(text, []);
+  const written: Written = new Map(
+    withInherited(values, copiesAfter(text, [])).map(({ path, value }) => [path, value]),
+  );
   const links = withDefaults(written, 'network', { latency: printDistribution(network.latency), loss: '0%' });
-  const rates = [...written]
-    .filter(
-      ([path, value]) => /^(clients|nodes)\..*\.arrivals\b/.test(path) && scaled(value, 'rate', 2) !== value,
-    )
-    .map(([path, value]) => ({ path, value }));
+  const rates = values.filter(
+    ({ path, value }) => /^(clients|nodes)\..*\.arrivals\b/.test(path) && scaled(value, 'rate', 2) !== value,
+  );
   const counts = clients
     .filter(({ arrivals, script }) => arrivals.kind === 'closed' && script === undefined)
     .map((group) => ({ path: `clients.${group.name}.count`, value: String(group.count) }));

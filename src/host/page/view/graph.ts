@@ -3,7 +3,14 @@
  * attribute holds its name.
  */
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
-import { type SceneEdge, type SceneFrame, type SceneLink, type SceneNode, type SceneText, sceneOf } from '../../../../reports/charts/system/scene.js';
+import {
+  type SceneEdge,
+  type SceneFrame,
+  type SceneLink,
+  type SceneNode,
+  type SceneText,
+  sceneOf,
+} from '../../../../reports/charts/system/scene.js';
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
@@ -29,7 +36,16 @@ export function createGraph() {
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
-    refill(area, [svg('svg', attributes, ...frames.map(region), ...links.map(relation), ...nodes.map(node), ...edges.map(link))]);
+    refill(area, [
+      svg(
+        'svg',
+        attributes,
+        ...frames.map(region),
+        ...links.map(relation),
+        ...nodes.map(node),
+        ...edges.map(link),
+      ),
+    ]);
     highlight(highlighted);
   }
 
@@ -107,18 +123,19 @@ const part = (
         .join(', ')}`,
     },
     ...shapes,
-    ...texts.map(label));
+    ...texts.map(label),
+  );
 
 const label = ({ x, y, text, size, isBold, anchor, tone }: SceneText) =>
-      svg(
-        'text',
-        {
-          x,
-          y,
-          'font-size': size,
-          'font-weight': isBold ? 600 : 400,
-          'text-anchor': anchor,
-          'data-tone': tone,
-        },
-        text,
-      );
+  svg(
+    'text',
+    {
+      x,
+      y,
+      'font-size': size,
+      'font-weight': isBold ? 600 : 400,
+      'text-anchor': anchor,
+      'data-tone': tone,
+    },
+    text,
+  );
