@@ -21,10 +21,16 @@ const load = (more: Readonly<Record<string, string>>) =>
     ),
   );
 
-const designs = [await load({}), await load({ regions: '{ us: { zones: 3 } }', 'network.zoneLatency': '0.5ms' })];
+const designs = [
+  await load({}),
+  await load({ regions: '{ us: { zones: 3 } }', 'network.zoneLatency': '0.5ms' }),
+];
 
 const ratios = Array.from({ length: WARM_UP + ROUNDS }, (_, round) => {
-  const [cpuMs, events] = [[0, 0], [0, 0]];
+  const [cpuMs, events] = [
+    [0, 0],
+    [0, 0],
+  ];
   for (const i of round % 2 === 0 ? [0, 1] : [1, 0]) {
     const began = usedMs();
     events[i] = simulate(designs[i]!.scenario, designs[i]!.models, { seed: '1' }).record.events;

@@ -67,13 +67,17 @@ export function copiesOf(copies: Copies, group: string): readonly string[] {
 }
 
 /** Explains the errors that name a repeated group, or one of its nodes, where only its copies are known. */
-export const withHintsAboutCopies = <P extends FoundProblem>(root: Node, problems: readonly P[]): readonly P[] =>
+export const withHintsAboutCopies = <P extends FoundProblem & { readonly path: string }>(
+  root: Node,
+  problems: readonly P[],
+): readonly P[] =>
   problems.map((problem) => {
     const [, group = ''] = /^"?([\w-]+)(?:[/.]\S+)?"?$/.exec(problem.received) ?? [];
     const [first, ...others] = copiesOf(copiesIn(root), group);
     if (first === group || (problem.hint !== undefined && !problem.expected.includes(first!))) return problem;
-    const hint = `${group} is repeated by a stack, so name one copy: ${oneOf([first!, ...others])}; calls reach all copies through a load balancer or DNS name with upstream: ${group}`;
-    return { ...problem, hint };
+    const hint = `${group} is repeated by a stack, so name one copy: ${oneOf([first!, ...others])}`;
+    const toAll = `; to call all copies, add a load balancer or a DNS name with upstream: ${group}`;
+    return { ...problem, hint: SECTIONS.includes(problem.path.split('.')[0]!) ? hint + toAll : hint };
   });
 
 export function expandStacks(context: ParseContext, root: Node, models: Models): Node {
@@ -245,7 +249,6 @@ function words(node: Node, names: Renaming, pattern = WORD): Node {
 
 /** Repeats an expectation about a group for each of its copies. */
 function repeated(item: Node, names: Renaming): readonly Node[] {
-  const [, before, group = '', after] =
-    /^([^(]*\(\s*|(?=[\w-]+[./][^(]*$))([\w-]+)(.*)$/s.exec(textOf(item)) ?? [];
+  const [, before, group = '', after] = /^([^(]*\(\s*)([\w-]+)(.*)$/s.exec(textOf(item)) ?? [];
   return names.get(group)?.map((name) => withText(item, before + name + after)) ?? [item];
 }
