@@ -134,7 +134,7 @@ test('the guide to daily traffic prints what it shows', () => {
   expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
 });
 
-test.each(['rollouts', 'alerts'])('the guide to %s prints what it shows', (guide) => {
+test.each(['zones-and-regions', 'rollouts', 'alerts'])('the guide to %s prints what it shows', (guide) => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project) as [Ran];
   project.remove();

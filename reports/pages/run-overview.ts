@@ -107,22 +107,39 @@ function clientTable({ result: { rows, faults } }: ReportData): Overview['number
   const clients = clientNames(rows);
   if (clients.length === 0) return undefined;
   const hasOutage = faults.length > 0 && clients.some((client) => hasNotableOutage(rows, client));
-  const body = clients.map((client) => {
+  const body = clients.flatMap((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
     const rate = of('throughput')?.value;
-    return [
+    const whole = [
       client,
       rate == null ? '–' : formatRate(rate),
       cellOf(of('availability')),
       ...[0.5, 0.99].map((quantile) => cellOf(of('latency', quantile))),
       ...(hasOutage ? [outageCell(rows, client)] : []),
     ];
+    return [whole, ...regionRows(rows, client).map((cells) => (hasOutage ? [...cells, ''] : cells))];
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
   return {
     table: table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body),
     noun: 'client group',
   };
+}
+
+/** One row for each region of a client group that is in several, such as `users.eu`. */
+function regionRows(rows: readonly Row[], client: string): string[][] {
+  const own = rows.filter(({ of }) => of === client);
+  return own.flatMap((errors) => {
+    const [, region] = /^(.+)\.errors$/.exec(errors.measured ?? '') ?? [];
+    if (region === undefined) return [];
+    const success = errors.value === null ? '–' : formatRatio(1 - errors.value);
+    const latency = (at: number) => {
+      const row = own.find(({ measured, quantile }) => measured === region && quantile === at);
+      // A failed operation is recorded as a measurement that never finished.
+      return cellOf(row?.missing === 'not finished' ? { ...row, missing: 'failed' } : row);
+    };
+    return [[`${client}.${region}`, '', success, latency(0.5), latency(0.99)]];
+  });
 }
 
 /** If no operation fails, a gap between responses is an outage only if it is this long and twice the median latency. */

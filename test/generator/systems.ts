@@ -60,7 +60,8 @@ export function systemOf(number: number, load?: number): System {
     else built.unshift(part.build(site, { group: groups[i + 1]!, latency: built[0]!.latency + ROUND_TRIP }));
   }
   const title = chain.map(({ name }, i) => (i === at ? `*${name}` : name)).join(' > ');
-  const scenario = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
+  const plain = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
+  const scenario = hasZones(number) ? inZones(plain) : plain;
   return { title: `${number}: ${title}`, scenario, capacity, bottleneck: built[at]!.resource!, groups };
 }
 
@@ -92,17 +93,28 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
   ],
 });
 
+const hasZones = (number: number) => number % 3 === 1;
+
+/** Spreads all groups over three zones, and repeats `spare` in two of them. Every link keeps its latency. */
+const inZones = (plain: ReturnType<typeof scenarioOf>) => ({
+  ...plain,
+  regions: { us: { zones: 3 } },
+  stacks: { spares: { groups: 'spare', in: ['us-a', 'us-b'] } },
+  network: { ...plain.network, zoneLatency: plain.network.latency },
+});
+
 /** Generates a system at 40 % load with one harmful and two harmless faults. `harmful` is the index of the harmful one. */
 export function faultySystemOf(number: number): System & { readonly harmful: number } {
   const system = systemOf(number, 0.4);
   const { between, oneOf } = drawsOf(`faults ${number}`);
   const group = () => oneOf(system.groups);
   const stops = oneOf([{ pause: group() }, { crash: group() }, { fail: group(), share: '100%' }]);
+  const spare = hasZones(number) ? 'spare-us-a' : 'spare';
   const harmless = [
-    { crash: 'spare' },
+    hasZones(number) ? { outage: `zone(us-a, ${spare})` } : { crash: spare },
     { pause: group(), for: '20ms' },
     { degrade: 'all', latency: '0.6ms' },
-    { clock: 'spare', jump: '1s' },
+    { clock: spare, jump: '1s' },
   ];
   const faults: object[] = [0, 1].flatMap(() => harmless.splice(between(0, harmless.length - 1), 1));
   const harmful = between(0, 2);

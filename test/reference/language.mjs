@@ -62,7 +62,7 @@ function mapping(level, heading, definition) {
   const nested = Object.entries(definition.properties)
     .map(([key, each]) =>
       each.additionalProperties?.properties === undefined
-        ? [key, each]
+        ? [key, key === 'placement' ? (each.anyOf.find(({ properties }) => properties) ?? each) : each]
         : [`${key}.NAME`, { ...each.additionalProperties, description: each.description }],
     )
     .filter(([, each]) => each.properties !== undefined);

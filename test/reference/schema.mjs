@@ -33,6 +33,8 @@ export const PARTS = {
   breaker: ['policies.md', 'Circuit breakers', 'circuit breaker'],
   limit: ['policies.md', 'Concurrency limits', 'concurrency limit'],
   balance: ['policies.md', 'Load balancing', 'balancing algorithm'],
+  prefer: ['policies.md', 'Locality', 'locality'],
+  resolve: ['policies.md', 'Name resolution', 'rule for look-ups'],
   eject: ['policies.md', 'Outlier detection', 'ejection rule'],
   fallback: ['policies.md', 'Fallbacks', 'fallback'],
 };
@@ -67,10 +69,12 @@ function valueText(property, up) {
   if (quantity !== undefined) return link('scenario.md', quantity, quantity.toLowerCase());
   if (properties !== undefined) return 'mapping, described below';
   if (anyOf !== undefined) {
-    if (anyOf[1]?.type === 'array') return `${inner(anyOf[0])}, or a list of them`;
+    if (anyOf[1]?.type === 'array' && anyOf[0].type !== 'integer')
+      return `${inner(anyOf[0])}, or a list of them`;
     return [...new Set(anyOf.map(inner))].join(', or ');
   }
-  if (type === 'array') return items === undefined ? 'list' : `list: ${inner(items)}`;
+  if (String(type) === 'object,array') return `mapping, described below, or a list: ${inner(items)}`;
+  if (type === 'array') return !items ? 'list' : `list: ${inner(items)}`;
   if (type === 'object') {
     const each = property.additionalProperties;
     return each?.$ref === undefined ? 'mapping' : `mapping from name to ${inner(each)}`;

@@ -3,7 +3,16 @@ import type { Json } from '../../src/kernel/json.js';
 
 type Schema = { readonly [key: string]: Json };
 
-const ANNOTATIONS = new Set(['$schema', '$defs', 'title', 'description', 'default', 'examples', 'then']);
+const ANNOTATIONS = new Set([
+  '$schema',
+  '$defs',
+  'title',
+  'description',
+  'default',
+  'examples',
+  'then',
+  'else',
+]);
 
 /** Problems of `value`; empty if the schema accepts it. */
 export function validate(root: Schema, value: unknown, schema: Schema = root, at = ''): readonly string[] {
@@ -93,7 +102,13 @@ const KEYWORDS: Readonly<Record<string, Keyword>> = {
   },
   allOf: ({ root, at }, rule: Schema[], value) => rule.flatMap((one) => validate(root, value, one, at)),
   if: ({ root, schema, at }, rule: Schema, value) =>
-    validate(root, value, rule, at).length === 0 ? validate(root, value, schema.then as Schema, at) : [],
+    validate(
+      root,
+      value,
+      (schema[validate(root, value, rule, at).length === 0 ? 'then' : 'else'] ?? {}) as Schema,
+      at,
+    ),
+  not: (place, rule: Schema, value) => verdict(validate(place.root, value, rule).length > 0, place, 'not'),
   $ref: ({ root, at }, rule: string, value) => {
     const target = (root.$defs as Schema)[rule.replace('#/$defs/', '')];
     if (target === undefined) throw new Error(`no ${rule}`);

@@ -105,7 +105,7 @@ const [NAME_SIZE, TEXT_SIZE, LINE] = [12, 11, 14];
 const [PADDING, TEXT_LEFT] = [10, 38];
 const [NODE_WIDTH_MIN, NODE_WIDTH_MAX] = [136, 220];
 /** The tags of the zones wrap at this width. */
-const TAGS_WIDTH = 170;
+const TAGS_WIDTH = 196;
 /** The heights of the parts of a node, and the offset between the boxes of a stack. */
 const [HEAD, BAR, FAULT, STACKED] = [44, 26, 16, 3];
 
@@ -237,7 +237,7 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
     }),
     textAt(x + TEXT_LEFT, y + 34, groupLine(group, window), 'soft'),
     ...zones.map(({ box: at, isHit }, i) =>
-      textAt(at.x + TAG.padding, at.y + 11, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size }),
+      textAt(at.x + TAG.padding, at.y + 12, tags[i]!.text, isHit ? 'fault' : 'soft', { size: TAG.size }),
     ),
     busiest &&
       textAt(

@@ -12,7 +12,7 @@ export interface Tag extends Box {
   readonly isHit: boolean;
 }
 
-export const TAG = { size: 10, height: 15, padding: 4, apart: 3 };
+export const TAG = { size: 11, height: 16, padding: 4, apart: 3 };
 /** A group with more zones gets one tag for each region. */
 const ZONES_MAX = 9;
 

@@ -144,6 +144,43 @@ test('nothing overlaps, and no position depends on the moment', () => {
   );
 });
 
+/** Puts each group in one of three regions, in two of them, or nowhere. The first fault hits the zones of the second group. */
+const placed = (diagram: Diagram, choices: readonly number[]): Diagram => ({
+  ...diagram,
+  groups: diagram.groups.map((group, i) => ({
+    ...group,
+    places: [['us'], ['eu'], ['ap-southeast-1'], ['us', 'eu'], []][choices[i]!]!.flatMap((region) =>
+      [...'abc'].map((zone) => ({
+        region,
+        zone: `${region}-${zone}`,
+        count: 40,
+        faults: i === 1 ? [0] : [],
+      })),
+    ),
+  })),
+  faults: diagram.faults.map((fault) => ({ ...fault, kind: 'outage' })),
+});
+
+test('a frame contains the groups of its region, and touches no other group or frame', () => {
+  const choices = fc.array(fc.nat(4), { minLength: 25, maxLength: 25 });
+  fc.assert(
+    fc.property(diagrams, choices, fc.constantFrom(undefined, 2), (plain, chosen, aspect) => {
+      const scene = sceneOf(placed(plain, chosen), { aspect });
+      const { frames, nodes, width, height } = scene;
+      // A frame may be all that reaches a margin.
+      expect(problemsOf(scene).filter((problem) => problem !== 'a margin is empty')).toEqual([]);
+      for (const { name, box } of frames) {
+        const own = nodes.filter((_, i) => ['us', 'eu', 'ap-southeast-1'][chosen[i]!] === name);
+        expect(nodes.filter((node) => overlap(box, node.box))).toEqual(own);
+        expect(own.every((node) => contains(box, node.box))).toBe(true);
+        expect(frames.filter((other) => overlap(box, other.box))).toHaveLength(1);
+        expect(contains({ x: 0, y: 0, width, height }, box)).toBe(true);
+      }
+    }),
+    { seed: 1, numRuns: 15 },
+  );
+});
+
 const tree = (count: number, callees: number) =>
   diagramOf(
     numbered(count),

@@ -71,7 +71,7 @@ test('cells need no regions', () => {
 test.each([
   ['call, users]', 'call, users, lbs]', '5:42 stacks.site.groups: a group'],
   ['in: [us, eu]', 'in: [us, eu], copies: 2', '5:3 stacks.site: either in or copies'],
-  ['in: [us, eu]', 'in: [us, eu, ap]', '5:56 nodes.api-ap.placement: a region or a zone'],
+  ['in: [us, eu]', 'in: [us, eu, ap]', '5:56 nodes.lb-ap.placement.in: a region or a zone'],
   [
     'call: { model: service }',
     'call: { model: service, count: many }',
