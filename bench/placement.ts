@@ -11,12 +11,12 @@ import { loadScenario } from '../src/host/files/scenario-file.js';
 import { invariant } from '../src/kernel/invariant.js';
 import { median, usedMs } from './measure.js';
 
-const [WARM_UP, ROUNDS] = [20, 201];
+const [WARM_UP, ROUNDS] = [3, 101];
 
 const load = (more: Readonly<Record<string, string>>) =>
   loadScenario(
     'scenarios/services/eight-hops.yaml',
-    Object.entries({ duration: '2s', warmUp: '1s', 'network.latency': '0.5ms', ...more }).map(
+    Object.entries({ duration: '10s', warmUp: '1s', 'network.latency': '0.5ms', ...more }).map(
       ([path, value]) => ({ path, value }),
     ),
   );
