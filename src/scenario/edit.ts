@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
 import type { Rename } from './rename.js';
-import { applySettings, type Setting } from './settings.js';
+import { applySettings, inheritedList, nodeIn, type Setting } from './settings.js';
 import type { Models } from './source.js';
 import { upgrade } from './upgrade.js';
 
@@ -41,6 +41,12 @@ function dataOf(node: Node): unknown {
  */
 export function withValue(text: string, setting: Setting): string {
   const { path, value } = setting;
+  const read = readDocument(text);
+  const inherited = read.ok ? inheritedList(read.root, path) : undefined;
+  if (inherited !== undefined) {
+    const listed = spliced(text, inherited.path.split('.'), JSON.stringify(dataOf(inherited.list))) ?? '';
+    return nodeAt(listed, inherited.path) ? withValue(listed, setting) : rewritten(text, [setting]);
+  }
   const isCorrect = (edited: string | undefined) => {
     const node = edited === undefined ? undefined : nodeAt(edited, path);
     return node?.kind === 'scalar' && node.text === value;
@@ -107,9 +113,5 @@ export function withFault(text: string, fault: string): string {
 
 function nodeAt(text: string, path: string): Node | undefined {
   const read = readDocument(text);
-  const inside = (node: Node | undefined, key: string) => {
-    if (node?.kind === 'list') return node.items[Number(key)];
-    return node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
-  };
-  return (path === '' ? [] : path.split('.')).reduce(inside, read.ok ? read.root : undefined);
+  return read.ok ? (path === '' ? read.root : nodeIn(read.root, path)) : undefined;
 }

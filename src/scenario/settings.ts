@@ -122,13 +122,30 @@ export function textIn(root: Node, path: string): string | undefined {
   return writtenIn(root, path) ?? inherited;
 }
 
+/** The list that a path into a copy passes through, if the copy inherits it. An override replaces a list as a whole. */
+export function inheritedList(root: Node, path: string): { path: string; list: Node } | undefined {
+  const [section = '', group = '', ...rest] = stepsOf(path, 0).map(({ key }) => key);
+  const original = SECTIONS_OF_GROUPS.includes(section) ? copiesIn(root).get(group) : undefined;
+  for (let length = 1; original !== undefined && length < rest.length; length++) {
+    const pathIn = (name: string) => [section, name, ...rest.slice(0, length)].join('.');
+    const list = nodeIn(root, pathIn(original));
+    if (list?.kind === 'list' && !nodeIn(root, pathIn(group))) return { path: pathIn(group), list };
+  }
+  return undefined;
+}
+
 function writtenIn(root: Node, path: string): string | undefined {
+  const node = nodeIn(root, path);
+  return node?.kind === 'scalar' && node.value !== null ? node.text : undefined;
+}
+
+export function nodeIn(root: Node, path: string): Node | undefined {
   let node: Node | undefined = root;
   for (const { key } of stepsOf(path, 0)) {
     if (node?.kind === 'map') node = node.entries.find((entry) => entry.key === key)?.value;
     else node = node?.kind === 'list' ? node.items[Number(key)] : undefined;
   }
-  return node?.kind === 'scalar' && node.value !== null ? node.text : undefined;
+  return node;
 }
 
 /** Every scalar value of a file after these settings, in the order of the file. */
@@ -153,9 +170,12 @@ export function withInherited(values: readonly Setting[], copies: Copies): reado
   const stated = new Set(values.map(({ path }) => path));
   const inherited = values.flatMap(({ path, value }) => {
     const [section = '', group, ...rest] = path.split('.');
-    return [...(SECTIONS_OF_GROUPS.includes(section) ? copies : [])].flatMap(([copy, original]) =>
-      original === group ? { path: [section, copy, ...rest].join('.'), value } : [],
-    );
+    return [...(SECTIONS_OF_GROUPS.includes(section) ? copies : [])].flatMap(([copy, original]) => {
+      if (original !== group) return [];
+      const callee = rest[1] + copy.slice(original.length);
+      const keys = rest[0] === 'calls' && copies.has(callee) ? rest.with(1, callee) : rest;
+      return { path: [section, copy, ...keys].join('.'), value };
+    });
   });
   return [...inherited.filter(({ path }) => !stated.has(path)), ...values];
 }
@@ -187,7 +207,9 @@ function putValue(root: Node, path: string, value: Node, offset: number): Node |
   const empty = steps.find(({ key }) => key === '');
   if (steps.length === 0 || empty !== undefined)
     return wrong(path, empty?.offset ?? offset, 'a path such as nodes.db.count', quoted(path));
-  return putAt(withCopy(root, steps), steps, '', value);
+  const inherited = inheritedList(root, path);
+  const prepared = inherited ? putValue(root, inherited.path, inherited.list, offset) : withCopy(root, steps);
+  return Array.isArray(prepared) ? prepared : putAt(prepared, steps, '', value);
 }
 
 /** Adds an empty entry for the copy of a stack that the path names, so that the setting overrides only that copy. */

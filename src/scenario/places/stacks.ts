@@ -99,7 +99,11 @@ export function expandStacks(context: ParseContext, root: Node, models: Models):
         ...toAll,
         ...stack.groups.map((group) => [group, [`${group}-${suffix}`]] as const),
       ]);
-      const group = placed(merged(entry.value, child(section, key)), place);
+      // An override may name a callee as the original does, or by the name of its copy.
+      const callsRenamed = (group: Node) =>
+        withValues(group, (value, name) => (name === 'calls' ? renamedKeys(value, own) : value));
+      const override = child(section, key);
+      const group = placed(merged(callsRenamed(entry.value), override && callsRenamed(override)), place);
       return { ...entry, key, value: renamedGroup(group, own, models) };
     });
   };

@@ -26,9 +26,23 @@ test('the page shows inherited values, and an edit changes one copy', () => {
   const path = 'nodes.api-1.params.threads';
   const shown = parts.flatMap(({ groups }) => groups.flatMap(({ parameters }) => parameters));
   expect(shown.find((each) => each.path === path)).toMatchObject({ value: '7', isDefault: false });
-  expect(load.map((each) => each.path)).toEqual(['clients.users.arrivals']);
+  expect(load.map((each) => each.path)).toEqual(['clients.users-1.arrivals', 'clients.users-2.arrivals']);
   const edited = scenarioOf(withValue(FILE, { path, value: '9' }));
   expect(edited.nodes.map(({ params }) => params.threads)).toEqual([9, 7]);
+});
+
+test('a step or a call policy of one copy can be changed, by a setting or by the page', () => {
+  const text = `
+stacks: { cell: { groups: [api, db], copies: 2 } }
+nodes:
+  api: { model: service, params: { operations: [wait 1ms, call db.read] }, calls: { db: { timeout: 1s } } }
+  db: { model: service }
+`;
+  const set = { 'nodes.api-1.params.operations.0': 'wait 2ms', 'nodes.api-1.calls.db-1.attempts': '4' };
+  const edited = Object.entries(set).reduce((all, [path, value]) => withValue(all, { path, value }), text);
+  const stated = scenarioOf(text.replace('1ms', '2ms').replace('1s }', '1s, attempts: 4 }')).nodes[0];
+  for (const { nodes } of [scenarioOf(text, set), scenarioOf(edited)])
+    expect(nodes.slice(0, 2)).toEqual([stated, scenarioOf(text).nodes[1]]);
 });
 
 test('a hunt can vary a value of all copies or of one', () => {

@@ -38,10 +38,12 @@ const LABELS = new Map([
 
 export function outlineOf(scenario: Scenario, text: string, models: Models): Outline {
   const { name, question, clients, nodes, network } = scenario;
-  const values = valuesIn(text, []);
-  const written: Written = new Map(
-    withInherited(values, copiesAfter(text, [])).map(({ path, value }) => [path, value]),
+  const copies = copiesAfter(text, []);
+  const originals = new Set(copies.values());
+  const values = withInherited(valuesIn(text, []), copies).filter(
+    ({ path }) => !originals.has(/^(?:nodes|clients)\.([^.]+)/.exec(path)?.[1] ?? ''),
   );
+  const written: Written = new Map(values.map(({ path, value }) => [path, value]));
   const links = withDefaults(written, 'network', { latency: printDistribution(network.latency), loss: '0%' });
   const rates = values.filter(
     ({ path, value }) => /^(clients|nodes)\..*\.arrivals\b/.test(path) && scaled(value, 'rate', 2) !== value,
