@@ -67,6 +67,16 @@ describe('Paxos whose acceptors keep their promise when they accept', () => {
     expect(signaturesOf(minimal, modelsWith('none'))).toEqual([]);
   });
 
+  test('is made explicit in several regions too', () => {
+    const regions = '{ us: { rtt: { eu: 40ms } }, eu: {} }';
+    const set = { regions, 'nodes.db.placement': '[us, eu]', 'clients.app.placement': 'us' };
+    const minimal = minimalOf(
+      parsed(PAXOS, models, { ...set, 'network.latency': 'uniform(1ms, 30ms)' }),
+      models,
+    );
+    expect(signaturesOf(minimal, modelsWith('none'))).toEqual([]);
+  });
+
   test('keeps its random form if shrinking is stopped early', () => {
     const scenario = failing(random, models);
     const options = { goOn: (tried: number) => tried < 3, isSame: () => true };

@@ -35,6 +35,19 @@ test('a node shows its replicas and busiest resource, and an edge its rate and l
   expect(scene.title).toBe('At 100 requests/s, b is busiest, with 50 % utilisation of its servers');
 });
 
+test('a region frames its groups, a lost zone is named, and a controller is linked to its group', () => {
+  const hpa = { model: 'scaling/autoscaler', params: { group: 'a', min: 4, max: 4, target: '50%' } };
+  const nodes = { a: service(['compute 1ms'], { count: 4 }), hpa };
+  const faults = [{ at: '4s', for: '2s', outage: 'zone(us-b)' }];
+  const { diagram } = reportOf(nodes, fast, { regions: { us: {} }, faults });
+  const [before, during] = [2, 5].map((at_s) => sceneOf(diagram!, { at_s }));
+  expect(textsOf(before!, 'a').slice(2, 5)).toEqual(['a × 2', 'b × 1', 'c × 1']);
+  expect(textsOf(during!, 'a').slice(2, 5)).toEqual(['a × 2', 'b lost', 'c × 1']);
+  expect(during!.frames.map(({ name, state }) => [name, state])).toEqual([['us', 'normal']]);
+  expect(textsOf(before!, 'hpa')).toEqual(['hpa', 'controller']);
+  expect(diagram!.links).toEqual([{ from: 'hpa', to: 'a' }]);
+});
+
 test('a moment shows the utilisation, queue and faults of its time window', () => {
   const { diagram } = reportOf(pair, fast, slowed);
   const [before, during] = [2, 5.9].map((at_s) => sceneOf(diagram!, { at_s }));
