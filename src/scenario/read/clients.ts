@@ -1,3 +1,4 @@
+/** Reads the key `clients`. */
 import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
 import { join, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
