@@ -9,6 +9,7 @@ import { examples } from './examples/family.js';
 import { messaging } from './messaging/family.js';
 import { partitioning } from './partitioning/family.js';
 import { queueing } from './queueing/family.js';
+import { regions } from './regions/family.js';
 import { releases } from './releases/family.js';
 import { replication } from './replication/family.js';
 import { scaling } from './scaling/family.js';
@@ -24,6 +25,7 @@ export const builtinFamilies: readonly Family[] = [
   partitioning,
   services,
   traffic,
+  regions,
   scaling,
   releases,
   caching,

@@ -34,6 +34,11 @@ export const params = {
     'Relative weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. A server without a listed weight has weight 1',
   ),
   local: nodes('Node groups in the same zone as the balancer. They are preferred over the other servers'),
+  prefer: choice(
+    ['none', 'zone', 'region'],
+    'none',
+    'Whether the balancer prefers the servers in its own zone or region. More distant servers form further priority levels, the nearest first. See `spillBelow`',
+  ),
   backup: nodes('Node groups that are used when the other servers are unavailable'),
   backups: choice(
     ['all', 'by-group', 'first'],
@@ -313,6 +318,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
 export function spreadOf(p: SettingsOf<typeof params>) {
   const isPlain =
     p.like === 'none' &&
+    p.prefer === 'none' &&
     p.balancePer === 'request' &&
     p.connections === 'open' &&
     p.check === 'none' &&

@@ -68,11 +68,31 @@ function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
   const { upstream: servers, local, backup, backups } = ctx.params;
   const spare =
     backups === 'all' ? [backup] : backups === 'first' ? backup.map((id) => [id]) : byGroup(backup, ctx);
-  const levels = [local, servers.filter((id) => !backup.includes(id)), ...spare];
+  const levels = [
+    local,
+    ...byDistance(
+      servers.filter((id) => !backup.includes(id)),
+      ctx,
+    ),
+    ...spare,
+  ];
   const seen = new Set<NodeId>();
   return levels
     .map((ids) => ids.filter((id) => !seen.has(id) && seen.add(id)))
     .filter((ids) => ids.length > 0);
+}
+
+function byDistance(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])[] {
+  const { prefer } = ctx.params;
+  const control = ctx.controlPlane();
+  const own = control.placeOf(ctx.self);
+  if (prefer === 'none' || own === undefined) return [ids];
+  const ranks = ids.map((id) => {
+    const { region, zone } = control.placeOf(id) ?? { region: own.region };
+    if (region !== own.region) return 2 + control.distance(ctx.self, id);
+    return prefer === 'zone' && zone !== undefined && zone === own.zone ? 0 : 1;
+  });
+  return [...new Set(ranks)].sort((a, b) => a - b).map((rank) => ids.filter((_, i) => ranks[i] === rank));
 }
 
 function weightsOf(ctx: Ctx): ReadonlyMap<NodeId, number | undefined> {

@@ -10,6 +10,7 @@ import { cockatiel } from './programs/cockatiel.js';
 import { got } from './programs/got.js';
 import { grpcJs } from './programs/grpc-js.js';
 import { opossum } from './programs/opossum.js';
+import { javaHttpClient, nodeFetch } from './programs/platform.js';
 import type { Program } from './programs/program.js';
 import { undici } from './programs/undici.js';
 
@@ -21,8 +22,10 @@ export const PROGRAMS: readonly Program[] = [
   awsSdkJsBefore,
   axiosRetry,
   cockatiel,
+  nodeFetch,
   got,
   grpcJs,
+  javaHttpClient,
   opossum,
   undici,
 ];

@@ -14,6 +14,14 @@ export const grpcJs: Program = {
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },
     pushback: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
     balance: { kind: 'pick-first' },
+    resolve: {
+      kind: 'on-connect',
+      min: 30 * SECOND,
+      timeouts: false,
+      idle: Infinity,
+      keepalive: Infinity,
+      keepaliveTimeout: 20 * SECOND,
+    },
     reconnect: { kind: 'exponential', base: SECOND, cap: 120 * SECOND, factor: 1.6, jitter: 0.2 },
   },
   features: {

@@ -25,5 +25,4 @@ export const COMMON_DEFAULTS = { timeout: Infinity, passDeadline: false, idempot
 /** Operations that stand for idempotent HTTP methods. All others are treated as POST. */
 export const IDEMPOTENT = [...READS, 'head', 'options', 'put', 'delete'];
 
-export const HTTP_LEAVES_OUT =
-  'the time to connect, DNS, the race with a server that closes an idle connection';
+export const HTTP_LEAVES_OUT = 'the time to connect, the race with a server that closes an idle connection';

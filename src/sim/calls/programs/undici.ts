@@ -2,6 +2,16 @@
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
+/** undici closes a connection after a timeout, and after 4 s without a request. */
+export const UNDICI_RESOLVE = {
+  kind: 'on-connect',
+  min: 0,
+  timeouts: true,
+  idle: 4 * SECOND,
+  keepalive: Infinity,
+  keepaliveTimeout: 20 * SECOND,
+} as const;
+
 export const undici: Program = {
   name: 'undici@8',
   about:
@@ -11,6 +21,7 @@ export const undici: Program = {
   policy: {
     ...COMMON_DEFAULTS,
     timeout: 300 * SECOND,
+    resolve: UNDICI_RESOLVE,
     attempts: 6,
     retry: {
       kind: 'on',

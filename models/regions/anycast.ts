@@ -1,0 +1,28 @@
+/** An address that several regions announce. No cache keeps a withdrawn route. See docs/how-to/global-routing.md. */
+import { type Context, type Model, nameService } from '../../src/model/index.js';
+import { checkParams, routingParams } from './routing/params.js';
+import { createState, handlers, type Routing, route, type State } from './routing/record.js';
+
+export const anycast: Model<Routing> = {
+  name: 'regions/anycast',
+  kind: 'balancer',
+  about: 'An anycast address. Each request goes to the nearest group that has not been withdrawn.',
+  source: 'RFC 4786, Operation of Anycast Services',
+  leavesOut:
+    'routes that converge at different times for different callers, connections that break when a route changes, routes that are not the fastest',
+  params: routingParams('latency'),
+  follows: ['upstream'],
+  callees: ['named'],
+  checkParams,
+  traits: [
+    nameService({
+      kind: 'anycast',
+      lookUp: (state: State, query, ctx: Context<Routing>) => ({
+        group: route(state, query, ctx)?.group,
+        ttl: 0,
+      }),
+    }),
+  ],
+  init: (_durable, ctx) => createState(ctx),
+  on: handlers,
+};

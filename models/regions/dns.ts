@@ -1,0 +1,59 @@
+/** A DNS record with health checks. See docs/how-to/global-routing.md. */
+import { type Context, type Duration, duration, type Model, nameService } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
+import { checkParams, routingParams } from './routing/params.js';
+import { createState, handlers, type Routing, route, type State, type Target } from './routing/record.js';
+
+const GDNSD = 'gdnsd@3.8';
+/** gdnsd forgets failed checks only after this many good ones in a row (`ok_thresh`). */
+const GDNSD_OK_THRESHOLD = 10;
+
+const params = {
+  like: shared.like(['none', GDNSD], 'none'),
+  ...routingParams('failover'),
+  ttl: duration('60s', 'Time for which a cache may keep an address'),
+  negativeTtl: duration(
+    '60s',
+    'Time for which a cache may keep the answer that the name has no address (the SOA minimum)',
+  ),
+};
+
+interface Dns extends Omit<Routing, 'params'> {
+  params: typeof params;
+}
+
+export const dns: Model<Dns> = {
+  name: 'regions/dns',
+  kind: 'balancer',
+  about: 'A DNS record with health checks. It routes by priority, latency, geography, weight or key.',
+  source: 'RFC 1035 and RFC 2308; measurements and the manual of gdnsd 3.8.1',
+  leavesOut:
+    'the time of a look-up, several addresses in one answer, health checks from several places, the propagation of a change between name servers',
+  params,
+  follows: ['upstream'],
+  callees: ['named'],
+  like: { [GDNSD]: { check: 'request', checkTimeout: '5s', fall: 10, rise: 20, allDown: 'first' } },
+  checkParams,
+  traits: [
+    nameService({
+      kind: 'authority',
+      lookUp(state: State, query, ctx: Context<Dns>) {
+        const target = route(state, query, ctx);
+        return { group: target?.group, ttl: ttlOf(state, target, ctx) };
+      },
+    }),
+  ],
+  init: (_durable, ctx) => createState(ctx, ctx.params.like === GDNSD ? GDNSD_OK_THRESHOLD : 1),
+  on: handlers,
+};
+
+function ttlOf({ targets }: State, target: Target | undefined, { params: p }: Context<Dns>): Duration {
+  if (target === undefined) return p.negativeTtl;
+  if (p.routing === 'key') return 0;
+  if (p.like !== GDNSD) return p.ttl;
+  // gdnsd gives the least time in which the answer could change, but at least half of the TTL.
+  const checks = targets
+    .slice(0, targets.indexOf(target) + 1)
+    .flatMap(({ probes }) => probes.map(({ passing, against }) => (passing ? p.fall : p.rise) - against));
+  return Math.min(p.ttl, Math.max(Math.floor(p.ttl / 2), Math.min(...checks) * p.checkInterval));
+}

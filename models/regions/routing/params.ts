@@ -1,0 +1,81 @@
+/** The parameters that DNS records and anycast addresses share. Health checks are named as in the load balancer. */
+import {
+  choice,
+  count,
+  counts,
+  duration,
+  type NamedGroup,
+  names,
+  type ParamsOf,
+} from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { rule } from '../../kit/rule.js';
+
+export const routingParams = (routing: 'failover' | 'latency') => ({
+  upstream: shared.upstream('Each group is one address. List them in order of priority'),
+  routing: choice(
+    ['failover', 'latency', 'geography', 'weight', 'key'],
+    routing,
+    'Which healthy group a caller gets. With `failover`, the first one. With `latency`, the nearest one. With `geography`, one in the caller’s region, or else the first one. With `weight`, a random one. With `key`, each key belongs to one group (a cell), whether or not that is healthy, and answers are not cached',
+  ),
+  weights: counts('Relative weights of the groups, for `routing: weight`. The default weight is 1'),
+  check: choice(
+    ['none', 'connect', 'request'],
+    'connect',
+    'Type of health check. With `connect`, it opens a connection. With `request`, it sends the operation named in `checkOperation`. A group is healthy while one of its nodes is',
+  ),
+  checkOperation: names(
+    'Name of the operation that a health check sends, for `check: request`. The default name is `health`',
+  ),
+  checkInterval: duration('10s', 'Time from the start of one health check to the start of the next'),
+  checkTimeout: duration('4s', 'Timeout for a health check'),
+  fall: count(3, 'Number of consecutive failed health checks that make a node unhealthy', { min: 1 }),
+  rise: count(3, 'Number of consecutive passed health checks that make a node healthy again', { min: 1 }),
+  failoverDelay: duration(
+    '0s',
+    'Time for which a group must be unhealthy before it is withdrawn, such as the time that an operator needs to decide, or that routes need to converge',
+    { unlimited: true },
+  ),
+  failback: duration(
+    '0s',
+    'Time for which a withdrawn group must be healthy before it is used again. With `unlimited`, it never returns by itself',
+    { unlimited: true },
+  ),
+  allDown: choice(
+    ['first', 'all', 'none'],
+    'all',
+    'Which groups are used when all have been withdrawn: the first one, all of them, or none',
+  ),
+});
+
+export type Params = ParamsOf<ReturnType<typeof routingParams>>;
+
+/** Here, `upstream` has one entry for each group. */
+export const checkParams = (p: Params, groupsOf: (param: string) => readonly NamedGroup[]) => [
+  rule(p.upstream.length === 0, 'upstream', 'at least one node group'),
+  rule(
+    groupsOf('upstream').some(({ isOwn }) => isOwn),
+    'upstream',
+    'node groups other than this one',
+  ),
+  rule(
+    p.weights.length > 0 && p.routing !== 'weight',
+    'weights',
+    'no weights, unless routing is weight',
+    'routing',
+  ),
+  rule(
+    p.weights.length > 0 && p.weights.length !== p.upstream.length,
+    'weights',
+    'one weight for each group in upstream',
+  ),
+  rule(p.checkOperation.length > 1, 'checkOperation', 'the name of a single operation'),
+  rule(
+    p.checkOperation.length > 0 && p.check !== 'request',
+    'checkOperation',
+    'no checkOperation, unless check is request',
+    'check',
+  ),
+  rule(p.checkInterval === 0, 'checkInterval', 'more than 0s'),
+  rule(p.checkTimeout === 0, 'checkTimeout', 'more than 0s'),
+];

@@ -1,0 +1,27 @@
+/** The HTTP clients that come with Node.js and Java. Only their use of DNS was measured. */
+import { SECOND } from '../../../kernel/time.js';
+import { COMMON_DEFAULTS, type Program } from './program.js';
+import { UNDICI_RESOLVE } from './undici.js';
+
+export const nodeFetch: Program = {
+  name: 'fetch@20',
+  about:
+    'The function fetch of Node.js. It makes one attempt, and looks a name up only for a new connection.',
+  source: 'measured with Node.js 20.20.2 (undici 6.24.1) in December 2026',
+  leavesOut: 'the time to connect, several connections to one address, several addresses for one name',
+  policy: { ...COMMON_DEFAULTS, timeout: 300 * SECOND, resolve: UNDICI_RESOLVE },
+  options: { 'signal: AbortSignal.timeout(2000)': 'timeout: 2s' },
+};
+
+export const javaHttpClient: Program = {
+  name: 'java-http-client@17',
+  about:
+    'The HttpClient of Java. It keeps an address for 30 s and a failed look-up for 10 s, whatever the TTL.',
+  source: 'measured with Java 17.0.15 and HTTP/1.1 in December 2026',
+  leavesOut: 'the time to connect, HTTP/2, several addresses for one name, the retry on a closed connection',
+  policy: {
+    ...COMMON_DEFAULTS,
+    resolve: { kind: 'every', interval: 30 * SECOND, negative: 10 * SECOND, hold: 0, cached: true },
+  },
+  options: { 'HttpRequest.timeout of 2 s': 'timeout: 2s' },
+};
