@@ -15,7 +15,8 @@ const MAY_IMPORT = {
   // Stricter rules for some subfolders.
   'src/sim/calls': ['src/(kernel|model|language)'],
   'src/sim/steps': ['src/(kernel|model|language)', 'src/sim/declared-groups.ts'],
-  'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/calls'],
+  'src/sim/places': ['src/(kernel|model|language)'],
+  'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/(calls|places)'],
   'src/analysis/check': ['src/(kernel|analysis)'],
   'reports/charts': ['src/(kernel|analysis)'],
   'models/kit/(eviction|partitioners)': ['src/kernel', 'models/kit/partitioners/index.ts'],
