@@ -19,7 +19,7 @@ nodes:
 clients:
   users: { target: www, count: 5, arrivals: poisson(10/s), like: grpc-js@1.14, timeout: 1s }
 faults:
-  - { at: 60s, for: 240s, pause: primary }
+  - { at: 60s, for: 240s, outage: primary }
 expect:
   - availability(users) > 80%
 sweep:

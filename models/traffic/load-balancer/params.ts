@@ -107,6 +107,11 @@ export const params = {
     'open',
     'How connections to servers are managed. With `open`, connections are always established and need no handshake. With `keep-alive`, a request reuses an idle connection or opens a new one. With `close`, every request opens a new connection',
   ),
+  resolve: choice(
+    ['ttl', 'once', 'poll'],
+    'ttl',
+    'When an upstream that is a name is looked up again. With `ttl`, when the TTL has passed, as nginx does for a variable. With `once`, never. With `poll`, every second, and the old address is kept for 30 s while the name has none, as HAProxy does with `resolvers`',
+  ),
   connectTimeout: duration('1s', 'Maximum time to establish a connection to a server', unlimited),
   abortOnClose: flag(true, 'Whether a request is dropped when its client cancels it'),
 
@@ -194,6 +199,7 @@ export type Params = ParamsOf<typeof params>;
 export const DEFAULTS_LIKE = {
   [NGINX]: {
     backups: 'all',
+    resolve: 'once',
     connections: 'close',
     connectTimeout: '60s',
     timeout: '60s',
@@ -205,6 +211,7 @@ export const DEFAULTS_LIKE = {
   // HAProxy has no default timeouts, so these values come from the configuration file that Debian ships.
   [HAPROXY]: {
     backups: 'first',
+    resolve: 'once',
     connections: 'close',
     connectTimeout: '5s',
     timeout: '50s',

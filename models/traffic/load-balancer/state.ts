@@ -1,5 +1,12 @@
 /** Creates the initial state of a load balancer, in which all servers are healthy. */
-import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
+import {
+  type Duration,
+  type NodeId,
+  type Policy,
+  type Request,
+  SECOND,
+  type Ticket,
+} from '../../../src/model/index.js';
 import { changesSize } from '../../kit/changing.js';
 import { waitsForOne } from './choose.js';
 import { listedOf, resizeSlots, rotationOf } from './endpoints.js';
@@ -28,9 +35,9 @@ export function createState(ctx: Ctx): State {
     panic: false,
     checkError: undefined,
     policies: {
-      connect: policyOf(connectTimeout),
-      request: policyOf(timeout),
-      check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout),
+      connect: policyOf(connectTimeout, ctx),
+      request: policyOf(timeout, ctx),
+      check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout, ctx),
     },
   };
   shareOut(state, ctx);
@@ -61,7 +68,16 @@ export const createJob = (request: Request, ticket: Ticket | undefined): Job => 
 });
 
 /** The call policy is pinned, so that a redirect does not divert later requests from the selected server. */
-const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { kind: 'pinned' } });
+const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Policy> => ({
+  timeout,
+  balance: { kind: 'pinned' },
+  ...(resolve !== 'ttl' && {
+    resolve:
+      resolve === 'once'
+        ? { kind: 'once' }
+        : { kind: 'every', interval: SECOND, negative: SECOND, hold: 30 * SECOND, cached: false },
+  }),
+});
 
 /** Groups the servers into priority levels: first the local servers, then the other upstream servers, then the backups. */
 function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {

@@ -72,6 +72,8 @@ export class Edge {
   balancer: Balancer;
   /** Chooses the edge for each attempt, if the callee is a name or one of its addresses. */
   readonly resolver: Resolver<Edge> | undefined;
+  /** Whether this is the edge to a name itself, and not to one of its addresses. */
+  readonly isName: boolean;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
@@ -119,6 +121,7 @@ export class Edge {
       rankOf: port.rankOf,
       uniform: () => this.uniform(),
     };
+    this.isName = port.name !== undefined;
     this.resolver = port.name
       ? new Resolver(policy.resolve, port.name, port.now, balancing.uniform)
       : port.via?.resolver;

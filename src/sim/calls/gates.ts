@@ -22,7 +22,8 @@ export function passGates(engine: Engine, operation: Operation): void {
   const go = (): void => {
     if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;
     isHeld = false;
-    if (edge.balancer.isDown?.()) engine.later(edge, 0, () => refuse(REFUSED, 'refused'));
+    if (edge.balancer.isDown?.())
+      engine.later(edge, 0, () => refuse(edge.isName ? 'the name has no address' : REFUSED, 'refused'));
     else engine.start(operation);
   };
   const reject = (): void => {

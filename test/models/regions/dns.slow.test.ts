@@ -39,7 +39,8 @@ test('a record that is gone for 7 s fails for the negative TTL, but not over an 
   const faults =
     '[{ at: 12s, request: www, f: remove-record }, { at: 19s, request: www, f: restore-record }]';
   const failed = (set: Settings) =>
-    run(NAMES, { faults, ...set }).operations.filter(({ error }) => error?.includes('address')).length / 2;
+    run(NAMES, { faults, ...set }).operations.filter(({ error }) => String(error).includes('no address'))
+      .length / 2;
   expect(Math.abs(failed({}) - 21)).toBeLessThanOrEqual(1.5);
   expect(failed({ 'clients.users.like': 'fetch@20' })).toBe(0);
 });
@@ -63,7 +64,7 @@ nodes:
   lb: { model: traffic/load-balancer, placement: us-a, params: { upstream: api, prefer: zone, check: connect } }
   api: { model: service, count: 2, placement: [us-a, us-b] }
 clients:
-  users: { target: lb, placement: us, arrivals: constant(2/s) }
+  users: { target: lb, placement: us-a, arrivals: constant(2/s) }
 `;
   const late = (set: Settings) =>
     distinct(
@@ -71,5 +72,30 @@ clients:
         at > 10_000 && isOk ? latency > 30 : [],
       ),
     );
-  expect(late({})).not.toEqual(late({ faults: '[{ at: 0s, crash: api/1 }]' }));
+  expect(late({})).toEqual([false]);
+  expect(late({ 'nodes.lb.params.prefer': 'none' })).toEqual([false, true]);
+  expect(late({ faults: '[{ at: 0s, crash: api/1 }]' })).toEqual([true]);
 });
+
+test.each([
+  ['like: nginx@1.22', 'crash', Infinity, Infinity],
+  ['like: nginx@1.22, resolve: ttl', 'crash', 1, 4],
+  ['like: nginx@1.22, resolve: ttl', 'pause', 3, 6],
+  ['like: haproxy@2.6, resolve: poll', 'crash', 1, 6],
+])(
+  'a balancer with %s recovers from a %s of the old address after %d to %d s',
+  (params, fault, least, most) => {
+    const text = NAMES.replace(
+      'clients:',
+      `  lb: { model: traffic/load-balancer, params: { upstream: unbound, ${params} } }\nclients:`,
+    );
+    const { operations } = run(text, {
+      'clients.users.target': 'lb',
+      faults: `[${MOVE}, { at: 12s, ${fault}: old }]`,
+    });
+    const seconds = (operations.find(({ at, isOk }) => at > 12_000 && isOk)?.at ?? Infinity) / 1000 - 12;
+    expect(operations[0]!.isOk).toBe(true);
+    expect(seconds).toBeGreaterThanOrEqual(least - 1.5);
+    expect(seconds).toBeLessThanOrEqual(most + 1.5);
+  },
+);
