@@ -95,10 +95,12 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
 
 const hasZones = (number: number) => number % 3 === 1;
 
-/** Spreads all groups over three zones, and repeats `spare` in two of them. Every link keeps its latency. */
+/** Spreads all groups over three zones, repeats `spare` in two of them, and adds a DNS name. No latency changes. */
 const inZones = (plain: ReturnType<typeof scenarioOf>) => ({
   ...plain,
   regions: { us: { zones: 3 } },
+  nodes: { ...plain.nodes, name: { model: 'regions/dns', params: { upstream: 'part1' } } },
+  clients: { users: { ...plain.clients.users, target: 'name' } },
   stacks: { spares: { groups: 'spare', in: ['us-a', 'us-b'] } },
   network: { ...plain.network, zoneLatency: plain.network.latency },
 });
