@@ -46,9 +46,13 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     used
       .filter(({ group }) => group === name)
       .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics));
+  // The health checks of a name are not requests, so a link takes the place of their edge.
+  const carriesRequests = ({ from, rate_per_s }: DiagramEdge) =>
+    rate_per_s > 0 || !scenario.nodes.some(({ name, model }) => name === from && roleOf(models.get(model)!));
   const edges =
     system?.edges
       .map((edge, i) => tracedEdge(edge, loads?.[i] ?? NO_LOAD))
+      .filter(carriesRequests)
       .filter(isBetweenGroups(scenario)) ?? scenario.clients.map((client) => clientEdge(client, metrics));
   const backlog = run.isOverloaded ? greatest(used, ({ waiting }) => waiting) : undefined;
   const failure: Diagram['failure'] =
