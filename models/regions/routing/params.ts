@@ -18,19 +18,21 @@ export const routingParams = (routing: 'failover' | 'latency') => ({
     routing,
     'Which healthy group a caller gets. With `failover`, the first one. With `latency`, the nearest one. With `geography`, one in the caller’s region, or else the first one. With `weight`, a random one. With `key`, each key belongs to one group (a cell), whether or not that is healthy, and answers are not cached',
   ),
-  weights: counts('Relative weights of the groups, for `routing: weight`. The default weight is 1'),
+  weights: counts(
+    'Relative weights of the servers. List one for each group, for `routing: weight`. The default weight is 1',
+  ),
   check: choice(
     ['none', 'connect', 'request'],
     'connect',
-    'Type of health check. With `connect`, it opens a connection. With `request`, it sends the operation named in `checkOperation`. A group is healthy while one of its nodes is',
+    'Type of active health check. With `connect`, it opens a connection. With `request`, it sends the operation named in `checkOperation`. A group is healthy while one of its nodes is',
   ),
   checkOperation: names(
     'Name of the operation that a health check sends, for `check: request`. The default name is `health`',
   ),
-  checkInterval: duration('10s', 'Time from the start of one health check to the start of the next'),
+  checkInterval: duration('10s', 'Interval between health checks. It is measured from start to start'),
   checkTimeout: duration('4s', 'Timeout for a health check'),
-  fall: count(3, 'Number of consecutive failed health checks that make a node unhealthy', { min: 1 }),
-  rise: count(3, 'Number of consecutive passed health checks that make a node healthy again', { min: 1 }),
+  fall: count(3, 'Number of consecutive failed health checks that take a server out of rotation', { min: 1 }),
+  rise: count(3, 'Number of consecutive passed health checks that return a server to rotation', { min: 1 }),
   failoverDelay: duration(
     '0s',
     'Time for which a group must be unhealthy before it is withdrawn, such as the time that an operator needs to decide, or that routes need to converge',

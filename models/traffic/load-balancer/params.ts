@@ -165,7 +165,10 @@ export const params = {
   checkOperation: names(
     'Name of the operation that a health check sends, for `check: request`. The default name is `health`',
   ),
-  checkInterval: duration('2s', 'Time from the end of one health check to the start of the next'),
+  checkInterval: duration(
+    '2s',
+    'Interval between health checks. It runs from the end of one to the start of the next',
+  ),
   checkTimeout: orNone(
     duration('none', 'Timeout for a health check. By default, the timeout equals `checkInterval`'),
     Infinity,
