@@ -22,5 +22,5 @@ faults:
   - { at: 10s, for: 20s, crash: primary(db) }
 expect:
   - availability(app.read) > 99%
-  - max(db.rto) < 20s
-  - max(db.rpo) < 5
+  - rto(app.write) < 20s
+  - rpo(db) < 1s

@@ -19,13 +19,14 @@ question: How do the failures of a node and of a zone affect clients, and when d
 duration: 60s
 warmUp: 5s
 runs: 3
+regions:
+  us: { zones: 3 }
 nodes:
   store:
     model: partitioning/sharded-store
     count: 10
     params:
       replicas: 3
-      zones: 3
       slots: 128
       moveRate: 1MiB/s
       valueSize: 4KiB
@@ -35,6 +36,7 @@ nodes:
     disk: { sync: 1ms }
 network:
   latency: lognormal(p50=0.5ms, p99=3ms)
+  zoneLatency: 0.5ms
 clients:
   app:
     count: 30
@@ -48,7 +50,7 @@ clients:
     balance: by-key
 faults:
   - { at: 15s, crash: store/4 }
-  - { at: 35s, for: 15s, crash: [store/2, store/5, store/8] }
+  - { at: 35s, for: 15s, crash: zone(us-b) }
 expect:
   - linearizable(app)
   - invariant(store)

@@ -48,6 +48,9 @@ export const RENAMES: readonly Rename[] = [
     collect: 'electionWait',
     laggardAfter: 'syncTimeout',
   }),
+  ...['replication/leader-follower', 'database'].flatMap((model) =>
+    measures(model, { rpo: 'lost-writes', rto: 'write-outage' }),
+  ),
   ...params('replication/multi-leader', { stamps: 'timestamps' }),
   ...params('replication/leaderless', {
     versions: 'conflicts',

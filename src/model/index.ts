@@ -25,6 +25,7 @@ export type {
   ResourceUsage,
 } from './control-plane.js';
 export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
+export { dataLossMeasures } from './data-loss.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   defineChannel,

@@ -300,7 +300,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>
   >;
   /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
-  readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name'>) => Router;
+  readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name' | 'controlPlane'>) => Router;
   /**
    * Declares that one node at a time accepts writes and calls `ctx.announcePrimary`. Callers can then use
    * `balance: primary` and `balance: read-replicas`. With `default`, callers that set no `balance` use `primary`.

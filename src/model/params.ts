@@ -141,7 +141,7 @@ export const SHARE_TOLERANCE = 1e-9;
 
 /**
  * The definition of a metric that a model records. A share is the fraction of recorded values that are true. Durations
- * and counts have a mean and percentiles. Expectations refer to a measure by its key, as in `max(db.rto) < 5s`. Tables
+ * and counts have a mean and percentiles. Expectations refer to a measure by its key, as in `max(db.write-outage) < 5s`. Tables
  * and charts label it with `doc`.
  */
 export interface MeasureSpec {

@@ -35,6 +35,7 @@ export function monitor({
   name,
   check,
   measure,
+  isBounded,
 }: MonitoredGroup<LeaderFollower>): Monitor<LeaderFollower> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
@@ -42,7 +43,7 @@ export function monitor({
   const leaders = new Map<number, NodeId>();
   const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
   const ledger = createLedger();
-  const failovers = measureFailovers(measure);
+  const failovers = measureFailovers({ measure, isBounded });
 
   const checkEpoch = (node: NodeId, was: Seen, { fencing, epoch }: State): Found =>
     fencing && epoch !== was.epoch
@@ -73,7 +74,7 @@ export function monitor({
    * epoch lacks.
    */
   const checkKept = (lost: readonly Entry[], node: NodeId, { keeps, epoch }: State): Found => {
-    if (lost.length > 0) failovers.lost(lost.length);
+    if (lost.length > 0) failovers.lost(lost);
     if (!keeps) return undefined;
     return check('acknowledged-is-kept', lost.length === 0, () => {
       const [first] = lost as readonly [Entry];
@@ -113,6 +114,7 @@ export function monitor({
     // responds only after it has applied those entries.
     if (newlyCommitted.at(-1)?.epoch === state.epoch && state.lastApplied >= state.startIndex)
       failovers.acknowledged(state.epoch, now);
+    failovers.committed(newlyCommitted, now);
     const missing = ledger.acknowledged(newlyCommitted);
     return (
       check(

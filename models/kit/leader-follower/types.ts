@@ -2,8 +2,8 @@
 
 import {
   type Context,
-  count,
   type Duration,
+  dataLossMeasures,
   duration,
   type NodeId,
   type ParamsOf,
@@ -177,8 +177,8 @@ export const RULES = [
 ] as const;
 
 export const measures = {
-  rpo: count('acknowledged writes lost in a failover (RPO)'),
-  rto: duration('time until writes succeed again (RTO)'),
+  ...dataLossMeasures,
+  'write-outage': duration('time until writes succeed again'),
 };
 
 export interface LeaderFollower {

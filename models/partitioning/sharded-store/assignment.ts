@@ -56,11 +56,10 @@ function firstLayout(group: Group): Layout {
   });
 }
 
-/** A member with its zone; nodes are assigned to zones round-robin. */
+/** A member with the zone in which its node is placed. */
 function memberNamed(id: string, group: Group): Member {
-  const { zones } = group.params;
-  const place = group.members.findIndex((node) => group.name(node) === id);
-  return member(id, 1, zones === 1 ? '' : `zone ${1 + (place % zones)}`);
+  const place = group.controlPlane().placeOf(group.members.find((node) => group.name(node) === id)!);
+  return member(id, 1, place?.zone ?? place?.region ?? '');
 }
 
 /** The layout with exactly these members. Adds members before removing others. */

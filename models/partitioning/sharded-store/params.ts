@@ -30,11 +30,9 @@ export const params = {
     'The first node is the coordinator and is not counted. The remaining nodes are spares. With 0, all other nodes are members',
     { max: 10_000 },
   ),
-  replicas: shared.replicas(1, 'If there are fewer members than this, every member stores every key'),
-  zones: count(
+  replicas: shared.replicas(
     1,
-    'Number of zones. Nodes are assigned to zones round-robin, and the replicas of a slot are placed in different zones if possible',
-    { min: 1, max: 1000 },
+    'If there are fewer members than this, every member stores every key. If the group has a placement, the replicas of a slot are in different zones where possible',
   ),
   moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node copies its slots to new replicas'),
   chunk: count(

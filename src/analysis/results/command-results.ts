@@ -143,7 +143,7 @@ const modelDescription = record('A model.', {
         never: z.string().optional(),
       }),
     )
-    .describe('The model’s measures, by the names used in expectations such as max(db.rto) < 5s.'),
+    .describe('The model’s measures, by the names used in expectations such as max(db.write-outage) < 5s.'),
 });
 
 const programDescription = record('A client library that a call policy can name with like.', {

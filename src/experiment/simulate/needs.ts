@@ -5,6 +5,7 @@ import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { keyOf, type Recording } from '../../analysis/observed.js';
 import { cached } from '../../kernel/cached.js';
 import type { Duration } from '../../kernel/time.js';
+import { DATA_LOSS } from '../../model/data-loss.js';
 import {
   type Expectation,
   groupOf,
@@ -80,6 +81,8 @@ const derived = cached(
       if (expectation.kind === 'bound' && expectation.station !== undefined) stations.add(expectation.of);
       if (expectation.kind === 'measured')
         measures.set(expectation.group, [...(measures.get(expectation.group) ?? []), expectation.measure]);
+      if (expectation.kind === 'rpo')
+        measures.set(expectation.of, [...(measures.get(expectation.of) ?? []), DATA_LOSS]);
       if (expectation.kind === 'bound')
         byOperation ||= expectation.station !== undefined && expectation.operation !== undefined;
     }

@@ -33,6 +33,7 @@ import type { Evidence, ExpectationData, ExpectationKeyword, Misuse, Subject } f
 import { evaluateMeasured, type Measured, metricsIn } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
 import { nodeCount } from './nodes.js';
+import { rpo, rto } from './objectives.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
@@ -53,6 +54,8 @@ const BUILT_IN = [
   progress,
   converges,
   recovers,
+  rpo,
+  rto,
   nodeCount,
   cost,
   inEvery,

@@ -1,5 +1,5 @@
 /**
- * Bounds on the measures that a model defines, such as `max(db.rto) < 5s` or `mean(db.stale) < 1%`.
+ * Bounds on the measures that a model defines, such as `max(db.write-outage) < 5s` or `mean(db.stale) < 1%`.
  *
  * A bound can be evaluated on the values of one run or of all runs together.
  */

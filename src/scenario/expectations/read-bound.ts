@@ -1,5 +1,5 @@
 /**
- * Parses bounds: `p99(app.write) < 50ms outside faults`, `mean(server.wait) < 10ms`, `max(db.rto) < 5s`.
+ * Parses bounds: `p99(app.write) < 50ms outside faults`, `mean(server.wait) < 10ms`, `max(db.write-outage) < 5s`.
  *
  *     METRIC(CLIENT), METRIC(CLIENT.OPERATION)                                  of a client group
  *     METRIC(GROUP), METRIC(GROUP.wait), METRIC(GROUP.RESOURCE.wait.CLASS)      of the resources of a node group
@@ -59,7 +59,7 @@ export function readBound(metric: Metric, { of, part, rest, text }: Subject): Re
   });
 }
 
-/** Parses a bound on a model's measure, whose value need not be a duration: `mean(db.stale) < 1%`, `max(db.rpo) < 3`. */
+/** Parses a bound on a model's measure, whose value need not be a duration: `mean(db.stale) < 1%`, `max(db.lost-writes) < 3`. */
 function measuredOf(
   limit: Expression,
   metric: Metric,

@@ -48,10 +48,16 @@ function problem(expectation: string): string {
 
 describe('syntax', () => {
   test.each([
-    ['max(leader.rto) < 5s', { group: 'leader', measure: 'rto', unit: 'duration', bound: 5 * S }],
-    ['p99(leader.rto) <= 800ms', { measure: 'rto', metric: { kind: 'quantile', quantile: 0.99 } }],
-    ['max(leader.rpo) <= 0', { measure: 'rpo', unit: 'count', comparison: '<=', bound: 0 }],
-    ['mean(leader.rpo) < 2.5', { unit: 'count', bound: 2.5 }],
+    [
+      'max(leader.write-outage) < 5s',
+      { group: 'leader', measure: 'write-outage', unit: 'duration', bound: 5 * S },
+    ],
+    [
+      'p99(leader.write-outage) <= 800ms',
+      { measure: 'write-outage', metric: { kind: 'quantile', quantile: 0.99 } },
+    ],
+    ['max(leader.lost-writes) <= 0', { measure: 'lost-writes', unit: 'count', comparison: '<=', bound: 0 }],
+    ['mean(leader.lost-writes) < 2.5', { unit: 'count', bound: 2.5 }],
     ['mean(db.stale) < 1%', { measure: 'stale', unit: 'ratio', bound: 0.01 }],
     ['mean(db.within-2) > 99.9%', { measure: 'within-2', bound: 0.999 }],
     ['p90(db.staleness) < 20ms', { measure: 'staleness', unit: 'duration', bound: 20 * MS }],
@@ -60,11 +66,14 @@ describe('syntax', () => {
   test.each([
     ['mean(db.stal) < 1%', /^10:13 a measure of db: stale, .*, not stal$/],
     ['mean(db.stale) < 5ms', /^10:22 a share to match the unit of stale, not 5ms$/],
-    ['mean(leader.rto) < 5%', /^10:24 a duration to match the unit of rto, not 5%$/],
-    ['max(leader.rpo) < 5s', /^10:23 a number to match the unit of rpo, not 5s$/],
+    ['mean(leader.write-outage) < 5%', /^10:33 a duration to match the unit of write-outage, not 5%$/],
+    ['max(leader.lost-writes) < 5s', /^10:31 a number to match the unit of lost-writes, not 5s$/],
     ['p99(db.stale) < 1%', /mean\(…\) of a share, not stale$/],
     ['availability(db.stale) > 1%', /percentile of a measure, not stale$/],
-    ['max(leader.rto) < 5s outside faults', /^10:26 the end of the expectation, not outside faults$/],
+    [
+      'max(leader.write-outage) < 5s outside faults',
+      /^10:35 the end of the expectation, not outside faults$/,
+    ],
     ['mean(app.read) < 3%', /the latency of an operation, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
@@ -81,7 +90,7 @@ describe('syntax', () => {
 });
 
 describe('verdicts', () => {
-  const rto = (comparison: string) => read(`max(leader.rto) ${comparison}`);
+  const rto = (comparison: string) => read(`max(leader.write-outage) ${comparison}`);
 
   test('the maximum is compared with the bound, including equality', () => {
     const seconds = [1 * S, 3 * S, 2 * S];
@@ -95,12 +104,12 @@ describe('verdicts', () => {
     const stale = read('mean(db.stale) < 1%');
     expect(evaluateValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'fail', value: 0.25 });
     expect(evaluateValues(stale, [0, 0, 0, 0]).verdict).toBe('pass');
-    expect(evaluateValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 samples)');
+    expect(evaluateValues(read('mean(leader.lost-writes) < 2'), [0, 3]).observed).toBe('1.50 (2 samples)');
   });
 
   test('a measure without samples does not pass, and a few samples have no p99', () => {
     expect(evaluateValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', checked: 0 });
-    const p99 = read('p99(leader.rto) < 4s');
+    const p99 = read('p99(leader.write-outage) < 4s');
     expect(
       evaluateValues(
         p99,
@@ -163,7 +172,9 @@ test.each([
   [0.5, 0.4, 0.6, ' ± 10.0 %'],
 ])('the interval of the share %f stays within 0 and 100 percent', (value, low, high, printed) => {
   expect(
-    evaluateValues({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high }))
-      .observed,
+    evaluateValues({ ...read('max(leader.write-outage) < 5s'), unit: 'ratio' }, [value], () => ({
+      low,
+      high,
+    })).observed,
   ).toContain(printed);
 });

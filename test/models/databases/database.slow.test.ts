@@ -132,7 +132,7 @@ describe('failover', () => {
   ])('with %s replication, a partitioned primary loses commits: %s', (replication, loses) => {
     const fault = 'faults: [{ at: 1s, for: 4s, partition: "split([db/1, app], [db/2, db/3])" }]';
     const [lost] = valuesOf(
-      system(`failoverAfter: 1s, replication: ${replication}`, 'max(db.rpo) < 1', fault),
+      system(`failoverAfter: 1s, replication: ${replication}`, 'max(db.lost-writes) < 1', fault),
     );
     expect(lost! > 0).toBe(loses);
   });

@@ -30,18 +30,22 @@ const SHORT: Settings = {
 };
 
 /** Nine nodes in addition to the coordinator. */
-const groupWith = (params: Partial<Group['params']>): Group => ({
+const groupWith = (params: Partial<Group['params']>, isPlaced = true): Group => ({
   params: {
-    ...{ partitioner: 'ring', virtualNodes: 50, slots: 64, initialMembers: 0, replicas: 3, zones: 3 },
+    ...{ partitioner: 'ring', virtualNodes: 50, slots: 64, initialMembers: 0, replicas: 3 },
     ...params,
   } as Group['params'],
   members: Array.from({ length: 10 }, (_, i) => i),
   name: (node) => `store/${node + 1}`,
+  controlPlane: () =>
+    ({
+      placeOf: (node) => (isPlaced ? { region: 'us', zone: `us-${node % 3}` } : undefined),
+    }) as ReturnType<Group['controlPlane']>,
 });
 
 describe('copies of a slot', () => {
-  const zonesOf = (params: Partial<Group['params']>) =>
-    firstConfig(groupWith(params)).config.targets.map(
+  const zonesOf = (params: Partial<Group['params']>, isPlaced = true) =>
+    firstConfig(groupWith(params, isPlaced)).config.targets.map(
       (target) => new Set(target.map((node) => node % 3)).size,
     );
 
@@ -54,8 +58,8 @@ describe('copies of a slot', () => {
     },
   );
 
-  test('control: without declared zones, some copies share a zone', () => {
-    expect(Math.min(...zonesOf({ zones: 1 }))).toBe(1);
+  test('control: without a placement, some copies share a zone', () => {
+    expect(Math.min(...zonesOf({}, false))).toBe(1);
   });
 
   test('are at different nodes, and as many as there are nodes at most', () => {

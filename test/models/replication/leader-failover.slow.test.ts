@@ -7,9 +7,9 @@ import { MS, medianMs, P, recordOf, S, succeeded } from './leader-chain-hunted.j
 type Record = ReturnType<typeof recordOf>;
 
 const measure = ({ measures }: Record, name: string): readonly number[] =>
-  measures.find((each) => each.name.includes(name))!.values;
-const rpo = (record: Record) => measure(record, 'RPO');
-const rto = (record: Record) => measure(record, 'RTO');
+  measures.find((each) => each.key === name)!.values;
+const rpo = (record: Record) => measure(record, 'lost-writes');
+const rto = (record: Record) => measure(record, 'write-outage');
 const sum = (values: readonly number[]) => values.reduce((total, each) => total + each, 0);
 
 describe('the writes that an asynchronous failover loses', () => {

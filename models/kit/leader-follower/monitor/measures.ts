@@ -1,16 +1,21 @@
 /**
- * Costs of failovers: how many acknowledged writes each one lost (recovery point), and how long no write was
- * acknowledged (recovery time).
+ * Costs of failovers: how many acknowledged writes each one lost, the time that they span, and how long no write
+ * was acknowledged.
  *
- * A failover begins a higher epoch than any before. The recovery time starts when the old leader crashed or, if it did
+ * A failover begins a higher epoch than any before. The outage starts when the old leader crashed or, if it did
  * not crash, at the last acknowledged write, and ends with the first write that the new leader acknowledges. If an old
- * leader acknowledges writes in between, the recovery time is the longest gap between acknowledgements. Those writes,
+ * leader acknowledges writes in between, the outage is the longest gap between acknowledgements. Those writes,
  * and later ones, count as lost in the last failover.
  */
 import type { Instant, MonitoredGroup, NodeId } from '../../../../src/model/index.js';
-import type { LeaderFollower } from '../types.js';
+import type { Entry, LeaderFollower } from '../types.js';
 
-export function measureFailovers(measure: MonitoredGroup<LeaderFollower>['measure']) {
+const keyOf = ({ index, epoch }: Entry): string => `${index}/${epoch}`;
+
+export function measureFailovers({
+  measure,
+  isBounded,
+}: Pick<MonitoredGroup<LeaderFollower>, 'measure' | 'isBounded'>) {
   /**
    * The number of writes lost in the latest failover, which may still increase. It is `undefined` before the first
    * failover.
@@ -22,8 +27,17 @@ export function measureFailovers(measure: MonitoredGroup<LeaderFollower>['measur
   let longest = 0;
   let respondedAt: Instant = 0;
   let crashedAt: Instant | undefined;
+  let lastCrashAt: Instant = 0;
+  /** When each write was first acknowledged. It is kept only if an expectation needs it. */
+  const acknowledgedAt = new Map<string, Instant>();
+  /** The acknowledgements of the first and the last write lost in the latest failover. */
+  let [firstLost, lastLost] = [Infinity, -Infinity];
+  let spanMax = 0;
   const failoverEnds = (): void => {
-    if (lost !== undefined) measure('rpo', lost);
+    // The loss of a single write must not look like no loss.
+    if (lost) spanMax = Math.max(spanMax, lastLost - firstLost, 1);
+    [firstLost, lastLost] = [Infinity, -Infinity];
+    if (lost !== undefined) measure('lost-writes', lost);
   };
   return {
     promoted(node: NodeId, epoch: number, now: Instant): void {
@@ -44,16 +58,32 @@ export function measureFailovers(measure: MonitoredGroup<LeaderFollower>['measur
       longest = Math.max(longest, now - since);
       since = now;
       if (epoch !== latest) return;
-      measure('rto', longest);
+      measure('write-outage', longest);
       since = undefined;
       longest = 0;
     },
-    lost(writes: number): void {
-      if (lost !== undefined) lost += writes;
+    committed(writes: readonly Entry[], now: Instant): void {
+      if (!isBounded('data-loss')) return;
+      for (const key of writes.map(keyOf)) if (!acknowledgedAt.has(key)) acknowledgedAt.set(key, now);
+    },
+    lost(writes: readonly Entry[]): void {
+      if (lost === undefined) return;
+      lost += writes.length;
+      for (const write of writes) {
+        const at = acknowledgedAt.get(keyOf(write));
+        if (at !== undefined) [firstLost, lastLost] = [Math.min(firstLost, at), Math.max(lastLost, at)];
+      }
     },
     crashed(node: NodeId, now: Instant): void {
-      if (node === leader) crashedAt ??= now;
+      if (node !== leader) return;
+      crashedAt ??= now;
+      lastCrashAt = now;
     },
-    ended: failoverEnds,
+    ended(): void {
+      failoverEnds();
+      // The loss is unknown while a crashed leader has been neither replaced nor restored.
+      const isKnown = crashedAt === undefined || respondedAt > lastCrashAt;
+      if (acknowledgedAt.size > 0 && isKnown) measure('data-loss', spanMax);
+    },
   };
 }

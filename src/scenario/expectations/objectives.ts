@@ -1,0 +1,130 @@
+/** The objectives of disaster recovery: `rpo` bounds the loss of data, and `rto` bounds the time to recover. */
+import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
+import { recoveryTime } from '../../analysis/check/recovery-time.js';
+import { formatCount, formatDuration } from '../../analysis/format.js';
+import { hasResponse } from '../../analysis/history/history.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { andThen, quantityOf } from '../../language/arguments.js';
+import { describe, fail, ok, readExpression } from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import { DATA_LOSS, LOST_WRITES } from '../../model/data-loss.js';
+import { withoutOwnHistory } from './client-keywords.js';
+import { holds } from './holds.js';
+import {
+  type BoundedMetric,
+  type Evidence,
+  type ExpectationData,
+  type ExpectationKeyword,
+  type Subject,
+  wholeGroup,
+  withoutBound,
+} from './keyword.js';
+
+export interface Objective extends ExpectationData {
+  readonly kind: 'rpo' | 'rto';
+  readonly of: string;
+  readonly operation: string | undefined;
+  readonly comparison: '<' | '<=';
+  readonly bound: Duration;
+}
+
+const NO_FAULT = 'no fault had an effect';
+
+const common = {
+  groupOf: ({ of }: Objective) => of,
+  metric: ({ text, comparison, bound }: Objective): BoundedMetric => ({
+    ...{ name: withoutBound(text), unit: 'duration' },
+    ...{ comparison, bound, isMaximum: true },
+  }),
+  summary: 'the longest',
+  needs: [],
+  isPerformance: true,
+} as const;
+
+export const rpo: ExpectationKeyword<Objective> = {
+  ...common,
+  name: 'rpo',
+  about:
+    'The recovery point: the time between the acknowledgements of the first and the last write that a failover lost. It is 0 if no write was lost. The run needs a fault and acknowledged writes.',
+  example: 'rpo(db) < 5s',
+  groups: 'nodes',
+  read: (subject) => wholeGroup(subject, 'a node group') ?? readObjective('rpo', subject),
+  misuse: ({ of }, { model }) =>
+    model === undefined || model.measures?.[DATA_LOSS] !== undefined
+      ? undefined
+      : {
+          keyword: of,
+          expected: `a store that measures lost writes, which ${model.name} does not`,
+          hint: 'linearizable(CLIENTS) and no-lost-updates(CLIENTS) find lost writes in the history of clients',
+        },
+  evaluate(objective, { record }) {
+    if (faultStarts(record).length === 0) return nothingChecked(NO_FAULT);
+    const valuesOf = (measure: string) =>
+      record.measures.find(({ group, key }) => group === objective.of && key === measure)?.values ?? [];
+    const [span] = valuesOf(DATA_LOSS);
+    if (span === undefined)
+      return nothingChecked(`${objective.of} replicated no write, or its failed leader was never replaced`);
+    const lost = valuesOf(LOST_WRITES).reduce((sum, each) => sum + each, 0);
+    return judged(objective, span, `${formatDuration(span)} (${formatCount(lost, 'write')} lost)`);
+  },
+};
+
+export const rto: ExpectationKeyword<Objective> = {
+  ...common,
+  name: 'rto',
+  about:
+    'The recovery time: from the start of a fault until the success rate of the clients is lastingly what it was before the first fault. Partial outages count. An operation that succeeds late, after retries, is a success.',
+  example: 'rto(app) < 2min',
+  groups: 'clients',
+  read: (subject) => readObjective('rto', subject),
+  misuse: ({ of, operation }, group) => {
+    const { operations } = group;
+    if (operation === undefined || operations === undefined || operations.includes(operation))
+      return withoutOwnHistory(group);
+    const expected = `an operation of ${of}: ${oneOf(operations)}`;
+    return { keyword: operation, expected, hint: didYouMean(operation, operations) };
+  },
+  evaluate(objective, { scenario, record }) {
+    const starts = faultStarts(record);
+    if (starts.length === 0) return nothingChecked(NO_FAULT);
+    const operations = (record.clients.find(({ name }) => name === objective.of)?.operations ?? [])
+      .filter(({ f, restarted }) => !restarted && f === (objective.operation ?? f))
+      .map((each) => ({
+        beganAt: each.intendedAt ?? each.invokedAt,
+        endedAt: each.completedAt ?? Infinity,
+        isOk: hasResponse(each),
+      }))
+      .filter(({ beganAt }) => beganAt >= scenario.warmUp && beganAt < scenario.duration)
+      .sort((a, b) => a.beganAt - b.beganAt);
+    const time = recoveryTime(operations, starts);
+    if (time === undefined)
+      return nothingChecked(
+        'it needs a success between the warm-up and the first fault, and operations after it',
+      );
+    return judged(objective, time, time === Infinity ? 'never recovered' : formatDuration(time));
+  },
+};
+
+function readObjective(kind: Objective['kind'], { of, part, rest, text }: Subject): Read<Objective> {
+  const sign = rest.next();
+  const comparison = sign.text;
+  if (sign.kind !== 'sign' || (comparison !== '<' && comparison !== '<='))
+    return fail(sign, `< or <= followed by a duration, as in ${kind}(${of}) < 5s`, describe(sign));
+  return andThen(readExpression(rest, 0), (limit) =>
+    andThen(quantityOf(limit, 'duration'), (bound) =>
+      ok({ kind, text, of, operation: part, comparison, bound }),
+    ),
+  );
+}
+
+const faultStarts = ({ faults }: Evidence['record']): readonly Instant[] =>
+  [...new Set(faults.flatMap(({ from, affected }) => (affected > 0 ? from : [])))].sort((a, b) => a - b);
+
+const judged = (objective: Objective, value: Duration, observed: string): Evaluation =>
+  holds(objective, value)
+    ? evaluation('pass', observed, 1, { value })
+    : evaluation('fail', observed, 1, {
+        value,
+        reason: value === Infinity ? `${objective.of} ${observed}` : `observed ${observed}`,
+      });
