@@ -49,6 +49,8 @@ type Settings = Readonly<Record<string, ParamSetting>>;
 
 type ValueSpec = Exclude<ParamSpec, SectionSpec | StructuredSpec>;
 
+const ZONES_HINT = 'declare zones at the top of the file, as in regions: { us: { zones: 3 } }';
+
 /**
  * Reads `params`, or returns `undefined` after an error. `own` is the group's name, and `at` is its position in the
  * file.
@@ -69,7 +71,7 @@ export function readParams(
   let isValid = true;
   for (const entry of entries) {
     if (Object.hasOwn(spec, entry.key)) continue;
-    unknownKey(context, entry, path, known);
+    unknownKey(context, entry, path, known, entry.key === 'zones' ? ZONES_HINT : undefined);
     isValid = false;
   }
   const like = given.get('like')?.value;
