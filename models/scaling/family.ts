@@ -4,12 +4,13 @@ import { defineFamily } from '../../src/plugin.js';
 import { autoscaler } from './autoscaler.js';
 import { serverless } from './function.js';
 import { machine } from './machine.js';
+import { nodeController } from './node-controller.js';
 import { scalingNotes } from './plugin/notes.js';
 import { products } from './plugin/products.js';
 
 export const scaling = defineFamily({
   name: 'scaling',
-  models: [autoscaler, machine, serverless],
+  models: [autoscaler, machine, nodeController, serverless],
   products,
   notes: [scalingNotes],
 });

@@ -7,7 +7,7 @@ export const machine = defineModel({
     'A pool of machines on which the nodes of other groups run. The pool can run out, and an autoscaler can grow it.',
   source: 'the manuals of the Kubernetes scheduler and cluster autoscaler',
   leavesOut:
-    'nodes of different sizes, contention between the nodes on a machine, the time that Kubernetes takes to notice a lost machine',
+    'nodes of different sizes, contention between the nodes on a machine, the time that Kubernetes takes to notice a lost machine (add a scaling/node-controller for that)',
   operations: {},
   params: { nodesPerMachine: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
   callees: [],

@@ -55,6 +55,8 @@ export type Phase = 'pending' | 'starting' | 'unready' | 'ready' | 'terminating'
 export interface Instance {
   readonly node: NodeId;
   readonly phase: Phase;
+  /** For a machine, what `Deployment.setReachable` has last set. */
+  readonly isReachable: boolean;
   readonly version: string;
   /** `-Infinity` for the instances that exist when the run begins. `startedAt` is `Infinity` while it is pending. */
   readonly createdAt: Instant;
@@ -86,6 +88,12 @@ export interface Deployment {
   reconfigure(node: NodeId, version: string): void;
   /** For machines: the number of instances of other groups that run on them or wait for one. */
   guests(): number;
+  /** For machines: from now on, the instances on a lost machine stay listed until `setReachable`, and exist until `evict`. */
+  watch(): void;
+  /** An unreachable machine takes no new instances, and those that it has become unready. */
+  setReachable(machine: NodeId, isReachable: boolean): void;
+  /** Ends the instances on a machine, so that their groups replace them. */
+  evict(machine: NodeId): void;
 }
 
 /** Totals of one resource of a node since the run began. */

@@ -2,10 +2,12 @@
 import { hostsNodes, resizes } from '../model/control-plane.js';
 import type { AnyModel } from '../model/model.js';
 import type { NodeGroup } from './node-group.js';
+import { ZONES_DEFAULT } from './places/fields.js';
 import { visible } from './read/params.js';
 
 type Stated = Pick<NodeGroup, 'name' | 'count' | 'params'> & {
   readonly lifecycle?: { readonly machines: string | undefined } | undefined;
+  readonly placement?: NodeGroup['placement'];
   readonly versions?: readonly unknown[] | undefined;
 };
 
@@ -28,6 +30,7 @@ export const resizerOf = (name: string, nodes: readonly NodeGroup[], models: Rea
 /**
  * Returns the number of nodes that the world needs for each such group. It is twice the maximum size, because instances
  * that are terminating keep their nodes, and three times if it has versions, of which a rollout may run two in full.
+ * The zone of a node is fixed, so a group with a placement gets more, for the case that one zone must hold all instances.
  * Machines and the groups that run on them always count as changing.
  */
 export function slotsOf<G extends Stated>(
@@ -44,8 +47,17 @@ export function slotsOf<G extends Stated>(
       maxima.set(group.name, maxima.get(group.name) ?? 1);
   }
   return new Map(
-    groups.flatMap(({ name, count, versions }) =>
-      maxima.has(name) ? [[name, (versions ? 3 : 2) * Math.max(count, maxima.get(name)!)]] : [],
+    groups.flatMap(({ name, count, versions, placement }) =>
+      maxima.has(name)
+        ? [
+            [
+              name,
+              (versions ? 3 : 2) *
+                (placement ? ZONES_DEFAULT * placement.places.length : 1) *
+                Math.max(count, maxima.get(name)!),
+            ],
+          ]
+        : [],
     ),
   );
 }

@@ -19,6 +19,7 @@ import { timesWithin } from './generate/cluster.js';
 import { clusterOf, generateFaults, generateScheduledFaults } from './generate/faults.js';
 import { longerRun } from './generate/longer.js';
 import { generateNetwork } from './generate/network.js';
+import { generatePlaceFault } from './generate/places.js';
 import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import { busier, forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
@@ -130,7 +131,11 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
           ...variedIn(client, `clients.${client.name}`, hunting),
         }))
       : base.clients,
-    faults: base.faults.concat(scheduled ?? generateFaults(choose('faults'), cluster, hunting.faults)),
+    faults: base.faults.concat(
+      generatePlaceFault(choose('places'), base, cluster, hunting.faults) ??
+        scheduled ??
+        generateFaults(choose('faults'), cluster, hunting.faults),
+    ),
   };
 }
 

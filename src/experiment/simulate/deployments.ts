@@ -26,7 +26,13 @@ export const deployedIn = ({ nodes }: Scenario, models: Models, world: World): r
       const hasParams = Object.keys(params).length > 0;
       return { name, defects, params: hasParams ? compileParams(world, changed, specs, numbers) : undefined };
     });
-    return { name: group.name, count: group.count, lifecycle: group.lifecycle!, versions };
+    return {
+      name: group.name,
+      count: group.count,
+      lifecycle: group.lifecycle!,
+      versions,
+      placement: group.placement,
+    };
   });
 
 /** Replaces the numbers of nodes and servers by their means over time. No node counts as the busiest. */

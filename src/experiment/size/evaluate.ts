@@ -284,7 +284,9 @@ export function createSizeEvaluator(
     }
     const { summary, seed } = outcome;
     if (summary.stopped !== undefined) broken.push(`seed ${seed} stopped before the end: ${summary.stopped}`);
-    const idle = scenario.faults.find((fault, i) => isPermanent(fault) && isIdle(summary.faults[i]!));
+    const idle = scenario.faults.find(
+      (fault, i) => isPermanent(fault) && !isOfPlace(fault) && isIdle(summary.faults[i]!),
+    );
     if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
@@ -366,3 +368,7 @@ function together(verdicts: readonly SizeVerdict[]): SizeVerdict {
 /** Converts an infinite or missing value to `null`, because JSON has no `Infinity`. */
 const finite = (value: number | undefined): number | null =>
   value === undefined || value === Infinity ? null : value;
+
+/** A small group may have no node in a zone, and then survives its loss. */
+const isOfPlace = ({ action }: Scenario['faults'][number]): boolean =>
+  action.kind === 'outage' && 'nodes' in action && 'place' in (action.nodes as object);

@@ -27,7 +27,7 @@ export function searches(command: Command, precision: Option): Command {
     .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
     .option(
       '--surviving <fault>',
-      'keep this fault active throughout every run, such as "crash(api/1)"; repeatable',
+      'keep this fault active throughout every run, such as "crash(api/1)" or "zone(us-a)"; "zone" and "region" try the loss of each; repeatable',
       several('--surviving'),
     );
 }

@@ -15,6 +15,7 @@ import { currentPath } from '../../scenario/upgrade.js';
 import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
+import { isAnyPlace } from './surviving.js';
 
 export interface SearchOptions extends Omit<SizingRequest, 'slo' | 'unevaluated'> {
   readonly slo?: readonly string[];
@@ -64,6 +65,7 @@ function faultOf(text: string): string {
   if (!read.ok || read.value.kind !== 'call' || read.value.args.length === 0)
     throw new UsageError(`--surviving takes a fault such as crash(api/1) or slow(db/1, by=3), not "${text}"`);
   const { name, args } = read.value;
+  if (isAnyPlace(name)) return `{ at: 0s, outage: "${text}" }`;
   const nodes = args.filter((each) => each.name === undefined).map(({ value }) => show(value));
   const options = args.map((each) => (each.name === undefined ? '' : `, ${each.name}: ${show(each.value)}`));
   return `{ at: 0s, ${name}: ${nodes.length === 1 ? nodes[0] : `[${nodes.join(', ')}]`}${options.join('')} }`;

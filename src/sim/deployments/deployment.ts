@@ -8,38 +8,19 @@
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Deployment, FIRST_VERSION, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
-import { REFUSED } from '../calls/engine.js';
 import { compileDraw } from '../world/draw.js';
-import { crash, failRequests, slowDown, speedUp, start, stopFailing } from '../world/lifecycle.js';
-import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
+import { crash, failRequests, slowDown, start, stopFailing } from '../world/lifecycle.js';
+import type { Group, GroupChanges, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
+import type { Deployed, DeploymentPort } from './deployed.js';
+import { endWarmUp, isIdle, REFUSAL } from './draining.js';
 import type { Lifecycle } from './lifecycle.js';
-import { inOrderOfRemoval, Pod } from './pod.js';
-import { SizeRecorder } from './sizes.js';
-import { type DeployedVersion, Versions } from './versions.js';
+import { Pod } from './pod.js';
+import { hostIn, isLost, type Spread, schedule, surplusOf } from './scheduler.js';
+import { SizeRecorder, sizesOf } from './sizes.js';
+import { Versions } from './versions.js';
 
-export interface DeploymentPort {
-  readonly world: World;
-  after(delay: Duration, run: () => void): void;
-  /** Tells the models that want to know. */
-  phaseChanged(node: Node): void;
-  listingChanged(group: Group): void;
-  desiredChanged(group: Group): void;
-}
-
-/** A group as the scenario describes it. */
-export interface Deployed {
-  readonly name: string;
-  readonly count: number;
-  readonly lifecycle: Lifecycle;
-  readonly versions: readonly DeployedVersion[];
-}
-
-/** The machines of a deployment. */
-export interface Machines {
-  readonly deployment: GroupDeployment;
-  readonly capacity: number;
-}
+export type { Deployed, DeploymentPort };
 
 /** The slowdown of a new node falls in this many steps. */
 const WARM_UP_STEPS = 10;
@@ -49,18 +30,10 @@ const DRAIN_CHECK = 100 * MILLISECOND;
 /** The first back-off of Kubernetes for a container that has crashed. */
 const RESTART_DELAY = 10 * SECOND;
 
-const REFUSAL: FailBy = {
-  error: REFUSED,
-  failure: { kind: 'refused' },
-  share: 1,
-  draw: () => 0,
-  affected: 0,
-};
-
 export class GroupDeployment implements Deployment, GroupChanges {
   desired: number;
   version = FIRST_VERSION;
-  machines: Machines | undefined;
+  machines: { readonly deployment: GroupDeployment; readonly capacity: number } | undefined;
   /** For machines, the deployments that run on them. */
   readonly tenants: GroupDeployment[] = [];
   readonly sizes: SizeRecorder;
@@ -72,15 +45,18 @@ export class GroupDeployment implements Deployment, GroupChanges {
   private readonly lifecycle: Lifecycle;
   private readonly versions: Versions;
   private replicaSets: ReadonlyMap<string, number> | undefined;
+  private isWatched = false;
+  private readonly spread: Spread;
   private routed: string | undefined;
 
   constructor(
     private readonly port: DeploymentPort,
     readonly group: Group,
-    { count, lifecycle, versions }: Deployed,
+    { count, lifecycle, versions, placement = {} }: Deployed,
   ) {
     const { world } = port;
     this.desired = count;
+    this.spread = placement;
     this.lifecycle = lifecycle;
     this.versions = new Versions(port, group, versions);
     const draw = (key: keyof typeof this.delays) =>
@@ -96,7 +72,11 @@ export class GroupDeployment implements Deployment, GroupChanges {
   begin(): void {
     for (const id of this.group.members.slice(0, this.desired)) {
       const pod = new Pod(id, -Infinity, this.lifecycle, this.world.kernel);
-      if (!this.place(pod)) break;
+      const pool = this.pool();
+      pod.site = this.nodeOf(pod).site;
+      pod.host = pool && hostIn(pool, pod.site);
+      if (pool !== undefined && pod.host === undefined) continue;
+      pod.host?.guests.add(pod);
       Object.assign(pod, { phase: 'ready', isEndpoint: true, startedAt: -Infinity, readyAt: -Infinity });
       Object.assign(this.nodeOf(pod), { exists: true, isListed: true });
       this.pods.set(id, pod);
@@ -136,8 +116,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   private resize(pods: Pod[], size: number, version: string): void {
-    if (pods.length > size)
-      for (const pod of pods.sort(inOrderOfRemoval).slice(0, pods.length - size)) this.terminate(pod);
+    if (pods.length > size) for (const pod of surplusOf(pods, pods.length - size)) this.terminate(pod);
     for (let count = pods.length; count < size && this.create(version); ) count++;
   }
 
@@ -205,40 +184,49 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   private recordSizes(): void {
-    const sizes = { desired: this.desired, ready: 0, up: 0, billed: 0 };
-    for (const pod of this.pods.values()) {
-      if (pod.phase === 'ready') sizes.ready++;
-      if (this.nodeOf(pod).exists) sizes.up++;
-      if (pod.host !== undefined || this.machines === undefined) sizes.billed++;
-    }
-    this.sizes.set(sizes);
+    this.sizes.set(sizesOf(this.desired, this.pods.values(), this.world, this.machines !== undefined));
   }
 
   // ---- starting
 
-  /** Returns false if every node is occupied, or is still known to callers. */
+  /** Returns false if every usable node is occupied, or is still known to callers. */
   private create(version: string): boolean {
-    const { nodes, kernel } = this.world;
-    const id = this.group.members.find((each) => !this.pods.has(each) && !nodes[each]!.isListed);
-    if (id === undefined) return false;
-    const pod = new Pod(id, kernel.now, this.lifecycle, kernel);
+    const { kernel } = this.world;
+    const [free] = this.freeNodes();
+    if (free === undefined) return false;
+    const pod = new Pod(free.id, kernel.now, this.lifecycle, kernel);
     pod.version = version;
-    this.versions.assign(nodes[id]!, version);
-    this.pods.set(id, pod);
+    const isPlaced = this.place(pod);
+    if (!isPlaced && this.machines === undefined) return false;
+    this.versions.assign(this.nodeOf(pod), version);
+    this.pods.set(pod.node, pod);
     this.created++;
-    if (this.place(pod)) this.provision(pod);
+    if (isPlaced) this.provision(pod);
     return true;
   }
 
-  /** Puts the pod on the ready machine with the fewest pods. Returns false if none has room. */
+  private freeNodes(): Node[] {
+    const nodes = this.group.members.map((id) => this.world.nodes[id]!);
+    return nodes.filter(({ id, isListed }) => !this.pods.has(id) && !isListed);
+  }
+
+  private pool() {
+    return this.machines && { ...this.machines, instances: this.machines.deployment.instances() };
+  }
+
+  /** Gives the pod a zone and a machine, for which it may move to another node. Returns false if none has room. */
   private place(pod: Pod): boolean {
-    if (this.machines === undefined) return true;
-    const { deployment, capacity } = this.machines;
-    for (const machine of deployment.pods.values())
-      if (machine.phase === 'ready' && machine.guests.size < (pod.host?.guests.size ?? capacity))
-        pod.host = machine;
+    const nodes = this.group.members.map((id) => this.world.nodes[id]!);
+    const placed = this.live().filter(({ host }) => host !== undefined || this.machines === undefined);
+    const found = schedule(nodes, [this.nodeOf(pod), ...this.freeNodes()], placed, this.pool(), this.spread);
+    if (found === undefined) return false;
+    if (found.node.id !== pod.node && this.pods.delete(pod.node)) {
+      this.pods.set(found.node.id, pod);
+      this.versions.assign(found.node, pod.version);
+    }
+    Object.assign(pod, { node: found.node.id, site: found.node.site, host: found.host });
     pod.host?.guests.add(pod);
-    return pod.host !== undefined;
+    return true;
   }
 
   /** Places the pods that wait for one of these machines. */
@@ -254,14 +242,20 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.later(pod, this.delays.provision(), () => {
       pod.startedAt = pod.changedAt = world.kernel.now;
       this.enter(pod, 'starting');
-      this.later(pod, this.delays.start(), () => {
-        const node = this.nodeOf(pod);
-        node.exists = true;
-        node.persisted = undefined;
-        this.enter(pod, 'unready');
-        start(world, node);
-      });
+      this.later(pod, this.delays.start(), () => this.boot(pod));
     });
+  }
+
+  private boot(pod: Pod): void {
+    const node = this.nodeOf(pod);
+    if (isLost(node)) {
+      this.later(pod, SECOND, () => this.boot(pod));
+      return;
+    }
+    node.exists = true;
+    node.persisted = undefined;
+    this.enter(pod, 'unready');
+    start(this.world, node);
   }
 
   started(node: Node): void {
@@ -270,9 +264,20 @@ export class GroupDeployment implements Deployment, GroupChanges {
       crash(this.world, node, 0);
       this.later(pod, RESTART_DELAY, () => node.mode === 'down' && start(this.world, node));
     });
+    if (this.isWatched)
+      this.eachGuest(pod.node, (tenant, guest) => {
+        const own = tenant.nodeOf(guest);
+        if (!own.exists) tenant.provision(guest);
+        else if (own.mode === 'down') start(this.world, own);
+      });
+    this.awaitReadiness(pod);
+  }
+
+  private awaitReadiness(pod: Pod): void {
+    const node = this.nodeOf(pod);
     if (pod.phase !== 'unready') return;
     this.later(pod, this.delays.ready(), () => {
-      if (!this.versions.canBeReady(node)) return;
+      if (pod.phase === 'ready' || !this.versions.canBeReady(node)) return;
       if (pod.readyAt === Infinity) pod.readyAt = this.world.kernel.now;
       this.enter(pod, 'ready');
       this.warmUp(pod, 0);
@@ -282,35 +287,72 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
   private warmUp(pod: Pod, step: number): void {
     const { warmUp, slowdown } = this.lifecycle;
-    this.endWarmUp(pod);
+    endWarmUp(this.world, pod);
     if (warmUp === 0 || slowdown === 1 || step === WARM_UP_STEPS) return;
     pod.slowBy = { factor: slowdown - ((slowdown - 1) * step) / WARM_UP_STEPS, affected: 0 };
     slowDown(this.world, this.nodeOf(pod), pod.slowBy);
     this.later(pod, Math.ceil(warmUp / WARM_UP_STEPS), () => this.warmUp(pod, step + 1));
   }
 
-  private endWarmUp(pod: Pod): void {
-    if (pod.slowBy !== undefined) speedUp(this.world, this.nodeOf(pod), pod.slowBy);
-    pod.slowBy = undefined;
-  }
-
   // ---- stopping
 
-  /** The pods of a machine that has crashed are lost, and are replaced at once. */
+  /** The pods of a machine that has crashed are lost, and are replaced at once unless a controller watches it. */
   crashed(node: Node): void {
     const pod = this.pods.get(node.id);
     this.versions.end(node);
     if (pod === undefined || pod.phase === 'terminating') return;
     pod.epoch++;
+    const host = this.machines?.deployment.isWatched && pod.host && this.nodeOf(pod.host);
+    // Nobody reports the crash of a pod whose machine is lost.
+    if (host && (host.mode === 'down' || host.outages > 0)) return;
     this.enter(pod, 'unready');
-    this.evictGuests(pod, true);
+    if (!this.isWatched) this.evictGuests(pod, true);
+    else
+      this.eachGuest(node.id, (_, guest) => {
+        guest.epoch++;
+        if (this.nodeOf(guest).mode !== 'down') crash(this.world, this.nodeOf(guest), 0);
+      });
   }
 
-  private evictGuests(machine: Pod, isLost: boolean): void {
+  /** Replaces the instances that an outage has taken, unless they are machines or run on machines. */
+  outageChanged(): void {
+    if (this.machines === undefined && this.port.capacityOf(this.group.name) === undefined)
+      for (const pod of this.live().filter((each) => isLost(this.nodeOf(each)))) {
+        this.terminate(pod);
+        this.end(pod);
+      }
+    this.scale(this.desired);
+    this.machines?.deployment.placeGuests();
+  }
+
+  watch(): void {
+    this.isWatched = true;
+  }
+
+  setReachable(machine: NodeId, isReachable: boolean): void {
+    this.pods.get(machine)!.isReachable = isReachable;
+    this.eachGuest(machine, (tenant, guest) => {
+      if (!isReachable && guest.phase === 'ready') tenant.enter(guest, 'unready');
+      else if (isReachable && this.nodeOf(guest).mode === 'up') tenant.awaitReadiness(guest);
+    });
+    this.placeGuests();
+  }
+
+  evict(machine: NodeId): void {
+    const pod = this.pods.get(machine);
+    if (pod?.guests.size) this.evictGuests(pod, true);
+  }
+
+  private eachGuest(machine: NodeId, visit: (tenant: GroupDeployment, guest: Pod) => void): void {
+    for (const tenant of this.tenants)
+      for (const guest of tenant.live()) if (guest.host?.node === machine) visit(tenant, guest);
+  }
+
+  private evictGuests(machine: Pod, isAtOnce: boolean): void {
     for (const tenant of this.tenants) {
       for (const guest of tenant.instances().filter(({ host }) => host === machine)) {
         if (guest.phase !== 'terminating') tenant.terminate(guest);
-        if (isLost) tenant.end(guest);
+        if (isAtOnce) tenant.end(guest);
       }
       tenant.scale(tenant.desired);
     }
@@ -340,7 +382,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     if (this.pods.get(pod.node) !== pod) return;
     pod.epoch++;
     this.evictGuests(pod, true);
-    this.endWarmUp(pod);
+    endWarmUp(world, pod);
     if (pod.refusal !== undefined) stopFailing(node, pod.refusal);
     // A fault that has crashed the node must not restart it when it ends.
     if (node.mode === 'down') node.incarnation++;
@@ -354,9 +396,3 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.recordSizes();
   }
 }
-
-const isIdle = ({ id, stations = [], processes, mode }: Node, { callers }: World): boolean =>
-  mode === 'up' &&
-  (processes?.requests ?? 0) === 0 &&
-  stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
-  !callers.calls.ledger.isProxying(id);

@@ -2,7 +2,7 @@
 import type { Instant } from '../../kernel/time.js';
 import { FIRST_VERSION, type Instance, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
-import type { FailBy, SlowBy } from '../world/node.js';
+import type { FailBy, Node, SlowBy } from '../world/node.js';
 import type { Lifecycle } from './lifecycle.js';
 
 export class Pod implements Instance {
@@ -20,11 +20,13 @@ export class Pod implements Instance {
   host: Pod | undefined;
   /** For a machine, the pods that run on it. */
   readonly guests = new Set<Pod>();
+  site: Node['site'];
+  isReachable = true;
   slowBy: SlowBy | undefined;
   refusal: FailBy | undefined;
 
   constructor(
-    readonly node: NodeId,
+    public node: NodeId,
     readonly createdAt: Instant,
     private readonly lifecycle: Lifecycle,
     private readonly clock: { readonly now: Instant },
@@ -41,7 +43,7 @@ export class Pod implements Instance {
   }
 }
 
-const RANKS: Readonly<Record<Phase, number>> = {
+export const RANKS: Readonly<Record<Phase, number>> = {
   pending: 0,
   starting: 1,
   unready: 1,

@@ -3,6 +3,8 @@ import { windowCount } from '../../analysis/metrics/windows.js';
 import type { DeploymentRecord, Sizes } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Timing } from '../world/meters.js';
+import type { World } from '../world/world.js';
+import type { Pod } from './pod.js';
 
 const KEYS = ['desired', 'ready', 'up', 'billed'] as const;
 const CHANGES_MAX = 10_000;
@@ -66,4 +68,20 @@ export class SizeRecorder {
     const readyMin = Math.min(this.readyMin, readyMax);
     return { group, measured, windows, changes, readiness, readyMin, readyMax, peak, created, meanUp };
   }
+}
+
+/** A pod that waits for a machine is not billed. */
+export function sizesOf(
+  desired: number,
+  pods: Iterable<Pod>,
+  { nodes }: World,
+  needsMachine: boolean,
+): Sizes {
+  const sizes = { desired, ready: 0, up: 0, billed: 0 };
+  for (const pod of pods) {
+    if (pod.phase === 'ready') sizes.ready++;
+    if (nodes[pod.node]!.exists) sizes.up++;
+    if (pod.host !== undefined || !needsMachine) sizes.billed++;
+  }
+  return sizes;
 }

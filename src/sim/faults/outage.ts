@@ -36,7 +36,11 @@ export const outage = hitsNodes<Outage>({
         ? []
         : { node: node.name, lost: crash(world, node, node.group.onCrash === 'tear' ? draw() : 0) },
     );
-    const crashed = remember(running);
+    const crashed = remember(running.filter(({ exists }) => exists));
+    const tellGroups = () => {
+      for (const group of new Set(nodes.map((node) => node.group))) group.changes?.outageChanged();
+    };
+    tellGroups();
     return {
       nodes: ids(nodes),
       unit: 'nodes lost',
@@ -46,6 +50,7 @@ export const outage = hitsNodes<Outage>({
         for (const node of nodes) node.outages--;
         for (const { node, incarnation } of crashed)
           if (node.exists && node.mode === 'down' && node.incarnation === incarnation) start(world, node);
+        tellGroups();
       },
       left: () => lostRecords(records),
     };

@@ -60,6 +60,8 @@ export interface Group {
 
 /** What the world tells a group that changes size. Implemented in `sim/deployments`. */
 export interface GroupChanges {
+  /** An outage of some of its nodes has begun or ended. */
+  outageChanged(): void;
   started(node: Node): void;
   crashed(node: Node): void;
   /** The mean number of nodes that have existed since the warm-up. */

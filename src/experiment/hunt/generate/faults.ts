@@ -85,7 +85,7 @@ export function generateScheduledFaults(
   return [...scheduled, ...timed].sort((a, b) => a.at - b.at);
 }
 
-const withText = (fault: Drawn): Fault => ({
+export const withText = (fault: Drawn): Fault => ({
   text: faultText(fault),
   at: fault.at,
   duration: fault.duration,
@@ -125,7 +125,7 @@ const SHORTEST = 4 * WAIT;
 /**
  * Draws the period in which faults occur. It usually ends before the run does, so that the faults' effects can show.
  */
-function drawSpan(choose: Choose, { duration, healedAt, times }: Cluster): Span {
+export function drawSpan(choose: Choose, { duration, healedAt, times }: Cluster): Span {
   const calm = chance(choose, 0.85);
   if (healedAt !== undefined)
     return { beginsBefore: healedAt - SHORTEST / 2, endsBy: healedAt, strict: true, times };

@@ -12,6 +12,7 @@ import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { requestsOf, worstOf } from '../surviving.js';
 
 export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
 
@@ -31,19 +32,33 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     throw new UsageError(
       `${file} has no clients and no bound under expect; use --vary to name the value to change, and --slo to state the requirement`,
     );
-  const request = { ...options, slo, unevaluated };
+  const requests = requestsOf({ ...options, slo, unevaluated }, scenario);
+  const request = requests[0]!;
   const fixed = await fixedOf(source, request, expected);
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, request }, runner));
+  const found = await withRunner(options, (runner) =>
+    worstOf(requests, async (each) =>
+      runLimit({ source, fixed: await fixedOf(source, each, expected), axis, request: each }, runner),
+    ),
+  );
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
   const result = withInputNotes(
     { ...found.result, notes: [...notes, ...found.result.notes!] },
     scenario,
     vary === undefined ? [] : [vary],
   );
-  const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
+  const assumptions = assumptionsOf(
+    await source.load(
+      await fixedOf(
+        source,
+        { ...request, ...(result.surviving && { surviving: result.surviving }) },
+        expected,
+      ),
+    ),
+    `The search varies ${result.parameter.label}`,
+  );
   await keepAndPrint(
     result,
     { home, name: `limit-${hashOf([version(), source.sources(), result.rerun])}` },

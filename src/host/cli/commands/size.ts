@@ -12,6 +12,7 @@ import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { requestsOf, worstOf } from '../surviving.js';
 
 export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
   readonly vary: readonly [string, ...string[]];
@@ -27,25 +28,35 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
     throw new UsageError(
       `${file} has no bound under expect that can serve as an SLO; specify an SLO, as in --slo "p99(app) < 200ms"`,
     );
-  const request = { ...options, slo, unevaluated };
+  const requests = requestsOf({ ...options, slo, unevaluated }, scenario);
+  const request = requests[0]!;
   const fixed = await fixedOf(source, request, expected);
+  if (varied.length > 1 && requests.length > 1)
+    throw new UsageError('with several --vary, --surviving needs a particular place, such as "zone(us-a)"');
   if (varied.length > 1)
     return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request }, varied, options);
-  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), request };
+  const axis = variedOf(source, options.vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
   const sized = await withRunner(options, async (runner) => {
-    const found = await runSizing(sizing, runner);
+    const found = await worstOf(requests, async (each) => {
+      const sizing = { source, fixed: await fixedOf(source, each, expected), axis, request: each };
+      const one = await runSizing(sizing, runner);
+      return one && { ...one, sizing };
+    });
     if (found === undefined || !options.sensitivity) return found;
     const { sensitivityOfSize } = await import('../../../experiment/sensitivity/size.js');
-    const sensitivity = await sensitivityOfSize(sizing, found, runner);
+    const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
     const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
     return { ...found, result, interrupted: runner.stopped };
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { undecided, interrupted } = sized;
   const result = withInputNotes(sized.result, scenario, varied);
-  const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
+  const assumptions = assumptionsOf(
+    await source.load(sized.sizing.fixed),
+    `The search varies ${result.parameter.label}`,
+  );
   await keepAndPrint(
     result,
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },

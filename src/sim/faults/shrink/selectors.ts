@@ -33,6 +33,8 @@ export function* shrinkSelectors(selector: Selector, scope: Scope): Iterable<Sel
       for (const of of shrinkSelectors(selector.of, scope)) yield { ...selector, of };
     return;
   }
+  if ('place' in selector && selector.of.kind === 'union')
+    for (const of of [...selector.of.of, ...smallerUnions(selector.of.of, scope)]) yield { ...selector, of };
   yield { kind: 'random', of: selector, count: 1 };
   if (selector.kind === 'majority' || selector.kind === 'minority') {
     yield { kind: 'random', of: selector.of, count: 1 };

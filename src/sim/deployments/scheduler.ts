@@ -1,0 +1,70 @@
+/** Chooses the node and the machine of an instance. The zone of a node is fixed, so the choice of a node spreads the group. */
+import { greatest } from '../../kernel/collect.js';
+import type { Node } from '../world/node.js';
+import { inOrderOfRemoval, type Pod, RANKS } from './pod.js';
+
+/** The machines on which a group runs. */
+export interface Pool {
+  readonly instances: readonly Pod[];
+  readonly capacity: number;
+}
+
+export interface Spread {
+  readonly maxPerZone?: number | undefined;
+  readonly whenUnsatisfiable?: 'DoNotSchedule' | undefined;
+}
+
+/**
+ * Returns a free node in the zone with the fewest instances that can take one, as Kubernetes does with `maxSkew: 1`. A
+ * zone that is lost still counts as a place.
+ */
+export function schedule(
+  nodes: readonly Node[],
+  free: readonly Node[],
+  placed: readonly Pod[],
+  pool: Pool | undefined,
+  { maxPerZone = Infinity, whenUnsatisfiable }: Spread,
+): { readonly node: Node; readonly host: Pod | undefined } | undefined {
+  const counts = countBySite(placed);
+  const countOf = ({ site }: Pick<Node, 'site'>) => counts.get(site) ?? 0;
+  const fewest = nodes.reduce((min, node) => Math.min(min, countOf(node)), Infinity);
+  const limit = whenUnsatisfiable === undefined ? maxPerZone : Math.min(maxPerZone, fewest + 1);
+  const usable = free.filter((node) => countOf(node) < limit && !isLost(node));
+  const choices = [...new Set(usable.map(({ site }) => site))]
+    .map((site) => ({ node: usable.find((each) => each.site === site)!, host: pool && hostIn(pool, site) }))
+    .filter(({ host }) => pool === undefined || host !== undefined);
+  return greatest(choices, ({ node }) => -countOf(node));
+}
+
+export const isLost = ({ site, outages }: Node): boolean => site !== undefined && outages > 0;
+
+/** The ready machine with the fewest pods in a zone, or in a region, if one has room. */
+export function hostIn({ instances, capacity }: Pool, site: Node['site']): Pod | undefined {
+  let host: Pod | undefined;
+  for (const machine of instances)
+    if (machine.phase === 'ready' && machine.isReachable && (site === undefined || machine.site === site))
+      if (machine.guests.size < (host?.guests.size ?? capacity)) host = machine;
+  return host;
+}
+
+/** The pods that a scale-down removes. Of those that are equally ready, one in the fullest zone goes first. */
+export function surplusOf(pods: readonly Pod[], count: number): readonly Pod[] {
+  const left = pods.toSorted(inOrderOfRemoval);
+  const counts = countBySite(pods);
+  return Array.from({ length: count }, () => {
+    const first = left[0]!;
+    const peers = left.filter(
+      ({ phase, guests }) => RANKS[phase] === RANKS[first.phase] && guests.size === first.guests.size,
+    );
+    const pod = greatest(peers, ({ site }) => counts.get(site)!)!;
+    counts.set(pod.site, counts.get(pod.site)! - 1);
+    left.splice(left.indexOf(pod), 1);
+    return pod;
+  });
+}
+
+function countBySite(pods: readonly Pod[]): Map<Node['site'], number> {
+  const counts = new Map<Node['site'], number>();
+  for (const { site } of pods) counts.set(site, (counts.get(site) ?? 0) + 1);
+  return counts;
+}
