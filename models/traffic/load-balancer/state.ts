@@ -1,5 +1,12 @@
 /** Creates the initial state of a load balancer, in which all servers are healthy. */
-import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
+import {
+  type Duration,
+  type NodeId,
+  type Policy,
+  type Request,
+  SECOND,
+  type Ticket,
+} from '../../../src/model/index.js';
 import { changesSize } from '../../kit/changing.js';
 import { waitsForOne } from './choose.js';
 import { listedOf, resizeSlots, rotationOf } from './endpoints.js';
@@ -28,9 +35,9 @@ export function createState(ctx: Ctx): State {
     panic: false,
     checkError: undefined,
     policies: {
-      connect: policyOf(connectTimeout),
-      request: policyOf(timeout),
-      check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout),
+      connect: policyOf(connectTimeout, ctx),
+      request: policyOf(timeout, ctx),
+      check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout, ctx),
     },
   };
   shareOut(state, ctx);
@@ -61,18 +68,47 @@ export const createJob = (request: Request, ticket: Ticket | undefined): Job => 
 });
 
 /** The call policy is pinned, so that a redirect does not divert later requests from the selected server. */
-const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { kind: 'pinned' } });
+const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Policy> => ({
+  timeout,
+  balance: { kind: 'pinned' },
+  ...(resolve !== 'ttl' && {
+    resolve:
+      resolve === 'once'
+        ? { kind: 'once' }
+        : { kind: 'every', interval: SECOND, negative: SECOND, hold: 30 * SECOND, cached: false },
+  }),
+});
 
 /** Groups the servers into priority levels: first the local servers, then the other upstream servers, then the backups. */
 function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
   const { upstream: servers, local, backup, backups } = ctx.params;
   const spare =
     backups === 'all' ? [backup] : backups === 'first' ? backup.map((id) => [id]) : byGroup(backup, ctx);
-  const levels = [local, servers.filter((id) => !backup.includes(id)), ...spare];
+  const levels = [
+    local,
+    ...byDistance(
+      servers.filter((id) => !backup.includes(id)),
+      ctx,
+    ),
+    ...spare,
+  ];
   const seen = new Set<NodeId>();
   return levels
     .map((ids) => ids.filter((id) => !seen.has(id) && seen.add(id)))
     .filter((ids) => ids.length > 0);
+}
+
+function byDistance(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])[] {
+  const { prefer } = ctx.params;
+  const control = ctx.controlPlane();
+  const own = control.placeOf(ctx.self);
+  if (prefer === 'none' || own === undefined) return [ids];
+  const ranks = ids.map((id) => {
+    const { region, zone } = control.placeOf(id) ?? { region: own.region };
+    if (region !== own.region) return 2 + control.distance(ctx.self, id);
+    return prefer === 'zone' && zone !== undefined && zone === own.zone ? 0 : 1;
+  });
+  return [...new Set(ranks)].sort((a, b) => a - b).map((rank) => ids.filter((_, i) => ranks[i] === rank));
 }
 
 function weightsOf(ctx: Ctx): ReadonlyMap<NodeId, number | undefined> {
