@@ -34,6 +34,11 @@ export const params = {
     'Relative weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. A server without a listed weight has weight 1',
   ),
   local: nodes('Node groups in the same zone as the balancer. They are preferred over the other servers'),
+  prefer: choice(
+    ['none', 'zone', 'region'],
+    'none',
+    'Whether the balancer prefers the servers in its own zone or region. More distant servers form further priority levels, the nearest first. See `spillBelow`',
+  ),
   backup: nodes('Node groups that are used when the other servers are unavailable'),
   backups: choice(
     ['all', 'by-group', 'first'],
@@ -101,6 +106,11 @@ export const params = {
     ['open', 'keep-alive', 'close'],
     'open',
     'How connections to servers are managed. With `open`, connections are always established and need no handshake. With `keep-alive`, a request reuses an idle connection or opens a new one. With `close`, every request opens a new connection',
+  ),
+  resolve: choice(
+    ['ttl', 'once', 'poll'],
+    'ttl',
+    'When an upstream that is a name is looked up again. With `ttl`, when the TTL has passed, as nginx does for a variable. With `once`, never. With `poll`, every second, and the old address is kept for 30 s while the name has none, as HAProxy does with `resolvers`',
   ),
   connectTimeout: duration('1s', 'Maximum time to establish a connection to a server', unlimited),
   abortOnClose: flag(true, 'Whether a request is dropped when its client cancels it'),
@@ -189,6 +199,7 @@ export type Params = ParamsOf<typeof params>;
 export const DEFAULTS_LIKE = {
   [NGINX]: {
     backups: 'all',
+    resolve: 'once',
     connections: 'close',
     connectTimeout: '60s',
     timeout: '60s',
@@ -200,6 +211,7 @@ export const DEFAULTS_LIKE = {
   // HAProxy has no default timeouts, so these values come from the configuration file that Debian ships.
   [HAPROXY]: {
     backups: 'first',
+    resolve: 'once',
     connections: 'close',
     connectTimeout: '5s',
     timeout: '50s',
@@ -313,6 +325,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
 export function spreadOf(p: SettingsOf<typeof params>) {
   const isPlain =
     p.like === 'none' &&
+    p.prefer === 'none' &&
     p.balancePer === 'request' &&
     p.connections === 'open' &&
     p.check === 'none' &&
