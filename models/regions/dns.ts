@@ -11,7 +11,7 @@ const GDNSD_OK_THRESHOLD = 10;
 const params = {
   like: shared.like(['none', GDNSD], 'none'),
   ...routingParams('failover'),
-  ttl: duration('60s', 'Time for which a cache may keep an address'),
+  ttl: shared.ttl('60s', 'It applies to an address in a DNS cache'),
   negativeTtl: duration(
     '60s',
     'Time for which a cache may keep the answer that the name has no address (the SOA minimum)',

@@ -16,7 +16,7 @@ export const routingParams = (routing: 'failover' | 'latency') => ({
   routing: choice(
     ['failover', 'latency', 'geography', 'weight', 'key'],
     routing,
-    'Which healthy group a caller gets. With `failover`, the first one. With `latency`, the nearest one. With `geography`, one in the caller’s region, or else the first one. With `weight`, a random one. With `key`, each key belongs to one group (a cell), whether or not that is healthy, and answers are not cached',
+    'How a request reaches the node that serves it. It selects a healthy group for each caller. With `failover`, the first one. With `latency`, the nearest one. With `geography`, one in the caller’s region, or else the first one. With `weight`, a random one. With `key`, each key belongs to one group (a cell), whether or not that is healthy, and answers are not cached',
   ),
   weights: counts(
     'Relative weights of the servers. List one for each group, for `routing: weight`. The default weight is 1',
