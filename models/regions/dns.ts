@@ -14,7 +14,7 @@ const params = {
   ttl: shared.ttl('60s', 'It applies to an address in a DNS cache'),
   negativeTtl: duration(
     '60s',
-    'Time for which a cache may keep the answer that the name has no address (the SOA minimum)',
+    'Time to live of a negative response. It applies to the answer that the name has no address (the SOA minimum)',
   ),
 };
 
