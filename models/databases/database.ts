@@ -31,8 +31,8 @@ export const database: Model<Database> = {
     'PostgreSQL 17 manual, chapters 13 (concurrency control) and 26 (high availability); Patroni manual; Richardson, Microservices Patterns, 2018, §3.3.6 and §3.3.7',
   leavesOut:
     'SQL, indexes, the buffer cache, vacuum and checkpoints: their cost belongs in `service`. Pools open connections on demand, at no cost, ' +
-    'and never close idle ones. The nodes elect the primary among themselves, so a failover needs a majority; two nodes fail ' +
-    'over without one, and can both be primaries during a partition. A partitioned primary serves its clients until it learns ' +
+    'and never close idle ones. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
+    'or a manual failover none is needed, and a partition can leave two primaries. A partitioned primary serves its clients until it learns ' +
     'of its successor. Replay uses no core and never cancels queries. The outbox relay runs inside the primary and adds no load.',
   operations: OPERATIONS,
   countMax: 100,
@@ -43,6 +43,8 @@ export const database: Model<Database> = {
   appliesWhen: {
     ...CAPACITY_APPLIES,
     acks: { replication: ['semi-sync'] },
+    backupEvery: { failover: ['restore'] },
+    restoreTime: { failover: ['restore'] },
     pollEvery: { outbox: ['poll'] },
     captureDelay: { outbox: ['cdc'] },
     checkpointEvery: { outbox: ['cdc'] },

@@ -38,7 +38,22 @@ export const params = {
     'any',
     'With `any`, a replica returns the data that it has applied so far. With `token`, it redirects a read to the primary unless it has applied everything that the session has written or read. Callers choose replicas with `balance: read-replicas`',
   ),
-  failoverAfter: duration('30s', 'Time from the failure of the primary until a replica is promoted'),
+  failover: choice(
+    ['automatic', 'manual', 'restore'],
+    'automatic',
+    'How a failed primary is replaced. With `automatic`, a majority of the nodes elects a replica. With `manual`, an operator promotes a replica, even without a majority. With `restore`, the other nodes hold only backups and serve no reads, and an operator restores one of them',
+  ),
+  failoverAfter: duration(
+    '30s',
+    'Time from the failure of the primary until a replica is promoted, or until a restore begins',
+  ),
+  backupEvery: duration('1h', 'Interval between backups (with failover: restore)'),
+  restoreTime: duration('30min', 'Time that restoring a backup takes (with failover: restore)'),
+  failback: duration(
+    'unlimited',
+    'Time for which the first node must have been back and caught up before it becomes the primary again. With `unlimited`, it remains a replica',
+    { unlimited: true },
+  ),
 
   isolation: choice(
     ['read-committed', 'repeatable-read', 'serializable'],
@@ -82,10 +97,16 @@ export type Params = ParamsOf<typeof params>;
 const FAILOVER_MIN = 100_000_000;
 
 export const checkParams = (p: Params) => [
-  ...(['pollEvery', 'checkpointEvery', 'backoff', 'waitTimeout'] as const).map((param) =>
+  ...(['pollEvery', 'checkpointEvery', 'backoff', 'waitTimeout', 'backupEvery'] as const).map((param) =>
     rule(p[param] === 0, param, 'more than 0s'),
   ),
   rule(p.failoverAfter < FAILOVER_MIN, 'failoverAfter', 'at least 100ms'),
+  rule(
+    p.failover === 'restore' && p.replication !== 'async',
+    'replication',
+    'the value async, because a commit cannot wait for the next backup',
+    'failover',
+  ),
   rule(
     p.outbox !== 'none' && p.upstream.length === 0,
     'upstream',

@@ -44,6 +44,7 @@ export function onAdmitted(state: State, { request }: Admitted, ctx: Ctx): void 
 
 function accepts({ leader, log, contents }: State, request: Request, ctx: Ctx): boolean {
   if (leader !== undefined) return true;
+  if (ctx.params.failover === 'restore') return false;
   if (!isReadOnly(request) || !(log instanceof StreamingLog && log.hasRecovered)) return false;
   if (ctx.params.reads === 'any' || Number(ctx.token(request) ?? 0) <= contents.version) return true;
   ctx.sometimes('a replica is behind the session token');

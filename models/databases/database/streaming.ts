@@ -21,8 +21,9 @@ import { type Replayed, replayAfter } from '../../kit/replay.js';
 import type { StateMachine } from '../../kit/replicated-log.js';
 import type { Command, Contents } from './contents.js';
 import type { Params } from './params.js';
+import { type Handover, maintain, newTenure, onHandover, type Tenure } from './recovery.js';
 
-export type StreamingMessage = Exclude<ProtocolMessage, Request> | Replayed;
+export type StreamingMessage = Exclude<ProtocolMessage, Request> | Replayed | Handover;
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of the database depend on this file
 type Host = Context<any>;
@@ -41,17 +42,19 @@ export class StreamingLog {
   private appliedEpoch = 0;
   /** The epoch in which the state machine leads. */
   private leading: number | undefined = undefined;
+  private tenure: Tenure | undefined = undefined;
   private flushed = -1;
 
   constructor(
     durable: unknown,
-    host: Host,
+    private readonly host: Host,
     private readonly machine: StateMachine<Command, Contents>,
   ) {
     this.ctx = protocolContext(host);
     this.empty = machine.save();
     this.protocol = start(durable, this.ctx, true);
     const { log, led, highest, role } = this.protocol;
+    if (host.params.failover === 'restore') this.protocol.backupIndex = this.protocol.startIndex;
     // Only the entries that arrive from now on take time, as if the node had started from a recent checkpoint.
     this.protocol.replay = replayAfter(log.length, host);
     this.lengthAtStart = log.length;
@@ -76,7 +79,12 @@ export class StreamingLog {
 
   receive(message: Received<StreamingMessage>): void {
     this.steps++;
-    if (message.kind !== 'replayed') handlers[message.kind](this.protocol, message as never, this.ctx);
+    if (message.kind === 'beat' && this.tenure !== undefined)
+      maintain(this.tenure, this.protocol, this.host.params, this.ctx, (handover) =>
+        this.host.send(this.host.members[0]!, handover),
+      );
+    if (message.kind === 'handover') onHandover(this.protocol, message, this.ctx);
+    else if (message.kind !== 'replayed') handlers[message.kind](this.protocol, message as never, this.ctx);
     else {
       this.protocol.replay!.done++;
       applyCommitted(this.protocol, this.ctx);
@@ -93,7 +101,10 @@ export class StreamingLog {
     const { protocol, machine } = this;
     const { role, epoch, log, lastApplied, startIndex } = protocol;
     this.flushed = this.steps;
-    if (this.leading !== undefined && (role !== 'leader' || epoch !== this.leading)) {
+    if (role !== 'leader') this.tenure = undefined;
+    else if (this.tenure?.epoch !== epoch) this.tenure = newTenure(protocol, this.ctx);
+    const mayServe = this.tenure?.isHandingOver === false;
+    if (this.leading !== undefined && (!mayServe || epoch !== this.leading)) {
       this.leading = undefined;
       machine.resign();
     }
@@ -107,7 +118,7 @@ export class StreamingLog {
     }
     this.appliedEpoch = epochAt(log, this.applied);
     this.hasRecovered ||= this.applied >= Math.min(this.lengthAtStart, log.length);
-    if (this.leading !== undefined || role !== 'leader' || this.applied < startIndex) return;
+    if (this.leading !== undefined || !mayServe || this.applied < startIndex) return;
     this.leading = epoch;
     machine.lead();
   }
@@ -116,7 +127,7 @@ export class StreamingLog {
 /** A model's handlers for all kinds of `StreamingMessage`. */
 export function streamingHandlers<S>(logOf: (state: S) => Pick<StreamingLog, 'receive'>) {
   const pass = (state: S, message: Received<StreamingMessage>): void => logOf(state).receive(message);
-  const kinds = [...Object.keys(handlers).filter((kind) => kind !== 'request'), 'replayed'];
+  const kinds = [...Object.keys(handlers).filter((kind) => kind !== 'request'), 'replayed', 'handover'];
   return Object.fromEntries(kinds.map((kind) => [kind, pass])) as Record<
     StreamingMessage['kind'],
     typeof pass
@@ -125,22 +136,23 @@ export function streamingHandlers<S>(logOf: (state: S) => Pick<StreamingLog, 're
 
 export const bytes = (message: Message): number => protocolBytes(message as ProtocolMessage);
 
-/** Chooses the protocol's timers so that a failover takes `failoverAfter`. */
+/** Chooses the protocol's timers so that a failover takes `failoverAfter`, plus the time of a restore. */
 function protocolParams(
-  { replication, acks, applyTime, failoverAfter }: Params,
+  { replication, acks, applyTime, failover, failoverAfter, restoreTime }: Params,
   nodes: number,
 ): ProtocolParams & Pick<Params, 'applyTime'> {
   const heartbeat = Math.min(100 * MILLISECOND, Math.round(failoverAfter / 5));
   const electionWait = Math.min(500 * MILLISECOND, Math.round(failoverAfter / 10));
+  const total = failoverAfter + (failover === 'restore' ? restoreTime : 0);
   // An election starts after half of `electionWait` on average, and then waits that long for the failed node.
-  const electionTimeout = failoverAfter - Math.round(1.5 * electionWait - heartbeat / 2);
+  const electionTimeout = total - Math.round(1.5 * electionWait - heartbeat / 2);
   return {
     replication,
     acks,
     applyTime,
     reads: 'any',
     // The survivor of two nodes is no majority.
-    fencing: nodes > 2,
+    fencing: failover === 'automatic' && nodes > 2,
     promote: 'most-up-to-date',
     detector: 'timeout',
     electionTimeout: () => electionTimeout,

@@ -38,7 +38,7 @@ export function onClaiming(state: State, ctx: Ctx): void {
 }
 
 /** The next epoch number that belongs to this node. */
-function nextEpoch({ highest, id }: State, { members }: Ctx): number {
+export function nextEpoch({ highest, id }: State, { members }: Ctx): number {
   const count = members.length;
   return (Math.floor(highest / count) + 1) * count + members.indexOf(id);
 }

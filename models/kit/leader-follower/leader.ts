@@ -37,6 +37,7 @@ export function lead(state: State, ctx: Ctx): void {
   ctx.track('epoch', state.epoch);
   ctx.announcePrimary(state.epoch);
   state.startIndex = append(state, { kind: 'begin' }, ctx).index;
+  if (state.backupIndex < Infinity) state.backupIndex = state.startIndex;
   onBeat(state, ctx);
 }
 
@@ -54,7 +55,7 @@ export function sendNew(state: State, ctx: Ctx): void {
 
 export function onBeat(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
-  const end = state.log.length;
+  const end = Math.min(state.log.length, state.backupIndex);
   reportReplication(
     state.streams,
     Array.from(state.peers.values(), ({ id, match }) => ({ id, end, confirmed: match })),

@@ -13,8 +13,8 @@ export function beginRound(state: State, beat: boolean, ctx: Ctx): void {
   confirmRounds(state, ctx);
 }
 
-export const lastToSend = ({ isStreaming, durableIndex, log }: State): number =>
-  isStreaming ? durableIndex : log.length;
+export const lastToSend = ({ isStreaming, durableIndex, backupIndex, log }: State): number =>
+  isStreaming ? Math.min(durableIndex, backupIndex) : log.length;
 
 export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   const prevIndex = peer.next - 1;

@@ -158,6 +158,8 @@ export interface State extends DurableLog<Entry> {
   readonly peers: Map<NodeId, Peer>;
   readonly streams: Streams;
   startIndex: number;
+  /** If followers receive only backups, the last entry of the latest backup. Otherwise `Infinity`. */
+  backupIndex: number;
   confirmedRound: number;
   reads: WaitingRead[];
   // Failure detection
