@@ -1,7 +1,6 @@
 /** The node lifecycle controller of Kubernetes. See docs/how-to/survive-a-zone.md. */
 import {
   type Context,
-  choice,
   duration,
   type Model,
   type NodeId,
@@ -10,9 +9,10 @@ import {
   resizes,
   SECOND,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 
 const params = {
-  like: choice(['kubernetes@1.34'], 'kubernetes@1.34', 'The product whose rules apply'),
+  like: shared.like(['kubernetes@1.34'], 'kubernetes@1.34'),
   machines: nodes('The group of machines to watch'),
   gracePeriod: duration('50s', 'The time without a heartbeat after which a machine is Unknown'),
   toleration: duration('300s', 'The time from the taint of a machine until its pods are evicted'),

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
 # The pods of a lost zone stay in the endpoints for almost a minute, and are replaced five minutes after that.
 name: kubernetes-zone-loss
 question: How long does Kubernetes take to replace the pods of a lost zone?

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
 # Each replica serves 10 requests a second, so 35 a second need 4 replicas.
 # The loss of a zone leaves 4 of 6 replicas, but only 3 of 5. The answer is therefore 6:
 #   foretell size scenarios/regions/survive-a-zone.yaml --vary nodes.api.count=3..9 --surviving zone

@@ -1,9 +1,9 @@
 /**
  * Common cloud regions, and the round-trip times between places on the globe.
  *
- * The time between two cloud regions is that of the shortest path over long-haul fibre routes. The routes and their landing
- * points follow TeleGeography's Submarine Cable Map (https://www.submarinecablemap.com), much simplified. The coordinates are
- * those of the cities that AWS names for its regions. No number here is fitted to measured times.
+ * The time between two cloud regions is that of the shortest path over long-haul fibre routes. The routes are a hand-made
+ * approximation of well-known cables, and the coordinates are those of the cities that AWS names for its regions. No number
+ * here is fitted to measured times. docs/explanation/accuracy.md compares the result with measurements.
  */
 import { cached } from '../../kernel/cached.js';
 import { atan2, cos, sin } from '../../kernel/math.js';

@@ -1,5 +1,5 @@
 /** Products that this family can model, for `foretell models PRODUCT`. */
-import type { Product } from '../../src/plugin.js';
+import type { Product } from '../../../src/plugin.js';
 
 const snippetOf = (model: string, params: string): string => `www:
   model: ${model}
