@@ -1,8 +1,9 @@
 /** Charts an expectation's metric against its bound over the points of a sweep. */
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { ExpectationResult } from '../../src/analysis/results/result.js';
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { barMarks, barTable } from './bar-table.js';
+import { barMarks, barTable, COLUMNS_MAX } from './bar-table.js';
 import { sweptBound } from './expectation.js';
 import { frame, notDrawn, stacked } from './frame.js';
 import { whereText } from './load-text.js';
@@ -28,8 +29,7 @@ export const expectationByValue: Chart<SweepResult> = {
   spec,
 };
 
-function viewOf(result: SweepResult) {
-  const subject = sweptBound(result)!;
+function viewOf(result: SweepResult, subject = sweptBound(result)!) {
   const { name, unit, row } = subject.metric!;
   const own: RowAt = ({ expectations }) => {
     const { metric } = counterpart(subject, expectations) ?? {};
@@ -70,6 +70,13 @@ function finding(result: SweepResult): string {
   return failure ?? `${subject.text} holds ${axis === undefined ? 'in' : 'at'} ${share}`;
 }
 
+/** The metrics of the subject, and then those of the other bounds, so that a table of variants shows the trade-off. */
+function withOtherBounds(result: SweepResult, subject: ExpectationResult) {
+  const others = (result.points[0]?.expectations ?? []).filter(({ metric }) => metric !== undefined);
+  const all = [subject, ...others].flatMap((each) => viewOf(result, each).metrics);
+  return all.filter(({ name }, i) => all.findIndex((each) => each.name === name) === i).slice(0, COLUMNS_MAX);
+}
+
 function spec(result: SweepResult): Spec {
   const { subject, metrics, variants: all, axis } = viewOf(result);
   const variants = all.slice(0, axis === undefined ? ROWS_MAX : SERIES.length);
@@ -80,7 +87,7 @@ function spec(result: SweepResult): Spec {
     notDrawn(all.length - variants.length, 'more variant'),
   ];
   if (axis === undefined) {
-    const columns = metrics.map(({ name, at }) => ({
+    const columns = withOtherBounds(result, subject).map(({ name, at }) => ({
       heading: name.includes('(') ? name : capital(name),
       cells: cellsOf(variants, at),
     }));
