@@ -18,6 +18,7 @@ import { applyCommitted, isWrite } from '../kit/raft/apply.js';
 import { executes } from '../kit/raft/client.js';
 import { handlers } from '../kit/raft/handlers.js';
 import type { RaftMessage } from '../kit/raft/messages.js';
+import { writes } from '../kit/raft/monitor/writes.js';
 import { monitor } from '../kit/raft/monitor.js';
 import { params } from '../kit/raft/params.js';
 import { respondToReads } from '../kit/raft/reads.js';
@@ -27,6 +28,7 @@ import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
 
 const store: Model<Raft> = {
@@ -76,7 +78,7 @@ const replicated = withReplay(store, {
 });
 
 export const raft = withCapacity(
-  withMessageCount(replicated, ({ commitIndex }) => commitIndex),
+  withMessageCount(withStrandedWrites(replicated, writes), ({ commitIndex }) => commitIndex),
   executes,
 );
 

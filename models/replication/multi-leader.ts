@@ -11,6 +11,7 @@
 import type { AnyModel, Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { replayResources } from '../kit/replay.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { onRequest } from './multi-leader/client.js';
 import { contentsOf } from './multi-leader/contents.js';
 import { deliver } from './multi-leader/deliver.js';
@@ -40,6 +41,7 @@ import {
   RULES,
   type State,
 } from './multi-leader/types.js';
+import { writes } from './multi-leader/writes.js';
 
 /** Creates the model with the given implementation of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> =>
@@ -97,8 +99,8 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> =>
       compare: onCompare,
       resend: (state, _message, ctx) => sendAgain(state, ctx),
       antiEntropy: (state, _message, ctx) => compareWithOne(state, ctx),
-      synced: (state, { writes }, ctx) => {
-        logSynced(state, writes, ctx);
+      synced: (state, message, ctx) => {
+        logSynced(state, message.writes, ctx);
         sendNew(state, ctx);
       },
       replayed: (state, { of }, ctx) => {
@@ -113,7 +115,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> =>
     monitor: monitor(resolve),
   });
 
-export const multiLeader: AnyModel = multiLeaderWith(resolutionOf);
+export const multiLeader: AnyModel = withStrandedWrites(multiLeaderWith(resolutionOf), writes);
 
 function receive(state: State, message: Arrived<'ops'>, resolve: Resolve, ctx: Ctx): void {
   const before = state.log.length;

@@ -3,11 +3,11 @@ import { count, duration } from './params.js';
 
 /**
  * A store records `data-loss` at the end of a run, if `isBounded` asks for it and the loss is known. It is the time
- * between the acknowledgements of the first and the last write that one failover lost, and is 0 only if none was lost.
+ * from the acknowledgement of the first lost write to the loss, and is 0 only if no write was lost.
  */
 export const dataLossMeasures = {
-  'lost-writes': count('acknowledged writes lost in a failover'),
-  'data-loss': duration('span of the acknowledged writes that were lost (RPO)'),
+  'lost-writes': count('acknowledged writes that were lost'),
+  'data-loss': duration('time from the first lost write to the loss (RPO)'),
 };
 
 export const DATA_LOSS: keyof typeof dataLossMeasures = 'data-loss';

@@ -46,7 +46,7 @@ export const rpo: ExpectationKeyword<Objective> = {
   ...common,
   name: 'rpo',
   about:
-    'The recovery point: the time between the acknowledgements of the first and the last write that a failover lost. It is 0 if no write was lost. The run needs a fault and acknowledged writes.',
+    'The recovery point: the time from the acknowledgement of the first lost write to the failure that lost it. It is 0 if no write was lost. The run needs a fault and acknowledged writes.',
   example: 'rpo(db) < 5s',
   groups: 'nodes',
   read: (subject) => wholeGroup(subject, 'a node group') ?? readObjective('rpo', subject),
@@ -64,7 +64,7 @@ export const rpo: ExpectationKeyword<Objective> = {
       record.measures.find(({ group, key }) => group === objective.of && key === measure)?.values ?? [];
     const [span] = valuesOf(DATA_LOSS);
     if (span === undefined)
-      return nothingChecked(`${objective.of} replicated no write, or its failed leader was never replaced`);
+      return nothingChecked(`${objective.of} acknowledged no write, or did not survive the fault`);
     const lost = valuesOf(LOST_WRITES).reduce((sum, each) => sum + each, 0);
     return judged(objective, span, `${formatDuration(span)} (${formatCount(lost, 'write')} lost)`);
   },

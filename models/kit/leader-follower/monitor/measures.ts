@@ -32,10 +32,12 @@ export function measureFailovers({
   const acknowledgedAt = new Map<string, Instant>();
   /** The acknowledgements of the first and the last write lost in the latest failover. */
   let [firstLost, lastLost] = [Infinity, -Infinity];
+  /** When the leader that the latest failover replaced had crashed, if it had. */
+  let failedAt = -Infinity;
   let spanMax = 0;
   const failoverEnds = (): void => {
     // The loss of a single write must not look like no loss.
-    if (lost) spanMax = Math.max(spanMax, lastLost - firstLost, 1);
+    if (lost) spanMax = Math.max(spanMax, Math.max(lastLost, failedAt) - firstLost, 1);
     [firstLost, lastLost] = [Infinity, -Infinity];
     if (lost !== undefined) measure('lost-writes', lost);
   };
@@ -45,6 +47,7 @@ export function measureFailovers({
       if (leader !== undefined) {
         failoverEnds();
         lost = 0;
+        failedAt = crashedAt !== undefined && respondedAt <= lastCrashAt ? lastCrashAt : -Infinity;
         // Several promotions before a write is acknowledged count as one outage.
         since ??= Math.min(crashedAt ?? respondedAt, now);
       }

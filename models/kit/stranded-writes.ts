@@ -1,0 +1,110 @@
+/**
+ * The recovery point of a store without a failover that discards writes: the acknowledged writes that no running member
+ * has, and the longest time from the acknowledgement of such a write to the crash of the last member that had it.
+ */
+import {
+  dataLossMeasures,
+  type Instant,
+  type Model,
+  type ModelTypes,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+} from '../../src/model/index.js';
+
+export interface Writes<State, Write> {
+  /** The position up to which the member knows that writes are acknowledged. It never decreases until a crash. */
+  acknowledged(state: State): number;
+  /** The write at a position, from 1, or `undefined` if something else is there. Only a lost write's `slot` is reused. */
+  at(state: State, position: number): (Write & { readonly slot: number | string }) | undefined;
+  has(state: State, write: Write): boolean;
+  /** Whether the survivors continue without these writes. If so, the writes count even if their members return. */
+  readonly continuesWithout: boolean;
+}
+
+/** Adds the measures that `rpo` needs. They are recorded only if an expectation bounds one of them. */
+export function withStrandedWrites<T extends ModelTypes, Write>(
+  store: Model<T>,
+  writes: Writes<T['state'], Write>,
+): Model<T> {
+  return {
+    ...store,
+    measures: { ...store.measures, ...dataLossMeasures },
+    monitor(group: MonitoredGroup<T>) {
+      const own = store.monitor!(group);
+      const losses = group as unknown as Losses;
+      return losses.isBounded('data-loss') || losses.isBounded('lost-writes')
+        ? watching(own, losses, writes)
+        : own;
+    },
+  } as Model<T>;
+}
+
+type Losses = MonitoredGroup<ModelTypes & { measures: keyof typeof dataLossMeasures }>;
+
+function watching<T extends ModelTypes, Write>(
+  own: Monitor<T>,
+  { measure }: Losses,
+  writes: Writes<T['state'], Write>,
+): Monitor<T> {
+  const running = new Map<
+    NodeId,
+    { readonly state: T['state']; readonly since: Instant; position: number }
+  >();
+  const crashes: { readonly state: T['state']; readonly at: Instant }[] = [];
+  const kept = new Map<number | string, { readonly write: Write; readonly at: Instant }>();
+  let [lost, longest] = [0, 0];
+
+  function lose(slot: number | string, now: Instant): void {
+    const { write, at } = kept.get(slot)!;
+    kept.delete(slot);
+    const lostAt = crashes.filter(({ state }) => writes.has(state, write)).at(-1)?.at ?? now;
+    // A lost write must not look like no loss.
+    longest = Math.max(longest, lostAt - at, 1);
+    lost++;
+  }
+
+  /** Returns false if no member has survived. Members that restart together are not survivors. */
+  function findStranded(now: Instant): boolean {
+    const survivors = [...running.values()].filter(({ since }) => since < now);
+    if (survivors.length === 0) return false;
+    for (const [slot, { write }] of kept)
+      if (!survivors.some(({ state }) => writes.has(state, write))) lose(slot, now);
+    return true;
+  }
+
+  function note(state: T['state'], position: number, now: Instant): void {
+    const write = writes.at(state, position);
+    if (write === undefined) return;
+    const known = kept.get(write.slot);
+    if (known !== undefined && writes.has(state, known.write)) return;
+    if (known !== undefined) lose(write.slot, now);
+    kept.set(write.slot, { write, at: now });
+  }
+
+  return {
+    ...own,
+    after(node, state, now) {
+      const end = writes.acknowledged(state);
+      const member = running.get(node);
+      if (member === undefined) {
+        // The check waits for the restart, because messages that were sent before the crash may still arrive.
+        if (writes.continuesWithout) findStranded(now);
+        running.set(node, { state, since: now, position: end });
+      } else while (member.position < end) note(state, ++member.position, now);
+      return own.after(node, state, now);
+    },
+    crashed(node, now) {
+      const member = running.get(node);
+      if (member !== undefined) crashes.push({ state: member.state, at: now });
+      running.delete(node);
+      own.crashed?.(node, now);
+    },
+    ended(now) {
+      own.ended?.(now);
+      if (kept.size + lost === 0 || !findStranded(now)) return;
+      measure('lost-writes', lost);
+      measure('data-loss', longest);
+    },
+  };
+}
