@@ -3,16 +3,14 @@ import type { Node } from '../../language/document.js';
 import { notation } from '../../language/quantity-format.js';
 import { isNull, join, quoted, readFields, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
-import { nameService } from '../../model/places.js';
 import type { Group } from '../../sim/declared-groups.js';
 import { type Placement, placesOfNodes, zonesOf } from '../../sim/places/placement.js';
 import type { ScenarioContext } from '../fields.js';
 import { reportNoEffect } from '../read/no-effect.js';
-import { isInfrastructure } from '../resized.js';
 import { placementFields, placesField, shareField } from './fields.js';
+import { needsPlace } from './needs-place.js';
 
 /** A group in the file, and its key `placement`. */
 export interface Placed {
@@ -20,12 +18,6 @@ export interface Placed {
   readonly path: string;
   readonly keyOffset: number;
 }
-
-/** Controllers and name services have no place unless the scenario gives them one, so no zone takes them with it. */
-const needsPlace = (model: AnyModel | undefined): boolean =>
-  model !== undefined &&
-  nameService.of(model) === undefined &&
-  (!isInfrastructure(model) || hostsNodes.of(model) !== undefined);
 
 /** Returns `undefined` for a group without a place, and after an error. */
 export function readPlacement(
@@ -36,7 +28,7 @@ export function readPlacement(
   const { node } = placed;
   const path = join(placed.path, 'placement');
   if (node === undefined || isNull(node))
-    return needsPlace(model) ? theOnlyRegion(context, placed) : undefined;
+    return model !== undefined && needsPlace(model) ? theOnlyRegion(context, placed) : undefined;
   if (node.kind !== 'map') return readPlaces(context, node, path);
   const { values, node: at } = readFields(context, node, path, placementFields, node.offset);
   const given = at('in');
@@ -102,13 +94,10 @@ export function readClientPlacement(context: ScenarioContext, placed: Placed): P
   const shares = placement.places.flatMap((place) => values[place] ?? []);
   if (shares.length < items.length) return undefined;
   const sum = shares.reduce((total, share) => total + share, 0);
-  if (Math.abs(sum - 1) <= SHARE_TOLERANCE) return regional({ ...placement, shares });
-  const problem = {
-    expected: 'shares that add up to 100%',
-    received: `${Number((100 * sum).toPrecision(6))}%`,
-    hint: undefined,
-  };
-  return context.report(node, path, problem) as undefined;
+  const total = `${Number((100 * sum).toPrecision(6))}%`;
+  if (Math.abs(sum - 1) > SHARE_TOLERANCE)
+    context.report(node, path, { expected: 'shares that add up to 100%', received: total, hint: undefined });
+  return regional({ ...placement, shares });
 }
 
 function theOnlyRegion(context: ScenarioContext, { path, keyOffset }: Placed): Placement | undefined {

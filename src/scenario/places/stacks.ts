@@ -24,6 +24,7 @@ import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
 import { settingsOf as entriesIn } from '../alternatives.js';
 import { stackFields } from './fields.js';
+import { needsPlace } from './needs-place.js';
 
 interface Stack {
   readonly groups: readonly string[];
@@ -103,7 +104,11 @@ export function expandStacks(context: ParseContext, root: Node, models: Models):
       const callsRenamed = (group: Node) =>
         withValues(group, (value, name) => (name === 'calls' ? renamedKeys(value, own) : value));
       const override = child(section, key);
-      const group = placed(merged(callsRenamed(entry.value), override && callsRenamed(override)), place);
+      const group = placed(
+        merged(callsRenamed(entry.value), override && callsRenamed(override)),
+        place,
+        models,
+      );
       return { ...entry, key, value: renamedGroup(group, own, models) };
     });
   };
@@ -166,13 +171,15 @@ function merged(base: Node, override: Node | undefined): Node {
   };
 }
 
-/** Puts a copy in its place, unless the group names its own places. */
-function placed(group: Node, place: Node | undefined): Node {
+/** Puts a copy in its place, unless the group names its own places or needs none. */
+function placed(group: Node, place: Node | undefined, models: Models): Node {
   const adding = (map: Node, key: string): Node =>
     map.kind !== 'map' || child(map, key) !== undefined
       ? map
       : { ...map, entries: [...map.entries, { key, keyOffset: place!.offset, value: place! }] };
-  if (place === undefined) return group;
+  const isPlaced =
+    child(group, 'placement') !== undefined || needsPlace(models.get(textOf(child(group, 'model'))));
+  if (place === undefined || !isPlaced) return group;
   const isClient = child(group, 'target') !== undefined;
   return adding(
     withValues(group, (value, key) => (key === 'placement' && !isClient ? adding(value, 'in') : value)),

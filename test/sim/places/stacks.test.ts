@@ -61,6 +61,15 @@ test('a setting changes all copies, or only the copy that it names', () => {
   ]);
 });
 
+test('a repeated controller has no place, so the loss of a zone does not stop it', () => {
+  const text = FILE.replace('groups: [lb,', 'groups: [hpa, lb,').replace(
+    '\nclients:',
+    '\n  hpa: { model: scaling/autoscaler, params: { group: call, metric: rate(call), target: 10/s } }\nclients:',
+  );
+  const controllers = scenarioOf(text).nodes.filter(({ name }) => name.startsWith('hpa'));
+  expect(controllers.map(({ placement }) => placement)).toEqual([undefined, undefined]);
+});
+
 test('cells need no regions', () => {
   const { nodes } = scenarioOf(
     'stacks: { cell: { groups: api, copies: 3 } }\nnodes: { api: { model: service } }',
