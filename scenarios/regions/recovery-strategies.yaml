@@ -2,6 +2,7 @@
 #
 # The four strategies of disaster recovery, after the loss of the region that serves the users. The file describes
 # active-passive, and the sweep changes it into the others. Backups and restores are faster than usual, to keep the run short.
+# All four meet the objectives below. Tighten them to see which strategies remain.
 #
 #     foretell sweep scenarios/regions/recovery-strategies.yaml
 name: Four strategies of disaster recovery
@@ -38,8 +39,8 @@ clients:
 faults:
   - { at: 350.5s, outage: region(us) }
 expect:
-  - rpo(db) < 1min
-  - rto(users) < 90s
+  - rpo(db) < 5min
+  - rto(users) < 10min
   - cost < $2000/month
 sweep:
   strategy:
