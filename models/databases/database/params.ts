@@ -104,7 +104,7 @@ export const checkParams = (p: Params) => [
   rule(
     p.failover === 'restore' && p.replication !== 'async',
     'replication',
-    'the value async, because a commit cannot wait for the next backup',
+    'asynchronous replication, because a commit cannot wait for the next backup',
     'failover',
   ),
   rule(

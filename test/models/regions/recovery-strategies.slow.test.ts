@@ -10,8 +10,8 @@ const { runCommand } = designs();
 /** The region fails at 350.5 s. A promotion varies by 0.25 s, and the next write follows within 1 s. */
 const after = (seconds: number) => [seconds - 0.25, seconds + 1.35] as const;
 const STRATEGIES = [
-  // The backup is taken just after 180 s, and the last write is acknowledged just after 350 s.
-  { cost: 400 + 500 + 50, rpo: [169, 170.1], rto: after(120 + 300) },
+  // The backup is taken at 180 s, and the first lost write follows within 1 s.
+  { cost: 400 + 500 + 50, rpo: [350.5 - 181, 350.5 - 180], rto: after(120 + 300) },
   { cost: 400 + 100 + 1000, rpo: [0, 0], rto: after(120) },
   { cost: 800 + 1000, rpo: [0, 0], rto: after(60) },
   // The third failed check starts after 10 to 15 s and takes 2 s. The TTL adds up to 10 s.
