@@ -28,7 +28,7 @@ export const dns: Model<Dns> = {
   about: 'A DNS record with health checks. It routes by priority, latency, geography, weight or key.',
   source: 'RFC 1035 and RFC 2308; measurements and the manual of gdnsd 3.8.1',
   leavesOut:
-    'the time of a look-up, several addresses in one answer, health checks from several places, the propagation of a change between name servers',
+    'the time of a look-up, several addresses in one answer, health checks from several places, the propagation of a change between name servers, nginx’s rule that a variable never follows a name that also appears in a plain proxy_pass (set resolve: once for that)',
   params,
   follows: ['upstream'],
   callees: ['named'],
@@ -39,7 +39,11 @@ export const dns: Model<Dns> = {
       kind: 'authority',
       lookUp(state: State, query, ctx: Context<Dns>) {
         const target = route(state, query, ctx);
-        return { group: target?.group, ttl: ttlOf(state, target, ctx) };
+        return {
+          group: target?.group,
+          ttl: ttlOf(state, target, ctx),
+          isPerKey: ctx.params.routing === 'key',
+        };
       },
     }),
   ],

@@ -3,7 +3,6 @@ import {
   type Address,
   type Context,
   type Duration,
-  duration,
   flag,
   type Instant,
   MILLISECOND,
@@ -18,24 +17,28 @@ import { rule } from '../kit/rule.js';
 import { NOT_A_SERVER } from './routing/record.js';
 
 const UNBOUND = 'unbound@1.17';
-/** unbound doubles its timeout for a silent server. At `max`, it gives up until its record of the server expires. */
-const TIMEOUT = { min: 50 * MILLISECOND, max: 120 * SECOND, record: 900 * SECOND };
+/**
+ * unbound doubles its timeout for a silent server. At `max`, it gives up until its record of the server expires. `min` was
+ * fitted to the measured recoveries after 20 s and 60 s of silence.
+ */
+const TIMEOUT = { min: 80 * MILLISECOND, max: 120 * SECOND, record: 900 * SECOND };
+const EXPIRED_TTL = 30 * SECOND;
 
 const params = {
-  like: shared.like(['none', UNBOUND, 'dnsmasq@2.90'], 'none'),
+  like: shared.like(['none', UNBOUND], 'none'),
   upstream: shared.upstream('Name one DNS record or another resolver'),
   serveExpired: flag(
     false,
-    'Whether the first query after expiry gets the old answer while the cache refreshes it. The old answer is also used while the upstream server is silent',
+    'Whether the first query after expiry gets the old answer, with a TTL of 30 s, while the cache refreshes it. The old answer is also used while the upstream server is silent',
   ),
-  expiredTtl: duration('30s', 'TTL of an expired answer, for `serveExpired`'),
 };
 
 interface State {
   /** The answers by the region of the caller, because they may depend on it. */
   readonly answers: Map<string | undefined, { readonly group: string | undefined; readonly until: Instant }>;
   timeout: Duration;
-  notBefore: Instant;
+  /** When a silent upstream server is asked again. */
+  retryAt: Instant | undefined;
   forgetsAt: Instant;
 }
 
@@ -48,13 +51,14 @@ interface Resolver {
 export const resolver: Model<Resolver> = {
   name: 'regions/resolver',
   kind: 'cache',
-  about: 'A shared DNS cache in front of a DNS record or another resolver.',
+  about:
+    'A shared DNS cache in front of a DNS record or another resolver. Each node is a separate cache for some of the callers.',
   source: 'RFC 2308 and RFC 8767; measurements of unbound 1.17.1 and dnsmasq 2.90',
   leavesOut:
-    'the time of a look-up, prefetching, TTLs in whole seconds, infra-keep-probing. unbound’s timeout for a silent server doubles as in the real program, but the times of its queries were not fitted to the measurements',
+    'the time of a look-up, prefetching, the rounding of the TTLs in answers, infra-keep-probing, other names on the same server (with 20 names, unbound gave up after 120 s of silence)',
   params,
   callees: ['named'],
-  like: { [UNBOUND]: {}, 'dnsmasq@2.90': {} },
+  like: { [UNBOUND]: {} },
   checkParams: (p, groupsOf) => [
     rule(
       p.upstream.length !== 1 || groupsOf('upstream').some(({ isOwn }) => isOwn),
@@ -63,7 +67,7 @@ export const resolver: Model<Resolver> = {
     ),
   ],
   traits: [nameService({ kind: 'cache', lookUp })],
-  init: () => ({ answers: new Map(), timeout: TIMEOUT.min, notBefore: 0, forgetsAt: 0 }),
+  init: () => ({ answers: new Map(), timeout: TIMEOUT.min, retryAt: undefined, forgetsAt: 0 }),
   on: { request: (_state, request, ctx) => ctx.fail(request, NOT_A_SERVER) },
 };
 
@@ -73,22 +77,35 @@ function lookUp(state: State, query: NameQuery, ctx: Context<Resolver>): Address
   const region = control.placeOf(query.caller)?.region;
   const known = state.answers.get(region);
   if (known !== undefined && now < known.until) return { group: known.group, ttl: known.until - now };
-  const fresh = ask(state, query, now, ctx);
-  if (fresh !== undefined) state.answers.set(region, { group: fresh.group, until: now + fresh.ttl });
-  return known !== undefined && ctx.params.serveExpired
-    ? { group: known.group, ttl: ctx.params.expiredTtl }
-    : fresh;
+  let fresh = ask(state, query, now, ctx);
+  // An answer without a TTL, such as the cell of a key, is only for the caller that asked (RFC 8767, section 7).
+  if (fresh?.ttl === 0) return fresh;
+  if (fresh !== undefined) {
+    // unbound counts whole seconds, and still uses an answer during the second in which its TTL is 0.
+    if (ctx.params.like === UNBOUND)
+      fresh = { ...fresh, ttl: fresh.ttl + SECOND - ((now + fresh.ttl) % SECOND) };
+    // The cache is older than the run, so its first answer has a random age.
+    if (known === undefined) fresh = { ...fresh, ttl: Math.ceil(fresh.ttl * ctx.random()) };
+    state.answers.set(region, { group: fresh.group, until: now + fresh.ttl });
+  }
+  return known !== undefined && ctx.params.serveExpired ? { group: known.group, ttl: EXPIRED_TTL } : fresh;
 }
 
 function ask(state: State, query: NameQuery, now: Instant, ctx: Context<Resolver>): Address | undefined {
   if (now >= state.forgetsAt)
-    Object.assign(state, { timeout: TIMEOUT.min, notBefore: 0, forgetsAt: now + TIMEOUT.record });
-  if (now < state.notBefore) return undefined;
+    Object.assign(state, { timeout: TIMEOUT.min, retryAt: undefined, forgetsAt: now + TIMEOUT.record });
+  let retryAt = state.retryAt ?? now;
+  if (now < retryAt) return undefined;
   // A cycle of resolvers ends here without an answer.
-  state.notBefore = Infinity;
+  state.retryAt = Infinity;
   const answer = ctx.controlPlane().lookUp(ctx.groupName(ctx.params.upstream[0]!), query);
-  const backsOff = answer === undefined && ctx.params.like === UNBOUND;
-  state.notBefore = !backsOff ? 0 : state.timeout >= TIMEOUT.max ? Infinity : now + state.timeout;
-  state.timeout = backsOff ? 2 * state.timeout : TIMEOUT.min;
-  return answer;
+  if (answer !== undefined || ctx.params.like !== UNBOUND) {
+    Object.assign(state, { timeout: TIMEOUT.min, retryAt: undefined });
+    return answer;
+  }
+  // unbound repeats a query by itself, so it has also timed out between the queries of its callers.
+  for (; retryAt <= now; state.timeout *= 2)
+    retryAt = state.timeout >= TIMEOUT.max ? Infinity : retryAt + state.timeout;
+  state.retryAt = retryAt;
+  return undefined;
 }

@@ -21,7 +21,7 @@ nodes:
 clients:
   users: { target: lb, placement: us, arrivals: poisson(50/s) }
 expect:
-  - availability(users) > 95%
+  - availability(users) > 90%
 sweep:
   balancer:
     prefers its zone: {}

@@ -22,6 +22,8 @@ export interface Address {
   readonly group: string | undefined;
   /** How long a cache may keep the answer. */
   readonly ttl: Duration;
+  /** Whether the answer depends on the key. The caller then asks for each request, whatever its policy `resolve` is. */
+  readonly isPerKey?: boolean;
 }
 
 export interface NameService {

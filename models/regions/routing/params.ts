@@ -44,9 +44,9 @@ export const routingParams = (routing: 'failover' | 'latency') => ({
     { unlimited: true },
   ),
   allDown: choice(
-    ['first', 'all', 'none'],
+    ['first', 'all'],
     'all',
-    'Which groups are used when all have been withdrawn: the first one, all of them, or none',
+    'Which groups are used when all have been withdrawn: the first one, or all of them',
   ),
 });
 

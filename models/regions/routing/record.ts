@@ -75,9 +75,16 @@ export const handlers = {
       state.forced = undefined;
       for (const target of state.targets) target.announced = target.healthy;
     } else if (f === 'set-record') {
-      state.forced = state.targets.filter(({ group }) => [value].flat().includes(group));
-      if (state.forced.length === 0)
-        throw new Error(`set-record needs a group in upstream, such as "value: ${state.targets[0]!.group}"`);
+      const named = new Set([value].flat());
+      const forced = state.targets.filter(({ group }) => named.has(group));
+      if (forced.length === 0 || forced.length < named.size) {
+        ctx.fail(
+          request,
+          `set-record needs a group in upstream, such as "value: ${state.targets[0]!.group}"`,
+        );
+        return;
+      }
+      state.forced = forced;
     } else {
       ctx.fail(request, NOT_A_SERVER);
       return;
@@ -148,6 +155,6 @@ export function route(state: State, { caller, key }: NameQuery, ctx: Ctx): Targe
 function usableOf({ targets, forced }: State, { params }: Ctx): readonly Target[] {
   if (forced !== undefined) return forced;
   const announced = targets.filter((target) => target.announced);
-  if (announced.length > 0 || params.allDown === 'none') return announced;
+  if (announced.length > 0) return announced;
   return params.allDown === 'all' ? targets : targets.slice(0, 1);
 }

@@ -62,6 +62,7 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
   private notBefore: Instant = -Infinity;
   /** When the name last had an address. */
   private resolvedAt: Instant = -Infinity;
+  private isPerKey = false;
   private usedAt: Instant = 0;
   /** When the connection was closed, or will be closed by an unanswered ping. */
   private closedAt: Instant = -Infinity;
@@ -77,7 +78,8 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
   edgeFor(request: RequestSpec): Edge | undefined {
     const { policy } = this;
     const now = this.now();
-    if (this.port.kind === 'anycast' || policy.kind === 'ttl') this.current = this.ask(request, true);
+    if (this.port.kind === 'anycast' || this.isPerKey || policy.kind === 'ttl')
+      this.current = this.ask(request, true);
     else if (policy.kind === 'once') this.current ??= this.ask(request, true);
     else if (policy.kind === 'every') this.poll(policy, request, now);
     else this.connect(policy, request, now);
@@ -114,7 +116,8 @@ export class Resolver<Edge extends { readonly balancer: Balancer }> {
     const now = this.now();
     const hasCache = mayUseCache && port.kind === 'authority';
     if (!hasCache || this.cached === undefined || now >= this.cached.until) {
-      const { group, ttl = 0 } = port.lookUp(request) ?? {};
+      const { group, ttl = 0, isPerKey = false } = port.lookUp(request) ?? {};
+      this.isPerKey = isPerKey;
       this.cached = { group, until: now + this.rest(ttl, hasCache && this.cached === undefined) };
     }
     const { group } = this.cached;

@@ -7,16 +7,18 @@ import { distanceBetween } from '../places/regions.js';
 import type { WorldCore } from './core.js';
 import type { Group, Node } from './node.js';
 
-/** Asks the first node of a name service that works. Returns `undefined` if none answers. */
+/** Asks a node of a name service that works. Returns `undefined` if none answers. */
 export function lookUp(
   world: Pick<WorldCore, 'nodes' | 'asNode'>,
   { members, model }: Group,
   query: NameQuery,
 ): Address | undefined {
-  for (const id of members) {
-    const node = world.nodes[id]!;
-    if (node.mode === 'up')
-      return world.asNode(node, () => nameService.of(model)!.lookUp(node.state, query, node.ctx));
+  const service = nameService.of(model)!;
+  // Callers are spread over the nodes of a cache, so that they do not all share one answer.
+  const first = service.kind === 'cache' ? query.caller : 0;
+  for (let i = 0; i < members.length; i++) {
+    const node = world.nodes[members[(first + i) % members.length]!]!;
+    if (node.mode === 'up') return world.asNode(node, () => service.lookUp(node.state, query, node.ctx));
   }
   return undefined;
 }
