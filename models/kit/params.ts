@@ -108,6 +108,7 @@ export const shared = {
   }),
   cacheKeys: sharedCount('Number of keys that the cache holds', { min: 0 }),
   window: sharedDuration('Length of the time window in which requests are counted'),
+  failback: sharedDuration('Time for which a recovered server must be healthy before it is used again'),
   ttl: sharedDuration('Time to live of an entry'),
   valueSize: <const D extends string>(byDefault: D, more?: string) =>
     size(byDefault, describe('Size of a stored value', more)),

@@ -49,9 +49,9 @@ export const params = {
   ),
   backupEvery: duration('1h', 'Interval between backups (with failover: restore)'),
   restoreTime: duration('30min', 'Time that restoring a backup takes (with failover: restore)'),
-  failback: duration(
+  failback: shared.failback(
     'unlimited',
-    'Time for which the first node must have been back and caught up before it becomes the primary again. With `unlimited`, it remains a replica',
+    'The first node becomes the primary again when it has been caught up for this long. With `unlimited`, it remains a replica',
     { unlimited: true },
   ),
 

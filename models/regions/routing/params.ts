@@ -38,9 +38,9 @@ export const routingParams = (routing: 'failover' | 'latency') => ({
     'Time for which a group must be unhealthy before it is withdrawn, such as the time that an operator needs to decide, or that routes need to converge',
     { unlimited: true },
   ),
-  failback: duration(
+  failback: shared.failback(
     '0s',
-    'Time for which a withdrawn group must be healthy before it is used again. With `unlimited`, it never returns by itself',
+    'It applies to a withdrawn group. With `unlimited`, the group never returns by itself',
     { unlimited: true },
   ),
   allDown: choice(
