@@ -24,7 +24,7 @@ export const huntFields = ({ keywords }: Outside) => ({
       options: faultsWith(keywords.fault).map(({ name }) => name),
       about: 'A kind of fault.',
     }),
-    `The kinds of fault to generate. By default, a hunt generates any kind other than ${oneOf(namedOnly(keywords))}.`,
+    `The kinds of fault to generate. By default, a hunt generates any kind other than ${oneOf(namedOnly(keywords))}. In a scenario with regions, it also generates outages.`,
   ),
   targets: list(
     field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),

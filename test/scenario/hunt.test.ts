@@ -9,7 +9,7 @@ import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
 
 const KINDS = FAULTS.map(({ name }) => name).filter(
-  (name) => !['fail', 'respond', 'hold-next', 'drop-next'].includes(name),
+  (name) => !['fail', 'respond', 'hold-next', 'drop-next', 'outage'].includes(name),
 );
 
 const FILE = `

@@ -19,7 +19,7 @@ import { timesWithin } from './generate/cluster.js';
 import { clusterOf, generateFaults, generateScheduledFaults } from './generate/faults.js';
 import { longerRun } from './generate/longer.js';
 import { generateNetwork } from './generate/network.js';
-import { generatePlaceFault } from './generate/places.js';
+import { generatePlaceFaults, roomBeside } from './generate/places.js';
 import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import { busier, forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
@@ -97,12 +97,12 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   );
   const cluster = observed !== undefined && chance(choose('habits'), BY_PROBE_RESULTS) ? observed : assumed;
   const schedule = choose('schedule');
+  const places = choose('places');
+  const placed = generatePlaceFaults(places, base, cluster, hunting.faults);
+  const room = roomBeside(places, placed, hunting.faults);
   const isScheduled =
-    hunting.faults.max >= SCHEDULED_FAULTS_MIN &&
-    chance(schedule, runsPrograms ? OF_PROGRAMS.scheduled : SCHEDULED);
-  const scheduled = isScheduled
-    ? generateScheduledFaults(schedule, observed ?? assumed, hunting.faults)
-    : undefined;
+    room.max >= SCHEDULED_FAULTS_MIN && chance(schedule, runsPrograms ? OF_PROGRAMS.scheduled : SCHEDULED);
+  const scheduled = isScheduled ? generateScheduledFaults(schedule, observed ?? assumed, room) : undefined;
   const hasBursts = isScheduled && chance(schedule, BURSTS);
   const isSparse =
     !runsPrograms &&
@@ -115,6 +115,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     const shaped = hasBursts ? withBursts(own, paced, client) : paced;
     return runsPrograms ? forPrograms(own, shaped, client, cluster) : shaped;
   };
+  const others = scheduled ?? generateFaults(choose('faults'), cluster, room);
   return {
     ...base,
     seed,
@@ -132,9 +133,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
         }))
       : base.clients,
     faults: base.faults.concat(
-      generatePlaceFault(choose('places'), base, cluster, hunting.faults) ??
-        scheduled ??
-        generateFaults(choose('faults'), cluster, hunting.faults),
+      placed.length === 0 ? others : [...placed, ...others].sort((a, b) => a.at - b.at),
     ),
   };
 }

@@ -17,6 +17,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
 import type { AnyFault, Fault } from '../../sim/faults/index.js';
 import { faultsWith } from '../../sim/faults/index.js';
+import { outage } from '../../sim/faults/outage.js';
 import { keywordsOf } from '../family.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Hunting, Scenario } from '../scenario.js';
@@ -26,10 +27,16 @@ import { readVary } from './vary.js';
 const nameOf = ({ name }: AnyFault): string => name;
 
 /** The default settings of a hunt. */
-export const huntingOf = ({ nodes, families }: Pick<Scenario, 'nodes' | 'families'>): Hunting => ({
+export const huntingOf = ({
+  nodes,
+  families,
+  regions = [],
+}: Pick<Scenario, 'nodes' | 'families' | 'regions'>): Hunting => ({
   faults: { min: 0, max: 12 },
   kinds: faultsWith(faultsOf(families))
-    .filter(({ isDrawnByDefault = true }) => isDrawnByDefault)
+    .filter(
+      ({ name, isDrawnByDefault = true }) => isDrawnByDefault || (name === outage.name && regions.length > 0),
+    )
     .map(nameOf),
   ownFaults: faultsOf(families),
   targets: nodes.map(({ name }) => name),

@@ -1,11 +1,14 @@
 /** Outage: nodes crash and are unreachable, as when a zone loses power. Callers get no refusal, and must time out. */
 import { crash, start } from '../world/lifecycle.js';
 import type { Rule } from '../world/network.js';
-import { lostRecords } from './crash.js';
+import { crash as crashFault, limitOf, lostRecords } from './crash.js';
+import { downMaxField, withinLimit } from './down-limit.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 
 export interface Outage extends OnNodes {
   readonly kind: 'outage';
+  readonly downMax?: number;
 }
 
 export const outage = hitsNodes<Outage>({
@@ -14,8 +17,13 @@ export const outage = hitsNodes<Outage>({
     'Nodes crash and are unreachable, as when a zone or a region is lost. Unlike after `crash`, their callers get no response at all. The nodes restart when the fault ends.',
   example: 'outage: zone(us-a)',
   hits: 'Nodes that crash and are unreachable, and restart when the fault ends.',
+  fields: () => ({ downMax: downMaxField }),
+  read: ({ downMax }, nodes) => ({ kind: 'outage', nodes, ...(typeof downMax === 'number' && { downMax }) }),
+  print: ({ downMax }) => ({ downMax }),
   canHit: hasModel,
-  hit(world, nodes, _, draw) {
+  hit(world, matching, { downMax }, draw) {
+    const nodes = withinLimit(world, matching, downMax);
+    if (nodes.length === 0) return undefined;
     const isLost = new Uint8Array(world.nodes.length);
     for (const node of nodes) {
       isLost[node.id] = 1;
@@ -58,10 +66,14 @@ export const outage = hitsNodes<Outage>({
   isMarked: true,
   isDrawnByDefault: false,
   weight: 2,
-  canDraw: () => false,
-  draw: () => undefined,
-  *shrink({ nodes }) {
-    yield { kind: 'crash', nodes, disk: undefined } as OnNodes;
+  canDraw: crashFault.canDraw,
+  draw: (choose, _, group, moment) => ({
+    kind: 'outage',
+    nodes: generateTargets(choose, group, moment),
+    ...limitOf(group),
+  }),
+  *shrink(action) {
+    yield { ...action, kind: 'crash', disk: undefined } as OnNodes;
   },
   complexity: () => 10,
 });

@@ -1,7 +1,8 @@
-/** Generates a fault that hits all targets in one zone or region at once. */
+/** Generates faults that hit all targets in one zone or region at once. */
 import { type Choose, chance, oneOf } from '../../../kernel/choose.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Hunting, Scenario } from '../../../scenario/scenario.js';
+import { limitOf } from '../../../sim/faults/crash.js';
 import type { Target } from '../../../sim/faults/generate/cluster.js';
 import { groupOf, union } from '../../../sim/faults/generate/nodes.js';
 import { generateDuration, generateInstant, WAIT } from '../../../sim/faults/generate/times.js';
@@ -12,18 +13,17 @@ import { drawSpan, withText } from './faults.js';
 /** The share of seeds with such a fault, and the share of those in which it hits a whole region. */
 const CORRELATED = 0.3;
 const REGIONAL = 0.3;
-const KINDS = ['crash', 'partition', 'slow', 'degrade'];
+const KINDS = ['outage', 'crash', 'partition', 'slow', 'degrade'];
 
-/** The fault is the whole plan, so that no other fault can add to the nodes that are down. A crash becomes an outage. */
-export function generatePlaceFault(
+/** Generates at most `max` faults, all at the same time and in the same place. Most seeds have none. */
+export function generatePlaceFaults(
   choose: Choose,
   { regions = [], nodes: groups }: Scenario,
   cluster: HuntedCluster,
-  { min, max }: Hunting['faults'],
-): readonly Fault[] | undefined {
+  { max }: Hunting['faults'],
+): readonly Fault[] {
   const kinds = cluster.kinds.filter(({ name }) => KINDS.includes(name));
-  if (regions.length === 0 || kinds.length === 0 || min > 1 || max < 1 || !chance(choose, CORRELATED))
-    return undefined;
+  if (regions.length === 0 || kinds.length === 0 || !chance(choose, CORRELATED)) return [];
   const [kind, region] = [oneOf(choose, kinds), oneOf(choose, regions)];
   const isRegion = regions.length > 1 && chance(choose, REGIONAL);
   const place = isRegion ? region.name : oneOf(choose, region.zones);
@@ -32,20 +32,37 @@ export function generatePlaceFault(
     const places = placement === undefined ? [] : placesOfNodes(placement, regions, count);
     return places.filter((each) => each === place || (isRegion && region.zones.includes(each))).length;
   };
-  const isOutage = kind.name === 'crash';
-  const tolerates = (group: Target) => !isOutage || countIn(group) <= group.downMax;
+  const isDown = kind.name === 'crash' || kind.name === 'outage';
+  const tolerates = (group: Target) => !isDown || countIn(group) <= group.downMax;
   const hit = cluster.groups.filter(
     (each) => countIn(each) > 0 && kind.canDraw(cluster, each) && tolerates(each),
   );
   const span = drawSpan(choose, cluster);
-  if (hit.length === 0 || span.endsBy < 4 * WAIT) return undefined;
-  const nodes: Selector = { kind: isRegion ? 'region' : 'zone', place, of: union(hit.map(groupOf)) };
+  if (span.endsBy < 4 * WAIT) return [];
   const at = generateInstant(choose, span, []);
   const duration = generateDuration(choose, span, at);
-  const action = isOutage
-    ? ({ kind: 'outage', nodes } as const)
-    : kind.name === 'partition'
-      ? ({ kind: 'partition', shape: { kind: 'isolate', of: nodes } } as const)
-      : generateAction(choose, kind, cluster, hit[0]!, { at, duration, nodes, others: [] });
-  return action && [withText({ at, duration, action })];
+  // A fault has one limit on the nodes that are down, so groups with different limits need faults of their own.
+  const limit = (group: Target) => (isDown ? limitOf(group).downMax : undefined);
+  return [...new Set(hit.map(limit))].slice(0, max).flatMap((downMax) => {
+    const own = hit.filter((group) => limit(group) === downMax);
+    const nodes: Selector = { kind: isRegion ? 'region' : 'zone', place, of: union(own.map(groupOf)) };
+    const action =
+      kind.name === 'partition'
+        ? ({ kind: 'partition', shape: { kind: 'isolate', of: nodes } } as const)
+        : generateAction(choose, kind, cluster, own[0]!, { at, duration, nodes, others: [] });
+    return action === undefined ? [] : withText({ at, duration, action });
+  });
+}
+
+/** The share of the seeds with faults of a place that have no other faults, if the range allows that. */
+const ALONE = 0.4;
+
+/** The number of other faults that a plan may have beside those of a place. */
+export function roomBeside(
+  choose: Choose,
+  { length }: readonly Fault[],
+  { min, max }: Hunting['faults'],
+): Hunting['faults'] {
+  const isAlone = length > 0 && length >= min && chance(choose, ALONE);
+  return { min: Math.max(0, min - length), max: isAlone ? 0 : max - length };
 }
