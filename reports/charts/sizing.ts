@@ -29,8 +29,9 @@ export const sloText = ({
   slo,
   expected = [],
   surviving,
-}: Pick<Search, 'slo' | 'expected' | 'surviving'>): string =>
-  `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving)}`;
+  worstPlace,
+}: Pick<Search, 'slo' | 'expected' | 'surviving' | 'worstPlace'>): string =>
+  `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving, worstPlace)}`;
 
 export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated'>): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
@@ -52,8 +53,11 @@ export function runsNeededTexts(result: Search): readonly string[] {
 export const metricName = ({ slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>): string =>
   short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
 
-const survivingText = (faults: Search['surviving']): string =>
-  faults === undefined ? '' : ` despite ${listed(faults)}`;
+function survivingText(faults: Search['surviving'], worstPlace: string | undefined): string {
+  const worst = worstPlace === undefined ? '' : ` (worst case: ${worstPlace})`;
+  const named = (fault: string) => (fault.includes('(') ? fault : `the loss of any ${fault}${worst}`);
+  return faults === undefined ? '' : ` despite ${listed(faults.map(named))}`;
+}
 
 /**
  * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1

@@ -234,6 +234,9 @@ export const sizingResult = record('Output of foretell size.', {
     'Expectations of the file that could not be evaluated, each with the reason.',
   ).exactOptional(),
   surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
+  worstPlace: text(
+    'With `--surviving zone` or `region`, the place whose loss decides the answer.',
+  ).exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
   maximum: mark('Present if the metric is the worst value over all runs.'),

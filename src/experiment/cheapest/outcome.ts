@@ -16,6 +16,8 @@ import type { Design, DesignSearch, Exclusion, Trial } from './search.js';
 export interface DesignTrial extends Trial, Tried {
   /** The total cost of each run. */
   readonly costs: readonly number[];
+  /** The zone or region that was lost in these runs. */
+  readonly place?: string | undefined;
 }
 
 interface Searched {

@@ -2,6 +2,7 @@
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { formatCount } from '../../analysis/format.js';
 import type { CheapestResult } from '../../analysis/results/cheapest.js';
+import { greatest } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import { costsIn, estimateCost } from '../../scenario/expectations/cost.js';
@@ -9,15 +10,17 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Runner } from '../runs.js';
 import { seedsOf } from '../simulate.js';
 import { createBatches } from '../size/batches.js';
-import { evaluateValue, RUNS_MAX, requireEnoughRuns, rerunOf, type Sizing } from '../size/run.js';
+import { evaluateValue, type Loss, RUNS_MAX, requireEnoughRuns, rerunOf, type Sizing } from '../size/run.js';
 import { theoryOf } from '../theory.js';
 import { trafficOf } from '../traffic.js';
 import { withWarmUp } from '../warm-up.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import { type DesignTrial, nameOf, outcomeOf } from './outcome.js';
-import { createDesignSearch } from './search.js';
+import { createDesignSearch, type Design } from './search.js';
 
 export interface CheapestSearch extends Pick<Sizing, 'source' | 'fixed' | 'request'> {
+  /** A design passes only if it passes in all these cases. */
+  readonly losses: readonly Loss[];
   readonly axes: readonly GridAxis[];
   /** The values of `--vary`. */
   readonly varied: readonly string[];
@@ -25,7 +28,7 @@ export interface CheapestSearch extends Pick<Sizing, 'source' | 'fixed' | 'reque
 
 /** Returns `undefined` if the search was interrupted before the first design was evaluated. */
 export async function findCheapest(
-  { source, fixed, request, axes, varied }: CheapestSearch,
+  { source, fixed, request, losses, axes, varied }: CheapestSearch,
   runner: Runner,
 ): Promise<CheapestResult | undefined> {
   const { file } = source;
@@ -36,27 +39,41 @@ export async function findCheapest(
   const designs = designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf);
   const batches = createBatches(file, runner);
-  const scenarioAt = (index: number, duration?: Duration): Scenario => {
-    const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
-    const settings = [...fixed, ...longer, ...settingsOf(axes, designs[index]!.at)];
-    return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
-  };
+  const scenarioAt =
+    ({ fixed }: Loss) =>
+    (index: number, duration?: Duration): Scenario => {
+      const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
+      const settings = [...fixed, ...longer, ...settingsOf(axes, designs[index]!.at)];
+      return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
+    };
   const trials: DesignTrial[] = [];
-  try {
-    for (let design = search.next(); design !== undefined; design = search.next()) {
-      const name = `${file}: ${nameOf(axes, design)}`;
-      const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
+  const test = async (design: Design): Promise<DesignTrial | undefined> => {
+    const name = `${file}: ${nameOf(axes, design)}`;
+    const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
+    let worst: DesignTrial | undefined;
+    for (const loss of losses) {
       const tried = await evaluateValue(value, [], {
-        ...{ scenarioAt, seeds, confidence, isCostApart: true },
+        ...{ scenarioAt: scenarioAt(loss), seeds, confidence, isCostApart: true },
         runsOf: (scenario, own) => batches.runsOf({ ...base, scenario, name }, own, value),
         loadsOf: (scenario) => theoryOf(scenario, base.models, []).loads,
       });
-      if (tried === undefined) break;
+      if (tried === undefined) return undefined;
       const { verdict, budget } = tried.evaluation;
       const costs = costsIn(tried.evaluation.costs, WHOLE_SYSTEM);
       const cost = costs.length === 0 ? design.costMin : estimateCost(costs).value;
-      trials.push({ ...tried, design, verdict, cost, costs, isOverBudget: budget?.violated !== undefined });
-      search.add(trials.at(-1)!);
+      const isOverBudget = budget?.violated !== undefined;
+      const trial = { ...tried, design, verdict, cost, costs, isOverBudget, place: loss.place };
+      if (worst === undefined || worseOf(trial, worst) > 0) worst = trial;
+      if (verdict === 'fail') break;
+    }
+    return worst;
+  };
+  try {
+    for (let design = search.next(); design !== undefined; design = search.next()) {
+      const trial = await test(design);
+      if (trial === undefined) break;
+      trials.push(trial);
+      search.add(trial);
     }
   } finally {
     batches.end();
@@ -67,6 +84,10 @@ export async function findCheapest(
   const { name: scenario, question, expect } = base.scenario;
   const expected = expect.slice(slo.length).map(({ text }) => text);
   const left = [...unevaluated, ...(search.best()?.evaluation.unevaluated ?? [])];
+  // The place that decides the answer is the one that rules out the next cheaper design.
+  const costMax = search.best()?.cost ?? Infinity;
+  const missed = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < costMax);
+  const worstPlace = greatest(missed, ({ cost }) => cost)?.place;
   return {
     ...{ kind: 'cheapest', scenario, question, version: runner.version },
     seeds: seeds.slice(0, Math.max(...trials.map(({ evaluation }) => evaluation.runs))),
@@ -74,6 +95,7 @@ export async function findCheapest(
     ...(expected.length > 0 && { expected }),
     ...(left.length > 0 && { unevaluated: left }),
     ...(surviving && { surviving }),
+    ...(worstPlace && { worstPlace }),
     ...(interrupted && { interrupted }),
     ...outcomeOf({ scenario: base.scenario, axes, designs, trials, search }),
     ...trafficOf(base.scenario),
@@ -81,6 +103,15 @@ export async function findCheapest(
     files: {},
   };
 }
+
+const BADNESS = { pass: 0, inconclusive: 1, fail: 2 };
+
+/** Positive if the first trial of a design is worse than the second. */
+const worseOf = (a: DesignTrial, b: DesignTrial): number =>
+  BADNESS[a.verdict] - BADNESS[b.verdict] ||
+  Number(a.isOverBudget) - Number(b.isOverBudget) ||
+  saferOf(a, b) ||
+  a.cost - b.cost;
 
 /** Loads differ clearly if one exceeds the other by this factor. */
 const CLEARLY = 1.1;

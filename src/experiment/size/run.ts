@@ -38,7 +38,7 @@ export interface SizingRequest {
   readonly slo: readonly string[];
   /** Expectations of the file that are left out, each with the reason. */
   readonly unevaluated?: readonly string[];
-  /** Faults that last for the whole run: `crash(api/1)`. */
+  /** Faults that last for the whole run: `crash(api/1)`. `zone` and `region` stand for the loss of any one. */
   readonly surviving?: readonly string[];
   readonly goal?: Goal;
   readonly confidence: number;
@@ -47,6 +47,12 @@ export interface SizingRequest {
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly runs?: number;
+}
+
+/** One case that a design must survive: its settings, and the lost place if each zone or region is lost in turn. */
+export interface Loss {
+  readonly fixed: readonly Setting[];
+  readonly place?: string;
 }
 
 export interface Sized extends Pick<SizingOutcome, 'undecided' | 'interrupted' | 'tried' | 'chosen'> {

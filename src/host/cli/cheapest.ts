@@ -1,9 +1,8 @@
 /** `foretell size` with several `--vary`: finds the cheapest design that meets the SLO. */
 import { cheapestCsv, cheapestSummary } from '../../../reports/pages/cheapest-page.js';
 import { type GridAxis, numbersIn } from '../../experiment/cheapest/grid.js';
-import { findCheapest } from '../../experiment/cheapest/run.js';
+import { type CheapestSearch, findCheapest } from '../../experiment/cheapest/run.js';
 import { axisOf } from '../../experiment/size/axis.js';
-import type { Sizing } from '../../experiment/size/run.js';
 import { labelsOf } from '../../experiment/sweep.js';
 import { withInputNotes } from '../../experiment/uncertainty/notes.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
@@ -15,7 +14,7 @@ import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from './
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { readVaried } from './sizing.js';
 
-type Search = Pick<Sizing, 'source' | 'fixed' | 'request'>;
+type Search = Omit<CheapestSearch, 'axes' | 'varied'>;
 
 /** Returns the exit code. */
 export async function sizeSeveral(

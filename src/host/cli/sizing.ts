@@ -15,7 +15,6 @@ import { currentPath } from '../../scenario/upgrade.js';
 import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
-import { isAnyPlace } from './surviving.js';
 
 export interface SearchOptions extends Omit<SizingRequest, 'slo' | 'unevaluated'> {
   readonly slo?: readonly string[];
@@ -58,6 +57,8 @@ function addingFaults(values: readonly Setting[], surviving: readonly string[]):
   }));
   return length === 0 && added.length > 0 ? [{ path: 'faults', value: '[]' }, ...added] : added;
 }
+
+export const isAnyPlace = (text: string): boolean => text === 'zone' || text === 'region';
 
 /** Converts `slow(api/1, by=3)` into an entry of `faults`. */
 function faultOf(text: string): string {

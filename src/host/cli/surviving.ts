@@ -1,24 +1,28 @@
 /** `--surviving zone` and `--surviving region`: repeats a search for the loss of each place. */
 import type { Search } from '../../analysis/results/sweep.js';
-import type { SizingRequest } from '../../experiment/size/run.js';
+import type { Loss, Sizing, SizingRequest } from '../../experiment/size/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { UsageError } from './exit.js';
+import { fixedOf, isAnyPlace } from './sizing.js';
 
-export const isAnyPlace = (text: string): boolean => text === 'zone' || text === 'region';
-
-/** The requests to try. In each, `zone` or `region` is replaced by one particular place. */
-export function requestsOf<R extends SizingRequest>(request: R, { regions = [] }: Scenario): readonly R[] {
+/** The cases that a design must survive. Without `zone` or `region`, there is one. */
+export async function lossesOf(
+  source: Sizing['source'],
+  request: SizingRequest,
+  expected: readonly string[],
+  { regions = [] }: Scenario,
+): Promise<readonly Loss[]> {
   const { surviving = [] } = request;
   const [kind, second] = surviving.filter(isAnyPlace);
-  if (kind === undefined) return [request];
+  if (kind === undefined) return [{ fixed: await fixedOf(source, request, expected) }];
   if (second !== undefined) throw new UsageError('--surviving takes zone or region only once');
   if (regions.length === 0) throw new UsageError(`--surviving ${kind} needs a scenario with regions`);
-  return regions
-    .flatMap(({ name, zones }) => (kind === 'zone' ? zones : [name]))
-    .map((place) => ({
-      ...request,
-      surviving: surviving.with(surviving.indexOf(kind), `${kind}(${place})`),
-    }));
+  const losses: Loss[] = [];
+  for (const place of regions.flatMap(({ name, zones }) => (kind === 'zone' ? zones : [name]))) {
+    const faults = surviving.with(surviving.indexOf(kind), `${kind}(${place})`);
+    losses.push({ place, fixed: await fixedOf(source, { ...request, surviving: faults }, expected) });
+  }
+  return losses;
 }
 
 interface Found {
@@ -27,20 +31,21 @@ interface Found {
   readonly interrupted: boolean;
 }
 
-/** Runs the search for each request, and returns the one with the worst answer. */
-export async function worstOf<R extends SizingRequest, F extends Found>(
-  requests: readonly R[],
-  search: (request: R) => Promise<F | undefined>,
-): Promise<F | undefined> {
-  let worst: F | undefined;
-  for (const request of requests) {
-    const found = await search(request);
-    if (found === undefined || found.interrupted || requests.length === 1) return found;
-    if (worst === undefined || badnessOf(found) > badnessOf(worst)) worst = found;
+/** Runs the search for each loss, and returns the one with the worst answer. */
+export async function worstOf<F extends Found>(
+  losses: readonly Loss[],
+  search: (fixed: Loss['fixed']) => Promise<F | undefined>,
+): Promise<(F & Loss) | undefined> {
+  let worst: (F & Loss) | undefined;
+  for (const loss of losses) {
+    const found = await search(loss.fixed);
+    if (found === undefined) return undefined;
+    const result = { ...found.result, ...(loss.place && { worstPlace: loss.place }) };
+    if (worst === undefined || found.interrupted || badnessOf(found) > badnessOf(worst))
+      worst = { ...found, ...loss, result };
+    if (found.interrupted) break;
   }
-  const { surviving = [], notes = [] } = worst!.result;
-  const note = `Each of ${requests.length} places was lost in turn, and no case is worse than ${surviving.join(' and ')}`;
-  return { ...worst!, result: { ...worst!.result, notes: [...notes, note] } };
+  return worst;
 }
 
 function badnessOf({ result: { answer, goal }, undecided }: Found): number {

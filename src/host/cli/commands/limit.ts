@@ -11,8 +11,8 @@ import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
-import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
-import { requestsOf, worstOf } from '../surviving.js';
+import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { lossesOf, worstOf } from '../surviving.js';
 
 export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
 
@@ -32,16 +32,14 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     throw new UsageError(
       `${file} has no clients and no bound under expect; use --vary to name the value to change, and --slo to state the requirement`,
     );
-  const requests = requestsOf({ ...options, slo, unevaluated }, scenario);
-  const request = requests[0]!;
-  const fixed = await fixedOf(source, request, expected);
+  const request = { ...options, slo, unevaluated };
+  const losses = await lossesOf(source, request, expected, scenario);
+  const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
   const found = await withRunner(options, (runner) =>
-    worstOf(requests, async (each) =>
-      runLimit({ source, fixed: await fixedOf(source, each, expected), axis, request: each }, runner),
-    ),
+    worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner)),
   );
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
   const result = withInputNotes(
@@ -50,13 +48,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     vary === undefined ? [] : [vary],
   );
   const assumptions = assumptionsOf(
-    await source.load(
-      await fixedOf(
-        source,
-        { ...request, ...(result.surviving && { surviving: result.surviving }) },
-        expected,
-      ),
-    ),
+    await source.load(found.fixed),
     `The search varies ${result.parameter.label}`,
   );
   await keepAndPrint(

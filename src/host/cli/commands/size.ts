@@ -11,8 +11,8 @@ import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
-import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
-import { requestsOf, worstOf } from '../surviving.js';
+import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
+import { lossesOf, worstOf } from '../surviving.js';
 
 export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
   readonly vary: readonly [string, ...string[]];
@@ -28,19 +28,17 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
     throw new UsageError(
       `${file} has no bound under expect that can serve as an SLO; specify an SLO, as in --slo "p99(app) < 200ms"`,
     );
-  const requests = requestsOf({ ...options, slo, unevaluated }, scenario);
-  const request = requests[0]!;
-  const fixed = await fixedOf(source, request, expected);
-  if (varied.length > 1 && requests.length > 1)
-    throw new UsageError('with several --vary, --surviving needs a particular place, such as "zone(us-a)"');
+  const request = { ...options, slo, unevaluated };
+  const losses = await lossesOf(source, request, expected, scenario);
+  const { fixed } = losses[0]!;
   if (varied.length > 1)
-    return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request }, varied, options);
+    return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request, losses }, varied, options);
   const axis = variedOf(source, options.vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
   const sized = await withRunner(options, async (runner) => {
-    const found = await worstOf(requests, async (each) => {
-      const sizing = { source, fixed: await fixedOf(source, each, expected), axis, request: each };
+    const found = await worstOf(losses, async (each) => {
+      const sizing = { source, fixed: each, axis, request };
       const one = await runSizing(sizing, runner);
       return one && { ...one, sizing };
     });
