@@ -101,11 +101,13 @@ function checkHeartbeats({ now, heartbeats, taints }: State, ctx: Context<Contro
 
 function taint({ now, taints, lastTaints }: State, ctx: Context<Controller>): void {
   const machines = machinesOf(ctx);
+  const zoneOf = (node: NodeId) => ctx.controlPlane().placeOf(node)?.zone;
   if (machines.every(({ isReachable }) => !isReachable)) {
     taints.clear();
+    // When a zone returns, the first taints in the others come one interval later.
+    for (const { node } of machines) lastTaints.set(zoneOf(node), now);
     return;
   }
-  const zoneOf = (node: NodeId) => ctx.controlPlane().placeOf(node)?.zone;
   for (const zone of new Set(machines.map(({ node }) => zoneOf(node)))) {
     const own = machines.filter(({ node }) => zoneOf(node) === zone);
     const lost = own.filter(({ isReachable }) => !isReachable);

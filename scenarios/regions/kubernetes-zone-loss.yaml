@@ -1,4 +1,5 @@
 # The pods of a lost zone stay in the endpoints for almost a minute, and are replaced five minutes after that.
+# The client uses all pods in turn. By default it would stay with one pod, which is in another zone in two runs of three.
 name: kubernetes-zone-loss
 question: How long does Kubernetes take to replace the pods of a lost zone?
 duration: 8min

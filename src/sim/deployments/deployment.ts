@@ -116,7 +116,9 @@ export class GroupDeployment implements Deployment, GroupChanges {
   }
 
   private resize(pods: Pod[], size: number, version: string): void {
-    if (pods.length > size) for (const pod of surplusOf(pods, pods.length - size)) this.terminate(pod);
+    if (pods.length > size)
+      for (const pod of surplusOf(pods, pods.length - size, this.replicaSets !== undefined))
+        this.terminate(pod);
     for (let count = pods.length; count < size && this.create(version); ) count++;
   }
 

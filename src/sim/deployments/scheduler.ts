@@ -47,9 +47,13 @@ export function hostIn({ instances, capacity }: Pool, site: Node['site']): Pod |
   return host;
 }
 
-/** The pods that a scale-down removes. Of those that are equally ready, one in the fullest zone goes first. */
-export function surplusOf(pods: readonly Pod[], count: number): readonly Pod[] {
+/**
+ * The pods that a scale-down removes. Of those that are equally ready, one in the fullest zone goes first. A rollout
+ * ignores zones, as in Kubernetes.
+ */
+export function surplusOf(pods: readonly Pod[], count: number, isRollout: boolean): readonly Pod[] {
   const left = pods.toSorted(inOrderOfRemoval);
+  if (isRollout) return left.slice(0, count);
   const counts = countBySite(pods);
   return Array.from({ length: count }, () => {
     const first = left[0]!;
