@@ -11,13 +11,7 @@ const ZERO = 20;
 const TOLERANCE = 3;
 
 /** `size` machines in each of three zones, with one pod on each unless `set` says otherwise. */
-function observe(
-  size: number,
-  faults: readonly string[],
-  set: Record<string, string> = {},
-  more = '',
-  seed = '1',
-) {
+function observe(size: number, faults: readonly string[], set: Record<string, string> = {}, more = '') {
   const seen = { unknown: [], unready: [], tainted: [], untainted: [], evicted: [] } as Record<
     Event,
     number[]
