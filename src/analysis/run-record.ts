@@ -99,6 +99,8 @@ export interface ClientRecord {
   readonly operations: readonly Operation[];
   /** The outages, if they were found during the run. `operations` then has only the beginning of the history. */
   readonly outages?: readonly Outages[];
+  /** For clients in several regions: the values of `Operation.process` in each region. */
+  readonly sessionsByRegion?: ReadonlyMap<string, ReadonlySet<number | string>>;
   /** The client groups that may write the same keys of a store, through another target or under an undeclared name. */
   readonly unseenWriters?: readonly { readonly name: string; readonly store: string }[];
 }

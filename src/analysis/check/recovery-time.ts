@@ -1,9 +1,12 @@
 /**
- * The recovery time that clients saw: from the start of a fault until their success rate is lastingly as before.
+ * The recovery time that clients saw: from the start of a fault until their operations lastingly succeed as often as
+ * before, and no longer hang.
  *
  * If no operation failed before the first fault, the outage ends with the last failure. Otherwise it ends at the last
- * significant peak of the cumulative sum of excess failures (E. S. Page, "Continuous inspection schemes", 1954).
+ * significant peak of the cumulative sum of excess failures (E. S. Page, "Continuous inspection schemes", 1954). The
+ * same test finds the end of late successes, each weighted by how late it is.
  */
+import { sumOf } from '../../kernel/collect.js';
 import { log } from '../../kernel/math.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 
@@ -16,6 +19,10 @@ export interface Attempted {
 
 /** A recovery is lasting once so many operations have followed that the outage would have failed this many of them. */
 const FAILURES_AVOIDED_MIN = 10;
+/** A failover may raise the latency for good, as from one region to another. It may add this much to the latency limit. */
+const LASTING_DELAY_MAX: Duration = 1e9;
+/** The share of late successes that the tail of a latency distribution explains. */
+const LATE_SHARE_USUAL = 0.01;
 
 /**
  * Returns the longest recovery time, `Infinity` if the clients never recovered, or `undefined` if no operation succeeded
@@ -25,40 +32,73 @@ const FAILURES_AVOIDED_MIN = 10;
 export function recoveryTime(all: readonly Attempted[], starts: readonly Instant[]): Duration | undefined {
   const before = all.filter(({ endedAt }) => endedAt < starts[0]!);
   if (!before.some(({ isOk }) => isOk) || all.at(-1)!.beganAt < starts[0]!) return undefined;
+  const latest = all.filter(({ beganAt }) => beganAt >= starts[0]!);
+  const lasting = p99Of(latest.slice(Math.floor(0.9 * latest.length)));
+  const limit = Math.max(1, 2 * p99Of(before) + Math.min(2 * lasting, LASTING_DELAY_MAX));
   let longest = 0;
   let since: Instant | undefined;
   for (const [i, start] of starts.entries()) {
     const [from, to] = [since ?? start, starts[i + 1] ?? Infinity];
-    const period = all.filter(({ endedAt }) => endedAt >= from && (endedAt < to || to === Infinity));
-    const at = recoveredAt(period, lastFailureOf(period, before), from);
-    since = at === undefined ? from : undefined;
-    if (at !== undefined) longest = Math.max(longest, at - from);
+    // An operation that is already late when the next fault starts belongs to this one.
+    const period = all.filter(
+      ({ beganAt, endedAt }) => endedAt >= from && Math.min(endedAt, beganAt + limit) < to,
+    );
+    const at = Math.max(from, endOfFailures(period, before), endOfDelays(period, limit));
+    const isOver = at < to;
+    since = isOver ? undefined : from;
+    if (isOver) longest = Math.max(longest, at - from);
   }
   return since === undefined ? longest : Infinity;
 }
 
-const failuresIn = (some: readonly Attempted[]): number => some.filter(({ isOk }) => !isOk).length;
+const latencyOf = ({ beganAt, endedAt }: Attempted): Duration => endedAt - beganAt;
 
-/** The index of the last failure that the usual failure rate does not explain, or -1. */
-function lastFailureOf(period: readonly Attempted[], before: readonly Attempted[]): number {
-  const usual = failuresIn(before) / before.length;
+function p99Of(some: readonly Attempted[]): Duration {
+  const latencies = Float64Array.from(
+    some.filter(({ isOk }) => isOk),
+    latencyOf,
+  ).sort();
+  return latencies[Math.floor(0.99 * (latencies.length - 1))] ?? 0;
+}
+
+function endOfFailures(period: readonly Attempted[], before: readonly Attempted[]): Instant {
+  const usual = before.filter(({ isOk }) => !isOk).length / before.length;
   const allowed = usual === 0 ? 0 : Math.min(2 * usual + 3 / before.length, (1 + usual) / 2);
-  const significant = usual === 0 ? 0 : 3 + log(1 + period.length);
+  const weights = period.map(({ isOk }) => (isOk ? 0 : 1));
+  const last = lastExcess(weights, allowed, usual === 0 ? 0 : significantIn(period));
+  return last < 0 ? -Infinity : recoveredAt(period, weights, last);
+}
+
+function endOfDelays(period: readonly Attempted[], limit: Duration): Instant {
+  const weights = period.map((each) => (each.isOk && latencyOf(each) > limit ? latencyOf(each) / limit : 0));
+  const last = lastExcess(weights, 2 * LATE_SHARE_USUAL, significantIn(period));
+  return last < 0 ? -Infinity : Math.max(period[last]!.endedAt, recoveredAt(period, weights, last));
+}
+
+const significantIn = (period: readonly Attempted[]): number => 3 + log(1 + period.length);
+
+/** The index of the last weight that a mean of `allowed` does not explain, or -1. */
+function lastExcess(weights: readonly number[], allowed: number, significant: number): number {
   let [last, sum, peak] = [-1, 0, significant];
-  period.forEach(({ isOk }, i) => {
-    sum = Math.max(0, sum + (isOk ? 0 : 1) - allowed);
+  weights.forEach((weight, i) => {
+    sum = Math.max(0, sum + weight - allowed);
     if (sum === 0) peak = significant;
-    if (sum > peak) [last, peak] = [i, sum];
+    if (sum <= peak) return;
+    // The sum is capped, so that a long outage does not hide a later, shorter one.
+    sum = Math.min(sum, 2 * significant);
+    [last, peak] = [i, sum];
   });
   return last;
 }
 
-/** The time of the first success after the outage, or `undefined` if too few operations followed it. */
-function recoveredAt(period: readonly Attempted[], last: number, from: Instant): Instant | undefined {
-  if (last < 0) return from;
-  const first = period.findIndex(({ isOk }) => !isOk);
-  const outage = period.slice(first, last + 1);
-  const after = period.slice(last + 1).filter(({ isOk }) => isOk);
-  if ((after.length * failuresIn(outage)) / outage.length < FAILURES_AVOIDED_MIN) return undefined;
+/** The time of the first success after the outage, or `Infinity` if too few operations followed it. */
+function recoveredAt(period: readonly Attempted[], weights: readonly number[], last: number): Instant {
+  const outage = weights.slice(
+    weights.findIndex((weight) => weight > 0),
+    last + 1,
+  );
+  const share = sumOf(outage, (weight) => Math.min(1, weight)) / outage.length;
+  const after = period.filter(({ isOk }, i) => i > last && isOk && weights[i] === 0);
+  if (after.length * share < FAILURES_AVOIDED_MIN) return Infinity;
   return after.reduce((earliest, { endedAt }) => Math.min(earliest, endedAt), Infinity);
 }

@@ -7,11 +7,12 @@
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { formatCount } from '../../analysis/format.js';
+import { formatCount, formatDuration } from '../../analysis/format.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
-import { sectionedInterval } from '../../analysis/stats/interval.js';
+import { meanInterval, sectionedInterval } from '../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../analysis/stats/share-interval.js';
 import { worst } from '../../analysis/verdict.js';
+import { sumOf } from '../../kernel/collect.js';
 import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js';
 import { type CostBound, evaluateCost } from '../../scenario/expectations/cost.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -136,9 +137,23 @@ function poolRuns(expectation: Expectation, bySeed: readonly SeedEvaluation[]): 
     .map(({ seed }) => seed);
   const observed = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(worstSeeds.length)} of ${formatCount(runs, 'run')}`;
   return {
-    result: { text, verdict, observed, checked, seeds },
+    result: { text, verdict, observed: observed + meanNote(expectation, bySeed), checked, seeds },
     reason: `${observed} (${seedList(worstSeeds)}); seed ${first.seed}: ${first.evaluation.reason}`,
   };
+}
+
+/** The mean duration with its confidence interval. It is empty unless there are several runs, each with a finite value. */
+function meanNote(expectation: Expectation, bySeed: readonly SeedEvaluation[]): string {
+  if (summaryOf(expectation) !== 'the longest and the mean') return '';
+  const values = bySeed.map(({ evaluation }) => evaluation.value ?? Infinity);
+  const interval = values.every(Number.isFinite) ? meanInterval(values) : undefined;
+  if (interval === undefined || values.every((value) => value === 0)) return '';
+  const [mean, low, high] = [
+    sumOf(values, (value) => value) / values.length,
+    interval.low,
+    interval.high,
+  ].map((each) => formatDuration(Math.max(0, each)));
+  return `; mean ${mean} (95 % interval: ${low} to ${high})`;
 }
 
 /**
@@ -162,10 +177,17 @@ function poolPassed(
     summary === 'checks' || summary === 'operations'
       ? formatCount(checked, summary === 'checks' ? 'check' : 'operation')
       : longest.evaluation.observed;
-  const which = summary === 'one run' ? 'one of ' : summary === 'an absence' ? 'any of ' : '';
+  const which =
+    summary === 'one run'
+      ? 'one of '
+      : summary === 'an absence'
+        ? 'any of '
+        : summary === 'the longest and the mean'
+          ? 'the worst of '
+          : '';
   const runs = evaluations.length === 1 ? '' : ` in ${which}${formatCount(evaluations.length, 'run')}`;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
-  const observed = `${seen}${runs}${untestedNote}`;
+  const observed = `${seen}${runs}${meanNote(expectation, evaluations)}${untestedNote}`;
   return {
     result: { text: expectation.text, verdict: 'pass', observed, checked, seeds: [] },
     reason: undefined,

@@ -97,9 +97,16 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   metric?(expectation: C): BoundedMetric;
   /**
    * What to show if all runs pass: the total of operations or checks, the text of one run, the longest duration, or a text
-   * such as `no page` that is true of every run.
+   * such as `no page` that is true of every run. The mean of the runs has a confidence interval, and is also shown if
+   * a run fails.
    */
-  readonly summary: 'operations' | 'checks' | 'one run' | 'the longest' | 'an absence';
+  readonly summary:
+    | 'operations'
+    | 'checks'
+    | 'one run'
+    | 'the longest'
+    | 'the longest and the mean'
+    | 'an absence';
   /** The data that the run must record for this expectation. `orders` is the order of versions of each key. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */

@@ -24,6 +24,7 @@ import {
 export interface Objective extends ExpectationData {
   readonly kind: 'rpo' | 'rto';
   readonly of: string;
+  /** An operation or a region of the clients. */
   readonly operation: string | undefined;
   readonly comparison: '<' | '<=';
   readonly bound: Duration;
@@ -37,7 +38,7 @@ const common = {
     ...{ name: withoutBound(text), unit: 'duration' },
     ...{ comparison, bound, isMaximum: true },
   }),
-  summary: 'the longest',
+  summary: 'the longest and the mean',
   needs: [],
   isPerformance: true,
 } as const;
@@ -74,22 +75,27 @@ export const rto: ExpectationKeyword<Objective> = {
   ...common,
   name: 'rto',
   about:
-    'The recovery time: from the start of a fault until the success rate of the clients is lastingly what it was before the first fault. Partial outages count. An operation that succeeds late, after retries, is a success.',
+    'The recovery time: from the start of a fault until the success rate of the clients is lastingly what it was before the first fault. Partial outages count. So do operations that hang or succeed very late. `rto(app.write)` considers one operation, and `rto(users.eu)` the clients in one region.',
   example: 'rto(app) < 2min',
   groups: 'clients',
   read: (subject) => readObjective('rto', subject),
   misuse: ({ of, operation }, group) => {
-    const { operations } = group;
-    if (operation === undefined || operations === undefined || operations.includes(operation))
+    const { operations, regions = [] } = group;
+    const parts = [...(operations ?? []), ...regions];
+    if (operation === undefined || operations === undefined || parts.includes(operation))
       return withoutOwnHistory(group);
-    const expected = `an operation of ${of}: ${oneOf(operations)}`;
-    return { keyword: operation, expected, hint: didYouMean(operation, operations) };
+    const expected = `an operation${regions.length > 0 ? ' or a region' : ''} of ${of}: ${oneOf(parts)}`;
+    return { keyword: operation, expected, hint: didYouMean(operation, parts) };
   },
   evaluate(objective, { scenario, record }) {
     const starts = faultStarts(record);
     if (starts.length === 0) return nothingChecked(NO_FAULT);
-    const operations = (record.clients.find(({ name }) => name === objective.of)?.operations ?? [])
-      .filter(({ f, restarted }) => !restarted && f === (objective.operation ?? f))
+    const { of, operation: part } = objective;
+    const clients = record.clients.find(({ name }) => name === of);
+    const sessions = part === undefined ? undefined : clients?.sessionsByRegion?.get(part);
+    const operations = (clients?.operations ?? [])
+      .filter(({ restarted }) => !restarted)
+      .filter(({ f, name = f, process }) => part === undefined || name === part || sessions?.has(process))
       .map((each) => ({
         beganAt: each.intendedAt ?? each.invokedAt,
         endedAt: each.completedAt ?? Infinity,

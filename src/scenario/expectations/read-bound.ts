@@ -21,6 +21,7 @@ import {
 } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
+import { LOST_WRITES } from '../../model/data-loss.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { measuresOfPart } from '../../sim/world/part-measures.js';
@@ -201,7 +202,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     return {
       keyword: text.split(comparison).at(-1)!.trim(),
       expected: `${UNITS[measure.kind]} to match the unit of ${wanted}`,
-      hint: undefined,
+      hint: wanted === LOST_WRITES ? `to bound the loss as a time, write rpo(${group.name}) < 5s` : undefined,
     };
   return {
     kind: 'measured',

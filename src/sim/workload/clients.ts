@@ -77,7 +77,8 @@ export function addClients(
     record() {
       driver.regions?.finish();
       recorder.end(world.kernel.now);
-      return recorder.record();
+      const record = recorder.record();
+      return driver.regions === undefined ? record : { ...record, sessionsByRegion: driver.regions.sessions };
     },
   };
 }
@@ -212,7 +213,7 @@ class Driver {
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
-    this.regions?.began(client, intendedAt);
+    this.regions?.began(client, session.number, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
       this.regions?.ended(client, intendedAt, false);
       world.spans?.calls.shed(this.edges[client]!, request.f);

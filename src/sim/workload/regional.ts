@@ -33,7 +33,9 @@ export function clientPicker(
 }
 
 export interface RegionMetrics {
-  began(client: number, intendedAt: Instant): void;
+  /** The numbers of the sessions in each region. */
+  readonly sessions: ReadonlyMap<string, ReadonlySet<number>>;
+  began(client: number, session: number, intendedAt: Instant): void;
   ended(client: number, intendedAt: Instant, isSuccess: boolean): void;
   /** Counts the operations that are still in progress as failed. */
   finish(): void;
@@ -50,7 +52,12 @@ export function regionMetrics(
   if (names.length < 2) return undefined;
   measures.declare(group, partMeasures(names, bounded, 'clients in '));
   const { warmUp, duration } = measures.timing!;
-  const regions = names.map((name) => ({ ...measuresOfPart(name), name, pending: 0 }));
+  const regions = names.map((name) => ({
+    ...measuresOfPart(name),
+    name,
+    pending: 0,
+    sessions: new Set<number>(),
+  }));
   const ofClient = members.map((id) => regions.find(({ name }) => name === nodes[id]!.site!.region)!);
   const isMeasured = (at: Instant) => at >= warmUp && at < duration;
   const record = (region: (typeof regions)[number], latency: number): void => {
@@ -60,7 +67,9 @@ export function regionMetrics(
     if (bounded.includes(region.availability)) measures.note(group, region.availability, latency < Infinity);
   };
   return {
-    began(client, intendedAt) {
+    sessions: new Map(regions.map(({ name, sessions }) => [name, sessions])),
+    began(client, session, intendedAt) {
+      ofClient[client]!.sessions.add(session);
       if (isMeasured(intendedAt)) ofClient[client]!.pending++;
     },
     ended(client, intendedAt, isSuccess) {

@@ -1,5 +1,5 @@
 /** The recovery time of constructed histories, with one operation per time unit. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { recoveryTime } from '../../../src/analysis/check/recovery-time.js';
 
 const history = (fails: (at: number) => boolean) =>
@@ -21,4 +21,36 @@ test('separate outages are measured separately, and overlapping ones together', 
   const operations = history((at) => within(at, 1000, 1100) || within(at, 2000, 2300));
   expect(recoveryTime(operations, [1000, 2000])).toBe(300);
   expect(recoveryTime(operations, [1000, 2000, 2200])).toBe(300);
+});
+
+test('a long outage does not hide a relapse among usual failures', () => {
+  const operations = history((at) => within(at, 200, 1000) || within(at, 2500, 2540) || at % 50 === 25);
+  expect(recoveryTime(operations, [200])).toBe(2340);
+});
+
+describe('with one operation per 10 ms, all of which succeed', () => {
+  const MS = 1e6;
+  const delayed = (latencyMs: (atMs: number) => number) =>
+    history(() => false).map(({ beganAt: i }) => ({
+      ...{ beganAt: 10 * i * MS, isOk: true },
+      endedAt: (10 * i + Math.max(1, latencyMs(10 * i))) * MS,
+    }));
+  const hang = (at: number, to: number) => (within(at, 10_000, to) ? to - at : 0);
+
+  test.each<[string, (atMs: number) => number, number]>([
+    ['a hang', (at) => hang(at, 15_000), 5001],
+    ['a short hang', (at) => hang(at, 10_200), 201],
+    ['a hang of one operation in ten', (at) => (at % 100 === 90 ? hang(at, 15_000) : 0), 5001],
+    ['a hang of a single operation, as in a closed loop', (at) => (at === 10_000 ? 5000 : 0), 5000],
+    ['very late successes until the end', (at) => (at >= 10_000 ? 5000 : 0), Infinity],
+    ['a lasting move to a distant region', (at) => (at >= 10_000 ? 150 : 0), 0],
+    ['the usual tail of the latency', (at) => (at % 3000 === 0 ? 8 : 0), 0],
+  ])('the recovery time with %s', (_, latencyMs, timeMs) =>
+    expect(recoveryTime(delayed(latencyMs), [10_000 * MS])).toBe(timeMs * MS),
+  );
+
+  test('a second fault does not shorten a hang', () => {
+    const operations = delayed((at) => hang(at, 15_000));
+    expect(recoveryTime(operations, [10_000 * MS, 14_000 * MS])).toBe(5001 * MS);
+  });
 });

@@ -51,3 +51,18 @@ test('rpo of a store that does not measure it is an error', () => {
   const problems = problemsOf(FILE, { 'nodes.db.model': 'replication/chain', 'nodes.db.params': '{}' });
   expect(problems.join()).toMatch(/\d+:\d+ .*a store that measures lost writes/);
 });
+
+test('rto of one region counts only the clients in that region', () => {
+  const [east, west] = ['east', 'west'].map(
+    (region) =>
+      evaluated({
+        'clients.app.placement': '[east, west]',
+        faults: "[{ at: 4s, for: 3s, partition: 'split(db, region(west, app))' }]",
+        'nodes.db.placement': 'east',
+        expect: `[rpo(db) < 1s, rto(app.${region}) < 1s]`,
+      }).time,
+  );
+  expect(east).toMatchObject({ verdict: 'pass', value: 0 });
+  expect(west!.value).toBeGreaterThan(3e9);
+  expect(west!.value).toBeLessThan(3.5e9);
+});
