@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# There are nine nodes in three zones. Each slot (a partition of the keys) has one copy in each zone.
+# Nine nodes in three zones hold the data, and a tenth coordinates. Each slot (a partition of the keys) has one copy in
+# each zone.
 #
 # A node fails permanently at 15 s, and is declared dead one second later (`nodeTimeout`). An operation needs all copies
 # of its slot, so until then every slot with a copy on that node is unavailable. This affects a third of all slots, and
-# their requests wait for up to 1.2 s. The slots then continue with two copies. Restoring the third copy takes another
+# their requests wait for about 1 s. The slots then continue with two copies. Restoring the third copy takes another
 # 0.7 s, and transfers 3 MiB from the other nodes.
 #
 # At 35 s a whole zone fails. Every slot loses a copy, so no request succeeds for one second. Restoring three copies in
