@@ -113,6 +113,16 @@ test('a paused node passes check: connect, but not check: request', () => {
   expect(groups({ faults, 'nodes.www.params.check': 'request' })).toEqual(['america']);
 });
 
+test('checkOperation selects the operation whose failure withdraws a group', () => {
+  const set = {
+    'nodes.www.params.check': 'request',
+    'nodes.asia.params.operations': '{ read: [wait 1ms], health: [wait 1ms], deep: [wait 1s] }',
+    'clients.users.operations': '{ read: 100% }',
+  };
+  expect(groups({ ...set, 'nodes.www.params.checkOperation': 'health' })).toEqual(['asia']);
+  expect(groups({ ...set, 'nodes.www.params.checkOperation': 'deep' })).toEqual(['america']);
+});
+
 test.each(['amerika', '[america, eruope]'])(
   'set-record with the value %s leaves the record unchanged',
   (value) => {
