@@ -85,6 +85,7 @@ export const database: Model<Database> = {
       savePosition(state);
       ctx.setTimer(timer, ctx.params.checkpointEvery);
     },
+    handover: ({ log }, message) => log.receive(message),
   },
   bytes,
   selectors: {

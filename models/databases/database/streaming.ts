@@ -124,12 +124,12 @@ export class StreamingLog {
   }
 }
 
-/** A model's handlers for all kinds of `StreamingMessage`. */
+/** A model's handlers for the messages of the protocol and of replay. */
 export function streamingHandlers<S>(logOf: (state: S) => Pick<StreamingLog, 'receive'>) {
   const pass = (state: S, message: Received<StreamingMessage>): void => logOf(state).receive(message);
-  const kinds = [...Object.keys(handlers).filter((kind) => kind !== 'request'), 'replayed', 'handover'];
+  const kinds = [...Object.keys(handlers).filter((kind) => kind !== 'request'), 'replayed'];
   return Object.fromEntries(kinds.map((kind) => [kind, pass])) as Record<
-    StreamingMessage['kind'],
+    Exclude<StreamingMessage, Handover>['kind'],
     typeof pass
   >;
 }
