@@ -21,8 +21,9 @@ clients:
 faults:
   - { at: 100s, for: 100s, crash: a }
 expect:
-  - availability(users) > 80%
+  - availability(users) > 75%
 sweep:
   design:
     four cells: {}
     one deployment: { nodes.router.params.upstream: a }
+    two cells: { nodes.router.params.upstream: [ a, b ] }

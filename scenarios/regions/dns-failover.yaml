@@ -24,7 +24,7 @@ expect:
   - availability(users) > 80%
 sweep:
   client:
-    grpc-js: {}
-    grpc-js with keepalive: { clients.users.resolve: 'on-connect(keepalive=10s, keepaliveTimeout=5s)' }
     fetch: { clients.users.like: fetch@20 }
     Java: { clients.users.like: java-http-client@17 }
+    grpc-js: {}
+    grpc-js with keepalive: { clients.users.resolve: 'on-connect(keepalive=10s, keepaliveTimeout=5s)' }

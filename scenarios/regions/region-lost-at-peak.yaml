@@ -52,6 +52,6 @@ expect:
   - availability(europeans) > 90%
 sweep:
   design:
+    same keys in both regions: { clients.americans.keys: uniform(200), clients.europeans.keys: uniform(200) }
     no protection: {}
     limit fetches at the cache: { nodes.cache.calls.db.limit: 'pool(1, queueLimit=15)' }
-    same keys in both regions: { clients.americans.keys: uniform(200), clients.europeans.keys: uniform(200) }

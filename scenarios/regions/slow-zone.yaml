@@ -24,6 +24,7 @@ expect:
   - availability(users) > 90%
 sweep:
   balancer:
+    prefers its zone and ejects: { nodes.lb.params.maxFails: 3 }
     prefers its zone: {}
     no preference: { nodes.lb.params.prefer: none }
-    prefers its zone and ejects: { nodes.lb.params.maxFails: 3 }
+    no preference, and ejects: { nodes.lb.params.prefer: none, nodes.lb.params.maxFails: 3 }

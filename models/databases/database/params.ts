@@ -51,7 +51,7 @@ export const params = {
   restoreTime: duration('30min', 'Time that restoring a backup takes (with failover: restore)'),
   failback: duration(
     'unlimited',
-    'Time for which the first node must have been back and caught up before it becomes the primary again. With `unlimited`, it remains a replica',
+    'Time for which a recovered node or group must be healthy before it takes its role back. It applies to the first node, which must have caught up to become the primary again. With `unlimited`, it remains a replica',
     { unlimited: true },
   ),
 

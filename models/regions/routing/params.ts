@@ -40,7 +40,7 @@ export const routingParams = (routing: 'failover' | 'latency') => ({
   ),
   failback: duration(
     '0s',
-    'Time for which a withdrawn group must be healthy before it is used again. With `unlimited`, it never returns by itself',
+    'Time for which a recovered node or group must be healthy before it takes its role back. With `unlimited`, a withdrawn group never returns by itself',
     { unlimited: true },
   ),
   allDown: choice(
