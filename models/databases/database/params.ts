@@ -49,9 +49,9 @@ export const params = {
   ),
   backupEvery: duration('1h', 'Interval between backups (with failover: restore)'),
   restoreTime: duration('30min', 'Time that restoring a backup takes (with failover: restore)'),
-  failback: duration(
+  failback: shared.failback(
     'unlimited',
-    'Time for which a recovered node or group must be healthy before it takes its role back. It applies to the first node, which must have caught up to become the primary again. With `unlimited`, it remains a replica',
+    'The first node becomes the primary again when it has been caught up for this long. With `unlimited`, it remains a replica',
     { unlimited: true },
   ),
 
@@ -104,7 +104,7 @@ export const checkParams = (p: Params) => [
   rule(
     p.failover === 'restore' && p.replication !== 'async',
     'replication',
-    'the value async, because a commit cannot wait for the next backup',
+    'asynchronous replication, because a commit cannot wait for the next backup',
     'failover',
   ),
   rule(
