@@ -66,6 +66,8 @@ const FEWER: Readonly<Record<string, Settings>> = {
 };
 /** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
 const OVERLOADED = ['queueing/priority.yaml'];
+/** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
+const BEGIN_BADLY = ['regions/cells.yaml', 'regions/slow-zone.yaml'];
 /** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
 
@@ -125,7 +127,9 @@ describe.each(files)('%s', (file) => {
       expect({ verdict, reasons }).toEqual(
         OVERLOADED.includes(file) && settings === ends[1]
           ? { verdict: 'fail', reasons: [expect.stringContaining('grows without bound')] }
-          : { verdict: 'pass', reasons: [] },
+          : BEGIN_BADLY.includes(file) && settings === ends[0]
+            ? { verdict: 'fail', reasons: [expect.any(String)] }
+            : { verdict: 'pass', reasons: [] },
       );
     },
   );

@@ -41,11 +41,18 @@ export async function worstOf<F extends Found>(
     const found = await search(loss.fixed);
     if (found === undefined) return undefined;
     const result = { ...found.result, ...(loss.place && { worstPlace: loss.place }) };
-    if (worst === undefined || found.interrupted || badnessOf(found) > badnessOf(worst))
-      worst = { ...found, ...loss, result };
-    if (found.interrupted) break;
+    if (worst === undefined || badnessOf(found) > badnessOf(worst)) worst = { ...found, ...loss, result };
+    if (found.interrupted) return withoutRest(worst, losses.slice(losses.indexOf(loss)));
   }
   return worst;
+}
+
+/** Marks the answer of an interrupted search, which holds only for the places that were tried. */
+function withoutRest<F extends Found>(worst: F, rest: readonly Loss[]): F {
+  const places = rest.flatMap(({ place }) => place ?? []);
+  const note = `The search did not finish for the loss of ${places.join(', ')}, so the answer may not survive every loss`;
+  const notes = [...(places.length > 0 ? [note] : []), ...(worst.result.notes ?? [])];
+  return { ...worst, interrupted: true, result: { ...worst.result, ...(notes.length > 0 && { notes }) } };
 }
 
 function badnessOf({ result: { answer, goal }, undecided }: Found): number {
