@@ -219,6 +219,15 @@ describe('reads from replicas', () => {
     },
   );
 
+  test('keep probing a lost replica, and these probes fail unless they are retried', () => {
+    const late = (more: string) =>
+      simulated({ policy: policy + more, workload, faults: '{ at: 1s, outage: db/2 }' }).failed.filter(
+        ({ invokedAt }) => invokedAt > 5 * S,
+      );
+    expect(late('').length).toSatisfy((count: number) => count >= 1 && count <= 3);
+    expect(late(', attempts: 2, retry: any')).toEqual([]);
+  });
+
   test('do not avoid a replica because of one slow query', () => {
     const slow = {
       policy: 'balance: read-replicas, timeout: 1s',
