@@ -13,12 +13,15 @@ import type { Hop } from './span.js';
 
 export type EdgeRecord = ReturnType<typeof edgeRecord>;
 export type GroupRecord = ReturnType<typeof groupRecord>;
+export type RequestSeries = ReturnType<typeof requestSeries>;
 
 /** The statistics to which the requests at one node are added. */
 export interface NodeRecord {
   readonly group: GroupRecord;
   /** The node's own counts, or `undefined` if it is the only member of its group. */
   readonly member: SpanCounts | undefined;
+  /** The node's own series, under the same condition. */
+  readonly series: RequestSeries | undefined;
   /** The hop for the time that a request spends at the node outside its queues and calls. */
   readonly hop: Hop;
 }
@@ -52,6 +55,7 @@ export class Ledger {
     const record = {
       group,
       member,
+      series: member && put(group.byNode, node.name, requestSeries(this.period)),
       hop: enqueues.of(node.group.model) === true ? group.confirm : group.work,
     };
     while (this.nodes.length < node.id) this.nodes.push(undefined);
@@ -113,12 +117,18 @@ function groupRecord(name: string, period: Period) {
     sampler: new Sampler(period),
     members: new Map<Node, SpanCounts>(),
     resources: [] as Gauge[],
-    /**
-     * Time series with one value per request: its arrival, its working time, and whether its caller had given up. In
-     * long runs, the last two come from a sample.
-     */
-    arriving: createSeries(period),
-    working: createSeries(period),
-    abandoned: createSeries(period),
+    ...requestSeries(period),
+    /** The same series for each node, by name. It is empty if the group has only one node. */
+    byNode: new Map<string, RequestSeries>(),
   };
 }
+
+/**
+ * Time series with one value per request: its arrival, its working time, and whether its caller had given up. In long
+ * runs, the last two come from a sample.
+ */
+const requestSeries = (period: Period) => ({
+  arriving: createSeries(period),
+  working: createSeries(period),
+  abandoned: createSeries(period),
+});

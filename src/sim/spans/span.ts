@@ -120,7 +120,13 @@ export function isAbandoned({ parent }: Span): boolean {
 
 /** Returns the original error behind a failure or fallback, and where it occurred: `timeout (shop → payments)`. */
 export function causeOf(span: Span): string {
-  const isCause = (child: Span) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded');
-  const below = childrenOf(span).findLast(isCause);
-  return below === undefined ? `${span.error ?? 'fallback'} (${span.hop.at})` : causeOf(below);
+  const below = failedChildOf(span);
+  // If an attempt timed out, the callee's own error never reached the caller, as when the callee is unreachable.
+  const isUnseen = span.outcome === 'timeout' && below?.kind === 'visit' && !failedChildOf(below);
+  return below === undefined || isUnseen ? `${span.error ?? 'fallback'} (${span.hop.at})` : causeOf(below);
 }
+
+const failedChildOf = (span: Span): Span | undefined =>
+  childrenOf(span).findLast(
+    (child) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded'),
+  );

@@ -210,27 +210,50 @@ function ending(
     return [{ kind: 'recovered', at: last.at, text: text + idle, from: last.to, to: Infinity }];
   }
   const lasting = caused.filter(({ to }) => to >= end);
-  const effect = lasting.some(({ kind }) => OF_CLIENTS.includes(kind))
+  const has = (...kinds: readonly Symptom['kind'][]) => lasting.some(({ kind }) => kinds.includes(kind));
+  const failure = greatest(
+    caused.filter(({ kind }) => kind === 'failed'),
+    ({ to }) => to,
+  );
+  // Without saturation, a higher latency is stable. Fallbacks are expected only while the fault lasts.
+  const isSettled = !has('failed', 'full', 'backlog') && (trigger.to >= end || !has('degraded'));
+  if (isSettled && failure !== undefined && shareOf(clients, 'failing', failure.to) < SHARE_MIN) {
+    const text = `The operations of clients succeed again, ${since(failure.to)}.${remainderOf(lasting)}`;
+    return [{ kind: 'recovered', at: failure.at, text, from: failure.to, to: Infinity }];
+  }
+  const effect = has('failed')
     ? ''
-    : effectOn(clients, Math.min(...lasting.map(({ from }) => from)));
+    : effectOn(clients, Math.min(...lasting.map(({ from }) => from)), has(...OF_CLIENTS));
   const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}.${effect}`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
 }
 
+/** Describes what still differs at the end of a run in which clients have recovered, as after a failover. */
+function remainderOf(lasting: readonly Symptom[]): string {
+  const inner = lasting.filter(({ kind }) => !OF_CLIENTS.includes(kind));
+  return [
+    lasting.some(({ kind }) => kind === 'delayed') ? ' Their latency stays higher than before.' : '',
+    lasting.some(({ kind }) => kind === 'degraded') ? ' Some still receive a fallback response.' : '',
+    inner.length > 0 ? ` Within the system, these remain affected: ${placesOf(inner)}.` : '',
+  ].join('');
+}
+
+/** The share of the operations of clients that fail or receive a fallback response, from the time `from` on. */
+function shareOf(clients: readonly ClientRecord[], kind: 'failing' | 'degraded', from: Instant): number {
+  const windows = clients
+    .flatMap(({ operations }) => [...operations.values()])
+    .flatMap(({ [kind]: series }) => series.windows.slice(Math.floor(from / series.width)))
+    .filter((each) => each !== undefined);
+  return sumOf(windows, ({ sum }) => sum) / sumOf(windows, ({ weight }) => weight);
+}
+
 /** Operations that already failed before the first trigger are no symptom, but the clients are still affected. */
-function effectOn(clients: readonly ClientRecord[], from: Instant): string {
-  const all = clients.flatMap(({ operations }) => [...operations.values()]);
-  const shareOf = (kind: 'failing' | 'degraded') => {
-    const windows = all.flatMap(({ [kind]: series }) =>
-      series.windows.slice(Math.floor(from / series.width)),
-    );
-    const defined = windows.filter((each) => each !== undefined);
-    return sumOf(defined, ({ sum }) => sum) / sumOf(defined, ({ weight }) => weight);
-  };
-  const failing = shareOf('failing');
+function effectOn(clients: readonly ClientRecord[], from: Instant, isNoticed: boolean): string {
+  const failing = shareOf(clients, 'failing', from);
+  if (isNoticed) return failing === 0 ? ' No operation of clients fails.' : '';
   if (failing >= SHARE_MIN)
     return ` Meanwhile, ${formatRatio(failing, 2)} of the operations of clients fail.`;
-  return shareOf('degraded') >= SHARE_MIN ? '' : ' The clients are not affected.';
+  return shareOf(clients, 'degraded', from) >= SHARE_MIN ? '' : ' The clients are not affected.';
 }
 
 /**

@@ -51,8 +51,14 @@ export function groupSymptoms(
   const inFront = (episode: Episode) =>
     queue && ` They come from ${nameOf(queue)}. ${ratesOf(queue, step, end, episode)}`;
   const { name, working, resources } = group;
-  const why = (episode: Episode, _nodes: number, gauge: Gauge) =>
-    whySaturated(gauge, resources, episode) ?? whyBusy(group, episode, detector, inFront(episode));
+  const why = (episode: Episode, nodes: number, gauge: Gauge) => {
+    // If only some nodes are saturated, the means of the group do not explain it.
+    const isLocal = nodes < resources.filter((each) => each.name === gauge.name).length;
+    return (
+      whySaturated(gauge, resources, episode) ??
+      whyBusy(group, isLocal ? gauge.node : undefined, episode, detector, inFront(episode))
+    );
+  };
   return [
     ...symptomsOf(
       'slow',
@@ -170,17 +176,24 @@ function filled(
   });
 }
 
-/** `inFront` describes the queue that feeds the group. Its rates replace the arrival rate, which the group itself limits. */
+/**
+ * Describes the requests at `node`, or else at the whole group. `inFront` describes the queue that feeds the group. Its
+ * rates replace the arrival rate, which the group itself limits.
+ */
 function whyBusy(
-  { arriving, working, abandoned, edges }: GroupRecord,
+  group: GroupRecord,
+  node: string | undefined,
   episode: Episode,
   detector: Detector,
   inFront: string | undefined,
 ) {
+  const own = node === undefined ? undefined : group.byNode.get(node);
+  const { arriving, working, abandoned } = own ?? group;
+  const subject = own === undefined ? 'Requests' : `On ${node}, requests`;
   const { rate } = summaryOf(arriving, episode);
   const usual = detector.usual(arriving)?.rate ?? rate;
   const { cause, causeShare, mean } = summaryOf(working, episode);
-  const callee = [...edges.values()].find(({ name }) => name === cause)?.to;
+  const callee = [...group.edges.values()].find(({ name }) => name === cause)?.to;
   const wasted = summaryOf(abandoned, episode).mean;
   const instead = rate > 1.2 * usual ? ` instead of ${formatRate(usual * SECOND)}` : '';
   const work = mean > 0 ? `take ${formatDuration(mean)} of work each` : '';
@@ -188,8 +201,8 @@ function whyBusy(
   const and = use && (callee === undefined ? ' and ' : ' and, once started, ');
   const waste =
     wasted < 0.1 ? '' : ` ${percent(wasted)} of them are processed after their caller has stopped waiting.`;
-  if (inFront !== undefined) return ` Requests ${use || 'wait'}.${waste}${inFront}`;
-  return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${and}${use}.${waste}`;
+  if (inFront !== undefined) return ` ${subject} ${use || 'wait'}.${waste}${inFront}`;
+  return ` ${subject} arrive at ${formatRate(rate * SECOND)}${instead}${and}${use}.${waste}`;
 }
 
 /** States how many connections are needed, by Little's law. `empty` is the number of exhausted pools. */
