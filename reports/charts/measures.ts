@@ -130,7 +130,7 @@ function finding(rows: Rows): string {
   const parts = (typical.length > 2 ? [sorted[0]!, sorted.at(-1)!] : typical).map(
     ({ of, value, samples, unfinished }) => {
       const lost =
-        unfinished === undefined ? '' : ` (${brief(unfinished / samples, 'ratio')} never finished)`;
+        unfinished === undefined ? '' : ` (${brief(unfinished / samples, 'ratio')} did not complete)`;
       return `${value === null ? 'none' : brief(value, unit)} for ${of}${lost}`;
     },
   );

@@ -49,7 +49,15 @@ export function costBlocks(rows: readonly Row[]): Block[] {
   const [total, ...parts] = rows.filter(isCost);
   if (total === undefined) return [];
   const label = (row: Row) => (isSum(row) ? row.of : `${row.of}: ${nameOf(row)}`);
-  const body = [...parts.map((row) => [label(row), measuredCell(row)]), ['Total', measuredCell(total)]];
+  // The largest costs come first, because a terminal shows only the first rows of a long table.
+  const paid = parts.filter(({ value }) => value !== 0).toSorted((a, b) => b.value! - a.value!);
+  const sums = paid.filter(isSum);
+  const itemsOf = (sum: Row) => paid.filter((row) => row.of === sum.of && !isSum(row));
+  const listed = [
+    ...sums.flatMap((sum) => [sum, ...itemsOf(sum)]),
+    ...paid.filter((row) => !sums.some(({ of }) => of === row.of)),
+  ];
+  const body = [['Total', measuredCell(total)], ...listed.map((row) => [label(row), measuredCell(row)])];
   return titled('Cost', 'cost', [
     table(['Group', right('Cost', 10, { interval: '95 % interval' })], body),
     note(`The cost of a month of 730 hours is ${EXTRAPOLATED}.`),

@@ -94,7 +94,11 @@ export function warningsOf(result: HuntResult, isBrief = false): readonly string
   const short = done < share;
   // A system in which nothing ever succeeds is broken with or without faults.
   const stuck = result.activity.progressing === 0 ? 0 : result.activity.stuck;
+  const ignored = result.ignored?.join('; ');
   return [
+    ...(ignored === undefined
+      ? []
+      : [`a hunt does not check performance, so it ignored ${ignored} (use foretell run)`]),
     ...(short ? [`only ${formatCount(done)} of ${formatCount(share, 'seed')} were run`] : []),
     ...(stuck >= STUCK_SHARE * done && stuck > 1
       ? [

@@ -19,6 +19,7 @@ import {
   table,
 } from './page.js';
 import {
+  clientNames,
   clientRates,
   isStationRow,
   type StationMetric,
@@ -41,7 +42,7 @@ export function summaryTables(data: Data): Block[] {
   const tables = [
     operations(rows),
     stations(rows, data.theories),
-    measured(data.measures),
+    measured(data.measures, clientNames(rows)),
     only('pages', counted(rows, data.measures)),
   ].flat();
   if (tables.length === 0) return [paragraph('No metrics were measured.')];
@@ -266,7 +267,7 @@ function lineEach(stations: readonly string[], metrics: readonly StationMetric[]
 }
 
 /** One line per measure and group. */
-function measured(measures: readonly MeasureRow[]): Block[] {
+function measured(measures: readonly MeasureRow[], clients: readonly string[]): Block[] {
   const means = measures.filter(({ quantile: q }) => q === null);
   if (means.length === 0) return [];
   const at = (mean: MeasureRow, q: number | null) =>
@@ -298,7 +299,9 @@ function measured(measures: readonly MeasureRow[]): Block[] {
   const notes = grouped.flatMap(({ measure, of, samples: metrics, unfinished }) =>
     unfinished === undefined
       ? []
-      : note(`${of}, ${measure}: ${number(unfinished)} of ${number(metrics)} never finished.`),
+      : note(
+          `${of}, ${measure}: ${number(unfinished)} of ${number(metrics)} ${clients.includes(of) ? 'did not succeed' : 'never finished'}.`,
+        ),
   );
   return [...capped(table(columns, rows)), ...notes];
 }

@@ -118,8 +118,10 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       const { conditions } = counted;
       const names = required === 'all' ? conditions.map(conditionName) : required;
       const { name, question } = scenario;
+      const ignored = scenario.expect.filter((each) => !isCorrectness(each)).map(({ text }) => text);
       return huntResult({
         ...{ scenario: name, question, ...surroundings, ...counted },
+        ...(ignored.length > 0 && { ignored }),
         seeds: { first, done, requested },
         digest,
         failures: found.map(({ signature, explanation, seeds }) => ({

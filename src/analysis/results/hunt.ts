@@ -132,6 +132,10 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
       .describe('Number of seeds of the whole hunt; null if limited by time.'),
   }),
   interrupted: mark('Present if the hunt was interrupted before all seeds were run.'),
+  ignored: list(
+    'The expectations of the file that were not checked, because they are about performance. Absent if there are none.',
+    text('The expectation as written.'),
+  ).exactOptional(),
   digest: digest('Digest of all runs, independent of their order.'),
   expectations: list(
     'The expectations that were checked in every run, in file order.',

@@ -38,6 +38,7 @@ function whole(parts: readonly Part[]): HuntResult {
   return huntResult({
     ...{ scenario, question, version, file, source, shard: null, ...counted },
     ...(parts.some(({ interrupted }) => interrupted) && { interrupted: true }),
+    ...(head.ignored && { ignored: head.ignored }),
     seeds: { ...head.seeds, done: parts.reduce((sum, { seeds }) => sum + seeds.done, 0) },
     digest: sumDigests(parts.map(({ digest }) => digest)),
     failures: failuresOf(parts, place),

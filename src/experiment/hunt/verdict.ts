@@ -16,10 +16,11 @@ export function huntResult(added: Added): HuntResult {
   const { scenario, question, version, file, source, shard, interrupted, seeds, digest, expectations } =
     added;
   const { failures, regressions, conditions, required, faults, ownTimes, inconclusive } = added;
-  const { activity, operations, events, rerun, files } = added;
+  const { activity, operations, events, rerun, files, ignored } = added;
   return {
     ...{ kind: 'hunt', scenario, question, version, file, source, shard, ...huntVerdict(added) },
     ...(interrupted && { interrupted }),
+    ...(ignored && { ignored }),
     ...{
       seeds,
       digest,

@@ -82,7 +82,8 @@ export function outcomeOf(
         }),
     })),
     notes: [
-      ...familyWarnings([answer, at(found.nextCheaper) ?? (answer ? undefined : tried.at(-1))]),
+      // The warnings of a rejected candidate are not about the answer.
+      ...((answer ?? at(found.nextCheaper) ?? tried.at(-1))?.evaluation.warnings ?? []),
       ...notesOf(goal, answer, tried, describe),
     ],
     ...(unevaluated.length > 0 && { unevaluated }),
@@ -215,11 +216,6 @@ function notesOf(
   const { caution } = (answer ?? tried[0])?.evaluation ?? {};
   if (caution !== undefined) notes.push(caution);
   return [...notes, ...lengthNote(tried, describe)];
-}
-
-/** The families' warnings about the first of these values that has any. The values are those that decide the answer. */
-function familyWarnings(deciding: readonly (Tried | undefined)[]): readonly string[] {
-  return deciding.find((each) => each?.evaluation.warnings?.length)?.evaluation.warnings ?? [];
 }
 
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */

@@ -25,7 +25,7 @@ export function changeOf(scenario: Scenario): Change | undefined {
     ...faults.map((fault): Change => ({ why: 'faults are scheduled', last: lastOfFault(fault, duration) })),
     ...clients.flatMap((group) => changesOfClients(group, scenario)),
     ...scenario.nodes.flatMap(({ name, lifecycle }) =>
-      lifecycle ? { why: `the size of ${name} changes`, last: 0 } : [],
+      lifecycle ? { why: `the size of ${name} can change`, last: 0 } : [],
     ),
   ];
   if (changes.length === 0) return undefined;

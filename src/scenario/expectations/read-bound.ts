@@ -155,7 +155,7 @@ function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Mea
   const common = { kind: 'measured', text, group: name, comparison, bound } as const;
   const keys = measuresOfPart(part);
   return isOfMeasure(metric)
-    ? { ...common, metric, measure: keys.latency, unit: 'duration' }
+    ? { ...common, metric, measure: keys.latency, unit: 'duration', never: 'the request did not succeed' }
     : {
         ...common,
         metric: { kind: 'mean' },
