@@ -132,5 +132,10 @@ function clientText({ rows }: Result): string {
   if (client === undefined) return ', and nothing failed';
   const text = (metric: string, quantile?: number) =>
     measuredCell(clientMetric(rows, client, metric, quantile)).text;
-  return `; for ${client}, availability is ${text('availability')} and p99 latency is ${text('latency', 0.99)}`;
+  const p99 = text('latency', 0.99);
+  // If more than 1 % of the operations failed, there is no p99.
+  const latency = Number.isFinite(clientMetric(rows, client, 'latency', 0.99)?.value)
+    ? ` and p99 latency is ${p99}`
+    : '';
+  return `; for ${client}, availability is ${text('availability')}${latency}`;
 }

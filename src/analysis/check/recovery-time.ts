@@ -2,8 +2,8 @@
  * The recovery time that clients saw: from the start of a fault until their operations lastingly succeed as often as
  * before, and no longer hang.
  *
- * If no operation failed before the first fault, the outage ends with the last failure. Otherwise it ends at the last
- * significant peak of the cumulative sum of excess failures (E. S. Page, "Continuous inspection schemes", 1954). The
+ * The outage ends at the last significant
+ * peak of the cumulative sum of excess failures (E. S. Page, "Continuous inspection schemes", 1954). The
  * same test finds the end of late successes, each weighted by how late it is.
  */
 import { sumOf } from '../../kernel/collect.js';
@@ -21,6 +21,8 @@ export interface Attempted {
 const FAILURES_AVOIDED_MIN = 10;
 /** A failover may raise the latency for good, as from one region to another. It may add this much to the latency limit. */
 const LASTING_DELAY_MAX: Duration = 1e9;
+/** Failures that may remain after a recovery, such as those of probes to a lost node: their share, and the size of a burst. */
+const RESIDUAL = { share: 0.01, burst: 5 };
 /** The share of late successes that the tail of a latency distribution explains. */
 const LATE_SHARE_USUAL = 0.01;
 
@@ -63,9 +65,13 @@ function p99Of(some: readonly Attempted[]): Duration {
 
 function endOfFailures(period: readonly Attempted[], before: readonly Attempted[]): Instant {
   const usual = before.filter(({ isOk }) => !isOk).length / before.length;
-  const allowed = usual === 0 ? 0 : Math.min(2 * usual + 3 / before.length, (1 + usual) / 2);
+  const allowed = usual === 0 ? RESIDUAL.share : Math.min(2 * usual + 3 / before.length, (1 + usual) / 2);
   const weights = period.map(({ isOk }) => (isOk ? 0 : 1));
-  const last = lastExcess(weights, allowed, usual === 0 ? 0 : significantIn(period));
+  // If nothing failed before, even a single failure is an outage.
+  const last =
+    usual === 0
+      ? lastExcess(weights, allowed, RESIDUAL.burst, 0)
+      : lastExcess(weights, allowed, significantIn(period));
   return last < 0 ? -Infinity : recoveredAt(period, weights, last);
 }
 
@@ -77,12 +83,17 @@ function endOfDelays(period: readonly Attempted[], limit: Duration): Instant {
 
 const significantIn = (period: readonly Attempted[]): number => 3 + log(1 + period.length);
 
-/** The index of the last weight that a mean of `allowed` does not explain, or -1. */
-function lastExcess(weights: readonly number[], allowed: number, significant: number): number {
-  let [last, sum, peak] = [-1, 0, significant];
+/** The index of the last weight that a mean of `allowed` does not explain, or -1. The first excess must be above `first`. */
+function lastExcess(
+  weights: readonly number[],
+  allowed: number,
+  significant: number,
+  first = significant,
+): number {
+  let [last, sum, peak] = [-1, 0, first];
   weights.forEach((weight, i) => {
     sum = Math.max(0, sum + weight - allowed);
-    if (sum === 0) peak = significant;
+    if (sum === 0 && last >= 0) peak = significant;
     if (sum <= peak) return;
     // The sum is capped, so that a long outage does not hide a later, shorter one.
     sum = Math.min(sum, 2 * significant);

@@ -54,3 +54,18 @@ describe('with one operation per 10 ms, all of which succeed', () => {
     expect(recoveryTime(operations, [10_000 * MS, 14_000 * MS])).toBe(5001 * MS);
   });
 });
+
+test.each([
+  [500, 10],
+  [20, Infinity],
+])(
+  'if one in %d operations still fails after an outage of 10 s, the recovery time is %d s',
+  (every, seconds) => {
+    const operations = Array.from({ length: 10_000 }, (_, i) => ({
+      ...{ beganAt: i * 1e7, endedAt: i * 1e7 + 1 },
+      isOk: i < 1000 || (i >= 2000 && i % every !== every - 1),
+    }));
+    const time = recoveryTime(operations, [10e9])! / 1e9;
+    expect(time === seconds || Math.abs(time - seconds) < 0.02).toBe(true);
+  },
+);
