@@ -7,7 +7,7 @@ import { tidy } from './axes.js';
 import type { BarCell } from './bar-table.js';
 import type { Variant } from './sweep-variants.js';
 import type { Limit, SweptRow } from './swept-panel.js';
-import { counted, listed, quantity, short } from './text.js';
+import { brief, counted, listed, quantity, short } from './text.js';
 import { reasonText } from './unmeasured.js';
 
 /** Finds the row of one metric at a point. */
@@ -36,7 +36,9 @@ export function boundOn(
 
 /** A value with its unit. Shares below 90 % get three digits, because more would be noise. */
 export const measuredText = (value: number, unit: string): string =>
-  quantity(unit === 'ratio' && value < 0.9 ? tidy(value, 3) : value, unit);
+  value >= 10_000
+    ? brief(value, unit)
+    : quantity(unit === 'ratio' && value < 0.9 ? tidy(value, 3) : value, unit);
 
 export function cellOf(row: Row | undefined, expectations?: readonly ExpectationResult[]): BarCell {
   if (row === undefined) return { value: null, text: '–' };

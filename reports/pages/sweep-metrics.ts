@@ -1,5 +1,6 @@
 /** The metrics of a sweep's points in tables: load, utilisation, latency and theory. */
 
+import { currencyOf } from '../../src/analysis/cost.js';
 import { formatDuration } from '../../src/analysis/format.js';
 import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { Row } from '../../src/analysis/results/result.js';
@@ -59,8 +60,21 @@ export function pointMetrics(result: SweepResult): PointMetrics {
   );
   if (isShown) return standard;
   const main = { title: metric.name, weight: 11, rowOf };
-  return { ...standard, statistics: [main, ...standard.statistics], main, isBounded: true };
+  const statistics = [main, ...otherObjectives(result, metric.name), ...standard.statistics];
+  return { ...standard, statistics, main, isBounded: true };
 }
+
+/** The other bounded metrics that are the worst case of a run or a cost, and so have no standard column. */
+const otherObjectives = ({ points }: SweepResult, main: string): readonly PointMetric[] =>
+  (points[0]?.expectations ?? []).flatMap(({ metric }) =>
+    metric === undefined || metric.name === main || !(metric.maximum || currencyOf(metric.unit))
+      ? []
+      : {
+          title: metric.name,
+          weight: 10.5,
+          rowOf: ({ rows }: SweepPoint) => rows.find((row) => isRowOf(metric, row)),
+        },
+  );
 
 function standardMetrics(result: SweepResult): PointMetrics {
   const { points } = result;

@@ -51,6 +51,7 @@ export const outage = hitsNodes<Outage>({
     tellGroups();
     return {
       nodes: ids(nodes),
+      ended: ids(running),
       unit: 'nodes lost',
       affected: () => running.length,
       end() {

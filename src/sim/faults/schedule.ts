@@ -131,7 +131,8 @@ function starts(world: World, fault: Planned, admin: Administrator): boolean {
   fault.active = inject(world, fault.fault.action, fault.draw, admin);
   if (fault.active === undefined) return false;
   fault.startedAt = world.kernel.now;
-  const absent = fault.active.nodes.filter((id) => !world.nodes[id]!.exists);
+  const { nodes, ended } = fault.active;
+  const absent = nodes.filter((id) => !world.nodes[id]!.exists && !ended?.includes(id));
   if (absent.length > 0) fault.absent = new Map(absent.map((id) => [id, world.nodes[id]!.incarnation]));
   world.conditions.faultBegins(kindOf(fault.fault.action));
   if (fault.fault.duration === undefined && isInstant(fault.fault.action)) ends(world, fault);

@@ -60,6 +60,16 @@ test.each([
   expect(failed.at(-1)!.at).toBeLessThanOrEqual(1000);
 });
 
+test('an instance that an outage ends is among the nodes of that fault', () => {
+  const text = FILE.replace(
+    'clients:',
+    '  hpa: { model: scaling/autoscaler, params: { group: api, min: 6, max: 6, metric: rate(api), target: 10/s } }\nclients:',
+  );
+  expect(run(text, { faults: '[{ at: 1s, outage: zone(us-b) }]' }).record.faults[0]!.nodes).toEqual([
+    'api/3',
+  ]);
+});
+
 test('a regional group survives the loss of each zone, but not that of its region', () => {
   const hit = (of: string) =>
     run(FILE, { 'nodes.api.placement': '{ in: us, regional: true }', faults: `[{ at: 1s, outage: ${of} }]` })
