@@ -14,6 +14,7 @@ import { releases } from './releases/family.js';
 import { replication } from './replication/family.js';
 import { scaling } from './scaling/family.js';
 import { services } from './services/family.js';
+import { streaming } from './streaming/family.js';
 import { traffic } from './traffic/family.js';
 import { transactions } from './transactions/family.js';
 
@@ -32,6 +33,7 @@ export const builtinFamilies: readonly Family[] = [
   databases,
   transactions,
   messaging,
+  streaming,
   queueing,
   examples,
 ];

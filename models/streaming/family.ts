@@ -1,0 +1,8 @@
+/** The family `streaming`: partitioned logs, consumer groups and stream processors. */
+import { defineFamily } from '../../src/plugin.js';
+import { log } from './log.js';
+
+export const streaming = defineFamily({
+  name: 'streaming',
+  models: [log],
+});

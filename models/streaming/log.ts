@@ -1,0 +1,107 @@
+/**
+ * The brokers of a partitioned, replicated log. docs/how-to/partitioned-logs.md describes its use.
+ *
+ * Followers fetch from leaders over the network. The controller (`log/cluster.ts`) is abstract.
+ */
+import { count, enqueues, type Model, type NodeView, type Router } from '../../src/model/index.js';
+import { broker } from '../messaging/api.js';
+import { clusterOf } from './log/cluster.js';
+import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
+import { onDiverged, onRecords, onStore } from './log/follower.js';
+import { onFollow } from './log/leader.js';
+import { COMMANDS, checkParams, params } from './log/params.js';
+import { closeBatch, onAppend, onPublish } from './log/produce.js';
+import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
+import { learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
+import { flush } from './log/storage.js';
+import type { Log, State } from './log/types.js';
+
+const ignore = () => {};
+
+/** The leader of the first partition of the first topic. */
+const firstLeader = (nodes: readonly NodeView<State>[]) =>
+  nodes.find(({ state }) => state !== undefined)?.state?.cluster.firstTopic[0]!.leader;
+
+export const log: Model<Log> = {
+  name: 'streaming/log',
+  kind: 'queue',
+  about: 'The brokers of a partitioned log like Apache Kafka, with leaders, in-sync replicas, batching and retention.',
+  source: 'the design chapter of the Apache Kafka 4.0 documentation; KIP-101, KIP-279, KIP-903 and KIP-966',
+  leavesOut:
+    'transactions, compaction, compression, quotas, segments, reassignment of partitions, clean shutdowns and failures of the controller; ' +
+    'batches are collected at the leader from all producers, not in each producer; producers learn of a new leader at once',
+  countMax: 100,
+  params,
+  checkParams,
+  callees: [],
+  measures: {
+    'batch-size': count('records in a batch'),
+    'lost-records': count('acknowledged records that were lost'),
+  },
+  resources: () => ({ throughput: { servers: 1, queueLimit: Infinity } }),
+  traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: () => [], held: () => [] })],
+  selectors: {
+    leader: (nodes) => nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),
+    follower: (nodes) => nodes.filter(({ id, state }) => state && id !== firstLeader(nodes)).map(({ id }) => id),
+  },
+  router(group) {
+    const cluster = clusterOf(group);
+    let turn = 0;
+    const router: Router = {
+      nodeFor(request) {
+        const topic = COMMANDS.includes(request.f) ? undefined : cluster.topicOf(request.f);
+        const leader = topic && cluster.partitionFor(topic, request)?.leader;
+        if (typeof leader === 'number') return leader;
+        const live = group.members.filter(cluster.isLive);
+        return live[turn++ % live.length] ?? group.members[0]!;
+      },
+      learn: () => router,
+    };
+    return router;
+  },
+  init: (_durable, ctx) => start(ctx),
+  before(state) {
+    if (state.acknowledged.length > 0) state.acknowledged.length = 0;
+    state.updated = undefined;
+  },
+  on: {
+    request(state, request, ctx) {
+      if (request.f === 'fetch') onFetch(state, request, ctx);
+      else if (request.f === 'metadata') onMetadata(state, request, ctx);
+      else onPublish(state, request, ctx);
+    },
+    linger(state, { partition, epoch, closed }, ctx) {
+      const replica = state.replicas.get(partition)!;
+      if (replica.epoch === epoch && replica.leading?.closed === closed) closeBatch(replica, ctx);
+    },
+    append: onAppend,
+    follow(state, request, ctx) {
+      // A follower may learn of an election before the new leader does.
+      if (request.epoch > state.replicas.get(request.partition)!.epoch) learnRoles(state, ctx);
+      onFollow(state, request, ctx);
+    },
+    records: onRecords,
+    store: onStore,
+    diverged: onDiverged,
+    fetched: (_state, { request, result }, ctx) => ctx.ok(request, result),
+    'fetch-expired': (state, { id }, ctx) => resumeFetch(state, id, true, ctx),
+    flush(state, _timer, ctx) {
+      ctx.setTimer({ kind: 'flush' }, ctx.params.flushInterval);
+      flush([...state.replicas.values()], ctx);
+    },
+    flushed: onFlushed,
+    forget(state, _timer, ctx) {
+      ctx.setTimer({ kind: 'forget' }, RETRY_WINDOW);
+      forgetPublishes(state);
+    },
+    tick: (state, _timer, ctx) => onTick(state, ctx),
+    rebalance: (state, _timer, ctx) => onRebalance(state, ctx),
+    heartbeat(state, _message, ctx) {
+      state.heardAt = ctx.monotonicClock();
+    },
+    'roles-changed': (state, _message, ctx) => learnRoles(state, ctx),
+    connected: ignore,
+    disconnected: ignore,
+    pong: ignore,
+  },
+};

@@ -1,0 +1,117 @@
+/** The controller of a log. It is not a node, but one object per group and run, which never fails and takes no time. */
+import type { NodeId, RequestSpec } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import { partitionOf } from '../partitioner.js';
+import { type Params, topicsOf } from './params.js';
+import { Partition } from './partition.js';
+
+/** What the controller knows about a broker. */
+export interface Registration {
+  /** The number of times that it has started. */
+  starts: number;
+  /** The number of its heartbeats that have reached the controller. */
+  heartbeats: number;
+  /** Whether it receives the heartbeats of another broker. */
+  hasPeers: boolean;
+  isLive: boolean;
+}
+
+export class Cluster {
+  readonly topics = new Map<string, readonly Partition[]>();
+  readonly partitions = new Map<PartitionName, Partition>();
+  readonly brokers: ReadonlyMap<NodeId, Registration>;
+  /** The topic of the step `publish`. */
+  readonly firstTopic: readonly Partition[];
+  /** Increases whenever the controller has changed a leader or the in-sync replicas. */
+  version = 0;
+
+  constructor(
+    readonly members: readonly NodeId[],
+    readonly params: Params,
+  ) {
+    this.brokers = new Map(members.map((node) => [node, { starts: 0, heartbeats: 0, hasPeers: true, isLive: true }]));
+    for (const topic of topicsOf(params)) {
+      const partitions = Array.from({ length: topic.partitions }, (_, i) => {
+        const replicas = replicasOf(this.partitions.size + i, members, params.replicas);
+        return new Partition(`${topic.name}/${i}`, topic.name, replicas, params);
+      });
+      this.topics.set(topic.name, partitions);
+      for (const partition of partitions) this.partitions.set(partition.name, partition);
+    }
+    this.firstTopic = [...this.topics.values()][0]!;
+  }
+
+  readonly isLive = (node: NodeId): boolean => this.brokers.get(node)!.isLive;
+
+  /** The topic that an operation publishes to. A log with one topic accepts any operation. */
+  topicOf(f: string): readonly Partition[] | undefined {
+    const isFirst = this.topics.size === 1 || f === 'publish' || f === 'write';
+    return this.topics.get(f) ?? (isFirst ? this.firstTopic : undefined);
+  }
+
+  /** The partition of a publish, or `undefined` if it has no key. */
+  partitionFor(topic: readonly Partition[], { key }: RequestSpec): Partition | undefined {
+    if (topic.length === 1) return topic[0];
+    return key === undefined || key === null ? undefined : topic[partitionOf(key, topic.length, this.params.partitioner)];
+  }
+
+  /** A broker that is cut off from the others cannot reach the controller, unless all brokers are cut off. */
+  isReachableFrom(node: NodeId): boolean {
+    return this.brokers.get(node)!.hasPeers || !this.members.some((other) => this.brokers.get(other)!.hasPeers);
+  }
+
+  /** Records that a broker has started. After a restart, it rejoins with its first heartbeat. */
+  register(node: NodeId): void {
+    if (this.brokers.get(node)!.starts++ === 0) return;
+    this.fence(node, this.params.flushInterval > 0);
+  }
+
+  heartbeat(node: NodeId): void {
+    const broker = this.brokers.get(node)!;
+    broker.heartbeats++;
+    if (broker.isLive) return;
+    broker.isLive = true;
+    this.elect();
+  }
+
+  /** Declares a broker dead, and moves its partitions to other leaders. */
+  fence(node: NodeId, mayHaveLostRecords = false): void {
+    Object.assign(this.brokers.get(node)!, { isLive: false, hasPeers: false });
+    for (const partition of this.partitions.values()) {
+      partition.leave(node);
+      if (mayHaveLostRecords) partition.distrust(node);
+    }
+    this.elect();
+  }
+
+  /** Makes a broker the leader of a partition, if it is in sync. */
+  transfer(partition: Partition, node: NodeId): void {
+    if (partition.leader === node || !partition.inSync.includes(node) || !this.isLive(node)) return;
+    partition.lead(node);
+    this.version++;
+  }
+
+  private elect(): void {
+    for (const partition of this.partitions.values()) partition.elect(this.isLive);
+    this.version++;
+  }
+}
+
+/** Spreads the leaders evenly, and varies the followers so that several brokers take over from a failed one. */
+function replicasOf(index: number, members: readonly NodeId[], replicas: number): NodeId[] {
+  const { length } = members;
+  const shift = Math.floor(index / length);
+  return Array.from(
+    { length: Math.min(replicas, length) },
+    (_, i) => members[(index + (i === 0 ? 0 : 1 + ((shift + i - 1) % (length - 1)))) % length]!,
+  );
+}
+
+/** The array of a group's members is created once per run, so it identifies the group and the run. */
+const clusters = new WeakMap<readonly NodeId[], Cluster>();
+
+/** The controller of the group that a broker belongs to. */
+export function clusterOf({ members, params }: { readonly members: readonly NodeId[]; readonly params: Params }): Cluster {
+  if (!clusters.has(members)) clusters.set(members, new Cluster(members, params));
+  return clusters.get(members)!;
+}

@@ -1,0 +1,66 @@
+/** The operations `metadata` and `fetch`, with which consumers read committed records. */
+import type { Request } from '../../../src/model/index.js';
+import type { Fetch, Fetched, Metadata, PartitionName } from '../api.js';
+import { costOf } from './storage.js';
+import { endOf } from './stored-log.js';
+import type { Ctx, Leadership, State, WaitingFetch } from './types.js';
+
+export function onMetadata({ cluster }: State, request: Request, ctx: Ctx): void {
+  const leaders = Object.fromEntries([...cluster.partitions].map(([name, { leader }]) => [name, leader]));
+  ctx.ok(request, { leaders } satisfies Metadata);
+}
+
+export function onFetch(state: State, request: Request, ctx: Ctx): void {
+  const given = request.value as Fetch | undefined;
+  if (given?.offsets === undefined) return ctx.fail(request, 'a fetch needs offsets', { kind: 'permanent' });
+  const offsets: Record<PartitionName, number> = {};
+  for (const [name, offset] of Object.entries(given.offsets)) {
+    const { start = 0, highWatermark = 0 } = state.cluster.partitions.get(name) ?? {};
+    offsets[name] = offset === 'earliest' ? start : offset === 'latest' ? highWatermark : offset;
+  }
+  const fetch = { request, offsets };
+  if (answer(state, fetch, given.maxWait <= 0, ctx)) return;
+  state.fetches.set(request.id, fetch);
+  for (const name in offsets) state.replicas.get(name)!.leading!.fetches.add(request.id);
+  ctx.after(given.maxWait, { kind: 'fetch-expired', id: request.id });
+}
+
+/** Answers the fetches that wait for a partition, after its high watermark or its leader has changed. */
+export function wakeFetches(state: State, { fetches }: Leadership, ctx: Ctx): void {
+  for (const id of fetches) resumeFetch(state, id, false, ctx);
+}
+
+export function resumeFetch(state: State, id: number, isDue: boolean, ctx: Ctx): void {
+  const fetch = state.fetches.get(id);
+  if (fetch === undefined || !answer(state, fetch, isDue, ctx)) return;
+  state.fetches.delete(id);
+  for (const name in fetch.offsets) state.replicas.get(name)?.leading?.fetches.delete(id);
+}
+
+/** Responds if there is a record or an error to report, or if the fetch is due. Returns whether it responded. */
+function answer(state: State, { request, offsets }: WaitingFetch, isDue: boolean, ctx: Ctx): boolean {
+  const { maxRecords } = request.value as Fetch;
+  const result: Record<PartitionName, Fetched[string]> = {};
+  const names = Object.keys(offsets);
+  let [records, hasError] = [0, false];
+  // Start at a varying partition, so that one with a backlog does not starve the others.
+  const first = names.length > 1 ? Math.floor(ctx.random() * names.length) : 0;
+  for (let i = 0; i < names.length; i++) {
+    const name = names[(first + i) % names.length]!;
+    const offset = offsets[name]!;
+    const replica = state.replicas.get(name);
+    if (replica?.leading === undefined || offset < replica.partition.start || offset > replica.log.end) {
+      const isLeader = replica?.leading !== undefined && replica.epoch === replica.partition.epoch;
+      result[name] = { error: isLeader ? 'out-of-range' : 'not-leader' };
+      hasError = true;
+      continue;
+    }
+    const { highWatermark } = replica.log;
+    const batches = records < maxRecords ? replica.log.read(offset, highWatermark, maxRecords - records) : [];
+    if (batches.length > 0) records += endOf(batches.at(-1)!) - offset;
+    result[name] = { offset, batches, highWatermark };
+  }
+  if (records > 0) ctx.serve('throughput', costOf(records, ctx), { kind: 'fetched', request, result });
+  else if (hasError || isDue) ctx.ok(request, result);
+  return records > 0 || hasError || isDue;
+}

@@ -1,0 +1,55 @@
+/** The follower's side of replication: it fetches from the leader, and truncates its log where the two differ. */
+import { flush, costOf, storedEnd } from './storage.js';
+import { endOf } from './stored-log.js';
+import type { Ctx, Diverged, Follow, Records, Replica, State } from './types.js';
+
+/** Asks the leader for the records after the end of the log. The request also confirms the records up to there. */
+export function follow({ cluster }: State, replica: Replica, ctx: Ctx): void {
+  const { partition, leader, epoch, round, log } = replica;
+  if (leader === null || leader === ctx.self || replica.isStoring) return;
+  if (storedEnd(replica, ctx) < log.end) return flush([replica], ctx);
+  const { starts } = cluster.brokers.get(ctx.self)!;
+  const { end, lastEpoch } = log;
+  ctx.send(leader, { kind: 'follow', partition: partition.name, epoch, starts, round, end, lastEpoch });
+}
+
+/** The replica that waits for the response to this request, if it still does. */
+function waitingFor(state: State, { partition, starts, round }: Follow, ctx: Ctx): Replica | undefined {
+  const replica = state.replicas.get(partition)!;
+  return round === replica.round && starts === state.cluster.brokers.get(ctx.self)!.starts ? replica : undefined;
+}
+
+export function onRecords(state: State, records: Records, ctx: Ctx): void {
+  const replica = waitingFor(state, records.to, ctx);
+  if (replica === undefined) return;
+  const { to, batches, highWatermark } = records;
+  const cost = costOf(endOf(batches.at(-1)!) - batches[0]!.offset, ctx);
+  // The round advances here, so that the response to a repeated request is ignored.
+  ctx.serve('throughput', cost, { kind: 'store', to: { ...to, round: ++replica.round }, batches, highWatermark });
+  replica.isStoring = true;
+}
+
+export function onStore(state: State, { to, batches, highWatermark }: Records, ctx: Ctx): void {
+  const replica = waitingFor(state, to, ctx);
+  if (replica === undefined) return;
+  const { log } = replica;
+  const { offset } = batches[0]!;
+  // There is a gap if the leader has deleted the records that come next.
+  if (offset < log.end) log.truncate(offset);
+  if (offset !== log.end) log.restartAt(offset);
+  for (const batch of batches) log.append(batch);
+  log.highWatermark = Math.max(log.highWatermark, Math.min(highWatermark, log.end));
+  replica.isStoring = false;
+  state.updated = replica;
+  follow(state, replica, ctx);
+}
+
+export function onDiverged(state: State, { to, epoch, end }: Diverged, ctx: Ctx): void {
+  const replica = waitingFor(state, to, ctx);
+  if (replica === undefined) return;
+  const { log } = replica;
+  log.truncate(ctx.params.flaw === 'kip-279' ? end : Math.min(end, log.endOfEpoch(epoch).end));
+  ctx.sometimes('a follower truncates its log');
+  replica.round++;
+  follow(state, replica, ctx);
+}

@@ -1,0 +1,108 @@
+/** What the controller records about a partition, and how it chooses the leader. */
+import type { NodeId } from '../../../src/model/index.js';
+import type { LogRecord, PartitionView } from '../api.js';
+import type { Params } from './params.js';
+import { StoredLog } from './stored-log.js';
+
+export class Partition implements PartitionView {
+  readonly logs: ReadonlyMap<NodeId, StoredLog>;
+  /** `null` while the partition is offline. */
+  leader: NodeId | null;
+  /** The current leader, or the last one while the partition is offline. */
+  lastLeader: NodeId;
+  epoch = 0;
+  inSync: readonly NodeId[];
+  /** Replicas that left `inSync` after the high watermark had stopped, and so have all committed records (KIP-966). */
+  eligible: readonly NodeId[] = [];
+  start = 0;
+  highWatermark = 0;
+  /** The lowest offset that each reader may still fetch. */
+  readonly readers = new Map<string, number>();
+  /** The publishes whose records were freed in this period and in the previous one, with their offsets. */
+  freed = [new Map<number, number>(), new Map<number, number>()] as const;
+
+  /** The first of `replicas` is the preferred leader. */
+  constructor(
+    readonly name: string,
+    readonly topic: string,
+    readonly replicas: readonly NodeId[],
+    private readonly params: Params,
+  ) {
+    this.logs = new Map(replicas.map((node) => [node, new StoredLog()]));
+    this.leader = this.lastLeader = replicas[0]!;
+    this.inSync = replicas;
+  }
+
+  /** The log of `lastLeader`. */
+  get log(): StoredLog {
+    return this.logs.get(this.lastLeader)!;
+  }
+
+  get hasEnoughInSync(): boolean {
+    return this.inSync.length >= this.params.minInsyncReplicas;
+  }
+
+  recordAt(offset: number): LogRecord | undefined {
+    return offset < this.start || offset >= this.highWatermark ? undefined : this.log.recordAt(offset);
+  }
+
+  retain(reader: string, offset: number): void {
+    this.readers.set(reader, offset);
+  }
+
+  join(node: NodeId): void {
+    this.inSync = [...this.inSync, node];
+    this.eligible = this.hasEnoughInSync ? [] : without(this.eligible, node);
+  }
+
+  leave(node: NodeId): void {
+    if (this.leader === node) this.lead(null);
+    if (!this.inSync.includes(node)) return;
+    const isFlawed = this.params.flaw === 'kip-966';
+    if (isFlawed && this.inSync.length === 1) return;
+    this.inSync = without(this.inSync, node);
+    if (!this.hasEnoughInSync && !isFlawed) this.eligible = [...this.eligible, node];
+  }
+
+  /** A replica has restarted, and may have lost the end of its log. */
+  distrust(node: NodeId): void {
+    this.eligible = without(this.eligible, node);
+  }
+
+  /** Gives an offline partition a leader, if a suitable replica is live. */
+  elect(isLive: (node: NodeId) => boolean): void {
+    if (this.leader !== null) return;
+    const live = this.replicas.filter(isLive);
+    const chosen =
+      live.find((node) => this.inSync.includes(node)) ??
+      live.find((node) => this.eligible.includes(node)) ??
+      (this.params.uncleanElection ? live[0] : this.recover(live));
+    if (chosen === undefined) return;
+    if (!this.inSync.includes(chosen)) {
+      if (!this.eligible.includes(chosen)) this.eligible = [];
+      this.inSync = [];
+      this.join(chosen);
+    }
+    this.lead(chosen);
+  }
+
+  lead(node: NodeId | null): void {
+    this.leader = node;
+    this.epoch++;
+    if (node === null) return;
+    this.lastLeader = node;
+    this.highWatermark = Math.min(this.highWatermark, this.log.end);
+    this.start = Math.min(this.start, this.highWatermark);
+  }
+
+  /** If no replica is known to be complete, waits for the last leader and then chooses the most recent log. */
+  private recover(live: readonly NodeId[]): NodeId | undefined {
+    if (this.inSync.length + this.eligible.length > 0 || !live.includes(this.lastLeader)) return undefined;
+    return live.reduce((best, node) => {
+      const [a, b] = [this.logs.get(node)!, this.logs.get(best)!];
+      return (a.lastEpoch - b.lastEpoch || a.end - b.end) > 0 ? node : best;
+    });
+  }
+}
+
+const without = (nodes: readonly NodeId[], node: NodeId) => nodes.filter((each) => each !== node);

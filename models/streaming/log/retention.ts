@@ -1,0 +1,44 @@
+/** Deletes records that are too old or too many, and frees the memory of records that every reader has finished with. */
+import { SECOND } from '../../../src/model/index.js';
+import type { Partition } from './partition.js';
+import { isIdempotent, publishOf } from './produce.js';
+import { endOf } from './stored-log.js';
+import type { Ctx, Replica, State } from './types.js';
+
+/** A leader recognises the retry of a publish for at least this long after it has freed the record. */
+export const RETRY_WINDOW = 15 * SECOND;
+
+export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): void {
+  const isLeader = leading !== undefined && epoch === partition.epoch;
+  if (isLeader) partition.start = Math.max(partition.start, retainedFrom(partition, ctx), neededFrom(partition));
+  const freed = log.discard(Math.min(partition.start, log.highWatermark));
+  log.flushed = Math.max(log.flushed, log.start);
+  if (!isIdempotent(ctx) || leading === undefined) return;
+  for (const { offset, records } of freed)
+    records.forEach((record, i) => {
+      leading.appended.delete(publishOf(record));
+      partition.freed[0].set(publishOf(record), offset + i);
+    });
+}
+
+export function forgetPublishes({ replicas }: State): void {
+  for (const { partition, leading } of replicas.values())
+    if (leading !== undefined) partition.freed = [new Map(), partition.freed[0]];
+}
+
+/** The first offset that retention keeps. Only committed records are deleted. */
+function retainedFrom({ log }: Partition, ctx: Ctx): number {
+  const { retention, retentionSize, recordSize } = ctx.params;
+  let start = log.end - Math.floor(retentionSize / recordSize);
+  for (const batch of log.batches) {
+    if (ctx.wallClock() - batch.records.at(-1)!.timestamp <= retention) break;
+    start = Math.max(start, endOf(batch));
+  }
+  return Math.min(start, log.highWatermark);
+}
+
+/** The first offset that a reader or a replica may still fetch. Without readers, all records are a backlog. */
+function neededFrom({ readers, logs, highWatermark }: Partition): number {
+  if (readers.size === 0) return 0;
+  return Math.min(highWatermark, ...readers.values(), ...[...logs.values()].map(({ flushed }) => flushed));
+}
