@@ -18,7 +18,11 @@ export type LogRecord = {
 };
 
 /** Consecutive records. A batch is never changed once it is in a log, so replicas and consumers share it. */
-export type Batch = { readonly offset: number; readonly epoch: number; readonly records: readonly LogRecord[] };
+export type Batch = {
+  readonly offset: number;
+  readonly epoch: number;
+  readonly records: readonly LogRecord[];
+};
 
 /** The operation `metadata`, which any broker answers. A partition that is offline has the leader `null`. */
 export type Metadata = { readonly leaders: Readonly<Record<PartitionName, NodeId | null>> };

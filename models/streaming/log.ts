@@ -25,7 +25,8 @@ const firstLeader = (nodes: readonly NodeView<State>[]) =>
 export const log: Model<Log> = {
   name: 'streaming/log',
   kind: 'queue',
-  about: 'The brokers of a partitioned log like Apache Kafka, with leaders, in-sync replicas, batching and retention.',
+  about:
+    'The brokers of a partitioned log like Apache Kafka, with leaders, in-sync replicas, batching and retention.',
   source: 'the design chapter of the Apache Kafka 4.0 documentation; KIP-101, KIP-279, KIP-903 and KIP-966',
   leavesOut:
     'transactions, compaction, compression, quotas, segments, reassignment of partitions, clean shutdowns and failures of the controller; ' +
@@ -41,9 +42,12 @@ export const log: Model<Log> = {
   resources: () => ({ throughput: { servers: 1, queueLimit: Infinity } }),
   traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: () => [], held: () => [] })],
   selectors: {
-    leader: (nodes) => nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),
-    follower: (nodes) => nodes.filter(({ id, state }) => state && id !== firstLeader(nodes)).map(({ id }) => id),
+    leader: (nodes) =>
+      nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),
+    follower: (nodes) =>
+      nodes.filter(({ id, state }) => state && id !== firstLeader(nodes)).map(({ id }) => id),
   },
+  isRoutedByKey: true,
   router(group) {
     const cluster = clusterOf(group);
     let turn = 0;

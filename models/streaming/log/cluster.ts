@@ -29,7 +29,9 @@ export class Cluster {
     readonly members: readonly NodeId[],
     readonly params: Params,
   ) {
-    this.brokers = new Map(members.map((node) => [node, { starts: 0, heartbeats: 0, hasPeers: true, isLive: true }]));
+    this.brokers = new Map(
+      members.map((node) => [node, { starts: 0, heartbeats: 0, hasPeers: true, isLive: true }]),
+    );
     for (const topic of topicsOf(params)) {
       const partitions = Array.from({ length: topic.partitions }, (_, i) => {
         const replicas = replicasOf(this.partitions.size + i, members, params.replicas);
@@ -52,12 +54,16 @@ export class Cluster {
   /** The partition of a publish, or `undefined` if it has no key. */
   partitionFor(topic: readonly Partition[], { key }: RequestSpec): Partition | undefined {
     if (topic.length === 1) return topic[0];
-    return key === undefined || key === null ? undefined : topic[partitionOf(key, topic.length, this.params.partitioner)];
+    return key === undefined || key === null
+      ? undefined
+      : topic[partitionOf(key, topic.length, this.params.partitioner)];
   }
 
   /** A broker that is cut off from the others cannot reach the controller, unless all brokers are cut off. */
   isReachableFrom(node: NodeId): boolean {
-    return this.brokers.get(node)!.hasPeers || !this.members.some((other) => this.brokers.get(other)!.hasPeers);
+    return (
+      this.brokers.get(node)!.hasPeers || !this.members.some((other) => this.brokers.get(other)!.hasPeers)
+    );
   }
 
   /** Records that a broker has started. After a restart, it rejoins with its first heartbeat. */
@@ -111,7 +117,13 @@ function replicasOf(index: number, members: readonly NodeId[], replicas: number)
 const clusters = new WeakMap<readonly NodeId[], Cluster>();
 
 /** The controller of the group that a broker belongs to. */
-export function clusterOf({ members, params }: { readonly members: readonly NodeId[]; readonly params: Params }): Cluster {
+export function clusterOf({
+  members,
+  params,
+}: {
+  readonly members: readonly NodeId[];
+  readonly params: Params;
+}): Cluster {
   if (!clusters.has(members)) clusters.set(members, new Cluster(members, params));
   return clusters.get(members)!;
 }

@@ -12,7 +12,8 @@ export function onMetadata({ cluster }: State, request: Request, ctx: Ctx): void
 
 export function onFetch(state: State, request: Request, ctx: Ctx): void {
   const given = request.value as Fetch | undefined;
-  if (given?.offsets === undefined) return ctx.fail(request, 'a fetch needs offsets', { kind: 'permanent' });
+  if (given?.offsets === undefined)
+    return void ctx.fail(request, 'a fetch needs offsets', { kind: 'permanent' });
   const offsets: Record<PartitionName, number> = {};
   for (const [name, offset] of Object.entries(given.offsets)) {
     const { start = 0, highWatermark = 0 } = state.cluster.partitions.get(name) ?? {};

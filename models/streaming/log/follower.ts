@@ -1,5 +1,5 @@
 /** The follower's side of replication: it fetches from the leader, and truncates its log where the two differ. */
-import { flush, costOf, storedEnd } from './storage.js';
+import { costOf, flush, storedEnd } from './storage.js';
 import { endOf } from './stored-log.js';
 import type { Ctx, Diverged, Follow, Records, Replica, State } from './types.js';
 
@@ -7,7 +7,7 @@ import type { Ctx, Diverged, Follow, Records, Replica, State } from './types.js'
 export function follow({ cluster }: State, replica: Replica, ctx: Ctx): void {
   const { partition, leader, epoch, round, log } = replica;
   if (leader === null || leader === ctx.self || replica.isStoring) return;
-  if (storedEnd(replica, ctx) < log.end) return flush([replica], ctx);
+  if (storedEnd(replica, ctx) < log.end) return void flush([replica], ctx);
   const { starts } = cluster.brokers.get(ctx.self)!;
   const { end, lastEpoch } = log;
   ctx.send(leader, { kind: 'follow', partition: partition.name, epoch, starts, round, end, lastEpoch });
@@ -16,7 +16,9 @@ export function follow({ cluster }: State, replica: Replica, ctx: Ctx): void {
 /** The replica that waits for the response to this request, if it still does. */
 function waitingFor(state: State, { partition, starts, round }: Follow, ctx: Ctx): Replica | undefined {
   const replica = state.replicas.get(partition)!;
-  return round === replica.round && starts === state.cluster.brokers.get(ctx.self)!.starts ? replica : undefined;
+  return round === replica.round && starts === state.cluster.brokers.get(ctx.self)!.starts
+    ? replica
+    : undefined;
 }
 
 export function onRecords(state: State, records: Records, ctx: Ctx): void {
@@ -25,7 +27,12 @@ export function onRecords(state: State, records: Records, ctx: Ctx): void {
   const { to, batches, highWatermark } = records;
   const cost = costOf(endOf(batches.at(-1)!) - batches[0]!.offset, ctx);
   // The round advances here, so that the response to a repeated request is ignored.
-  ctx.serve('throughput', cost, { kind: 'store', to: { ...to, round: ++replica.round }, batches, highWatermark });
+  ctx.serve('throughput', cost, {
+    kind: 'store',
+    to: { ...to, round: ++replica.round },
+    batches,
+    highWatermark,
+  });
   replica.isStoring = true;
 }
 

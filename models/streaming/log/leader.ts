@@ -23,7 +23,7 @@ export function onFollow(state: State, request: Received<Follow>, ctx: Ctx): voi
   const known = lastEpoch < 0 ? { epoch: lastEpoch, end: log.end } : log.endOfEpoch(lastEpoch);
   const checksEpoch = ctx.params.flaw !== 'kip-279';
   const isDiverged = end > known.end || (checksEpoch && known.epoch !== lastEpoch);
-  if (isDiverged && end > log.start) return ctx.send(from, { kind: 'diverged', to: request, ...known });
+  if (isDiverged && end > log.start) return void ctx.send(from, { kind: 'diverged', to: request, ...known });
   follower.end = end;
   follower.waiting = request;
   if (end >= follower.offered.end) follower.caughtUpAt = follower.offered.at;
@@ -54,7 +54,8 @@ export function advance(state: State, replica: Replica, ctx: Ctx): void {
   const { leading, log, partition } = replica;
   if (leading === undefined || replica.epoch !== partition.epoch || !partition.hasEnoughInSync) return;
   let end = storedEnd(replica, ctx);
-  for (const node of partition.inSync) if (node !== ctx.self) end = Math.min(end, leading.followers.get(node)!.end);
+  for (const node of partition.inSync)
+    if (node !== ctx.self) end = Math.min(end, leading.followers.get(node)!.end);
   if (end > log.highWatermark) {
     log.highWatermark = end;
     partition.highWatermark = Math.max(partition.highWatermark, end);
@@ -65,11 +66,17 @@ export function advance(state: State, replica: Replica, ctx: Ctx): void {
     acknowledge(state, replica, unacknowledged.shift()!, ctx);
 }
 
-export function acknowledge(state: State, replica: Replica, { requests, offsets, end }: Unacknowledged, ctx: Ctx): void {
+export function acknowledge(
+  state: State,
+  replica: Replica,
+  { requests, offsets, end }: Unacknowledged,
+  ctx: Ctx,
+): void {
   state.acknowledged.push({ replica, offset: end - requests.length, end });
   if (ctx.params.acks === '0') return;
   const partition = replica.partition.name;
-  for (let i = 0; i < requests.length; i++) ctx.ok(requests[i]!, { partition, offset: offsets[i]! } satisfies Published);
+  for (let i = 0; i < requests.length; i++)
+    ctx.ok(requests[i]!, { partition, offset: offsets[i]! } satisfies Published);
 }
 
 /** Removes the followers from the in-sync replicas that have been behind for `replicaLagTime`. */

@@ -1,6 +1,15 @@
 /** The parameters of `streaming/log`. The defaults are those of Apache Kafka 4.0, unless a description says otherwise. */
-import type { ParamsOf } from '../../../src/model/index.js';
-import { bandwidth, choice, count, duration, flag, orNone, size, structured } from '../../../src/model/index.js';
+import type { Model, ParamsOf } from '../../../src/model/index.js';
+import {
+  bandwidth,
+  choice,
+  count,
+  duration,
+  flag,
+  orNone,
+  size,
+  structured,
+} from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
 const PARTITIONS_MAX = 10_000;
@@ -31,7 +40,10 @@ export const params = {
     'murmur2',
     'Here it assigns keys to partitions. The Java client uses murmur2, and librdkafka uses crc32',
   ),
-  replicas: shared.replicas(3, 'This is the replication factor. A smaller group stores each partition on all its nodes'),
+  replicas: shared.replicas(
+    3,
+    'This is the replication factor. A smaller group stores each partition on all its nodes',
+  ),
   acks: choice(
     ['0', '1', 'all'],
     'all',
@@ -43,7 +55,10 @@ export const params = {
     { min: 1 },
   ),
   uncleanElection: flag(false, 'Whether a replica that may lack committed records can become the leader'),
-  idempotence: flag(true, 'Whether the leader recognises a retried publish and appends it only once. It requires `acks: all`'),
+  idempotence: flag(
+    true,
+    'Whether the leader recognises a retried publish and appends it only once. It requires `acks: all`',
+  ),
   linger: duration('5ms', 'Maximum time that a record waits for its batch to fill'),
   batchSize: size('16KiB', 'Size at which a batch is full'),
   recordSize: size('1KB', 'Size of a record'),
@@ -51,17 +66,35 @@ export const params = {
     '200MB/s',
     'Rate at which one broker handles data. A record counts once at each replica, and once for each consumer that fetches it',
   ),
-  batchCost: duration('20us', 'Time that a broker needs for each append or fetch, in addition to the time for the data'),
+  batchCost: duration(
+    '20us',
+    'Time that a broker needs for each append or fetch, in addition to the time for the data',
+  ),
   flushInterval: duration(
     '30s',
     'Interval at which a broker writes its logs to disk. A crash loses the records that were not written. With 0s, each batch is written before it counts as replicated',
   ),
-  retention: orNone(duration('none', 'Age at which a record is deleted, whether or not it has been consumed'), Infinity),
-  retentionSize: orNone(size('none', 'Size of a partition above which its oldest records are deleted'), Infinity),
-  heartbeat: shared.heartbeat('2s', 'Brokers also check for lagging replicas and apply retention at this interval'),
+  retention: orNone(
+    duration('none', 'Age at which a record is deleted, whether or not it has been consumed'),
+    Infinity,
+  ),
+  retentionSize: orNone(
+    size('none', 'Size of a partition above which its oldest records are deleted'),
+    Infinity,
+  ),
+  heartbeat: shared.heartbeat(
+    '2s',
+    'Brokers also check for lagging replicas and apply retention at this interval',
+  ),
   nodeTimeout: shared.nodeTimeout('9s', 'The controller then elects new leaders for its partitions'),
-  replicaLagTime: duration('30s', 'Time for which a follower may be behind before it leaves the in-sync replicas'),
-  leaderRebalance: duration('300s', 'Interval at which each partition returns to its preferred leader, if that is in sync'),
+  replicaLagTime: duration(
+    '30s',
+    'Time for which a follower may be behind before it leaves the in-sync replicas',
+  ),
+  leaderRebalance: duration(
+    '300s',
+    'Interval at which each partition returns to its preferred leader, if that is in sync',
+  ),
   flaw: choice(
     ['none', 'kip-101', 'kip-279', 'kip-966'],
     'none',
@@ -75,25 +108,26 @@ export type Params = ParamsOf<typeof params>;
 export const topicsOf = ({ topics, partitions }: Pick<Params, 'topics' | 'partitions'>) =>
   topics ?? [{ name: DEFAULT_TOPIC, partitions }];
 
-export const checkParams = (given: Params) =>
-  [
-    given.minInsyncReplicas > given.replicas && {
-      param: 'minInsyncReplicas',
-      problem: `at most replicas (${given.replicas}), because no record could be committed otherwise`,
+export const checkParams: NonNullable<Model<{ params: typeof params; state: unknown }>['checkParams']> = (
+  given,
+) => [
+  given.minInsyncReplicas > given.replicas && {
+    param: 'minInsyncReplicas',
+    problem: `at most replicas (${given.replicas}), because no record could be committed otherwise`,
+  },
+  given.topics !== undefined &&
+    given.partitions !== 1 && {
+      param: 'partitions',
+      problem: 'no value, because topics sets the number of partitions',
     },
-    given.topics !== undefined &&
-      given.partitions !== 1 && {
-        param: 'partitions',
-        problem: 'no value, because topics sets the number of partitions',
-      },
-    given.heartbeat <= 0 && { param: 'heartbeat', problem: 'more than 0s' },
-    given.nodeTimeout < 2 * given.heartbeat && {
-      param: 'nodeTimeout',
-      problem: 'at least twice the heartbeat, because healthy brokers would be considered dead otherwise',
-    },
-    given.recordSize <= 0 && { param: 'recordSize', problem: 'at least 1B' },
-    given.retentionSize < given.recordSize && {
-      param: 'retentionSize',
-      problem: 'at least recordSize, because every record would be deleted otherwise',
-    },
-  ] as const;
+  given.heartbeat <= 0 && { param: 'heartbeat', problem: 'more than 0s' },
+  given.nodeTimeout < 2 * given.heartbeat && {
+    param: 'nodeTimeout',
+    problem: 'at least twice the heartbeat, because healthy brokers would be considered dead otherwise',
+  },
+  given.recordSize <= 0 && { param: 'recordSize', problem: 'at least 1B' },
+  given.retentionSize < given.recordSize && {
+    param: 'retentionSize',
+    problem: 'at least recordSize, because every record would be deleted otherwise',
+  },
+];

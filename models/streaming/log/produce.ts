@@ -15,18 +15,21 @@ export function onPublish(state: State, request: Request, ctx: Ctx): void {
   const { cluster } = state;
   const { acks, linger, batchSize, recordSize } = ctx.params;
   const topic = cluster.topicOf(request.f);
-  if (topic === undefined) return ctx.fail(request, `there is no topic ${request.f}`, { kind: 'permanent' });
+  if (topic === undefined)
+    return void ctx.fail(request, `there is no topic ${request.f}`, { kind: 'permanent' });
   const partition = cluster.partitionFor(topic, request) ?? spread(topic, request);
   const replica = state.replicas.get(partition.name);
-  if (replica?.leading === undefined) return ctx.redirect(request, partition.leader ?? undefined);
-  if (acks === 'all' && !partition.hasEnoughInSync) return ctx.fail(request, 'not enough in-sync replicas');
+  if (replica?.leading === undefined) return void ctx.redirect(request, partition.leader ?? undefined);
+  if (acks === 'all' && !partition.hasEnoughInSync)
+    return void ctx.fail(request, 'not enough in-sync replicas');
   if (acks === '0') ctx.ok(request, null);
   const { open, closed } = replica.leading;
   const { operationSeed: id, key = null, value = null, from: producer } = request;
   const timestamp = eventTime.of(request) ?? ctx.wallClock();
   open.push({ request, record: { id, key, value, timestamp, producer } });
   if (linger === 0 || (open.length + 1) * recordSize > batchSize) closeBatch(replica, ctx);
-  else if (open.length === 1) ctx.after(linger, { kind: 'linger', partition: partition.name, epoch: replica.epoch, closed });
+  else if (open.length === 1)
+    ctx.after(linger, { kind: 'linger', partition: partition.name, epoch: replica.epoch, closed });
 }
 
 /** The partition of a record without a key. It depends only on the publish, so that a retry is recognised. */
@@ -37,13 +40,18 @@ export function closeBatch({ leading, partition, epoch }: Replica, ctx: Ctx): vo
   const publishes = leading!.open;
   leading!.open = [];
   leading!.closed++;
-  ctx.serve('throughput', costOf(publishes.length, ctx), { kind: 'append', partition: partition.name, epoch, publishes });
+  ctx.serve('throughput', costOf(publishes.length, ctx), {
+    kind: 'append',
+    partition: partition.name,
+    epoch,
+    publishes,
+  });
 }
 
 export function onAppend(state: State, { partition: name, epoch, publishes }: Append, ctx: Ctx): void {
   const replica = state.replicas.get(name)!;
   const { leading, log, partition } = replica;
-  if (leading === undefined || replica.epoch !== epoch) return turnAway(publishes, replica, ctx);
+  if (leading === undefined || replica.epoch !== epoch) return void turnAway(publishes, replica, ctx);
   const records: LogRecord[] = [];
   const deduplicates = isIdempotent(ctx);
   const offsets = publishes.map(({ record }) => {

@@ -10,7 +10,8 @@ export const RETRY_WINDOW = 15 * SECOND;
 
 export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): void {
   const isLeader = leading !== undefined && epoch === partition.epoch;
-  if (isLeader) partition.start = Math.max(partition.start, retainedFrom(partition, ctx), neededFrom(partition));
+  if (isLeader)
+    partition.start = Math.max(partition.start, retainedFrom(partition, ctx), neededFrom(partition));
   const freed = log.discard(Math.min(partition.start, log.highWatermark));
   log.flushed = Math.max(log.flushed, log.start);
   if (!isIdempotent(ctx) || leading === undefined) return;

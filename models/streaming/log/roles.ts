@@ -17,7 +17,14 @@ export function start(ctx: Ctx): State {
     if (log === undefined) continue;
     log.truncate(log.flushed);
     const role = { epoch: -1, leader: null, leading: undefined };
-    replicas.set(partition.name, { partition, log, ...role, round: 0, roundAtHeartbeat: -1, isStoring: false });
+    replicas.set(partition.name, {
+      partition,
+      log,
+      ...role,
+      round: 0,
+      roundAtHeartbeat: -1,
+      isStoring: false,
+    });
   }
   const state: State = {
     cluster,
@@ -52,7 +59,8 @@ export function onTick(state: State, ctx: Ctx): void {
   // The controller has no clock, so the brokers measure its timeouts.
   for (const [node, { heartbeats, isLive }] of cluster.brokers) {
     if (seen.get(node)?.heartbeats !== heartbeats) seen.set(node, { heartbeats, at: now });
-    else if (isLive && node !== ctx.self && now - seen.get(node)!.at >= nodeTimeout - heartbeat) cluster.fence(node);
+    else if (isLive && node !== ctx.self && now - seen.get(node)!.at >= nodeTimeout - heartbeat)
+      cluster.fence(node);
   }
   if (cluster.version !== version) ctx.broadcast({ kind: 'roles-changed' });
   if (cluster.isReachableFrom(ctx.self)) learnRoles(state, ctx);
@@ -107,7 +115,8 @@ function changeRole(state: State, replica: Replica, ctx: Ctx): void {
   if (leading !== undefined) {
     turnAway(leading.open, replica, ctx);
     for (const { requests } of leading.unacknowledged)
-      for (const request of requests) ctx.unknown(request, 'the leader changed before the record was committed');
+      for (const request of requests)
+        ctx.unknown(request, 'the leader changed before the record was committed');
     for (const id of leading.fetches) resumeFetch(state, id, true, ctx);
   }
   if (leader === ctx.self) {
@@ -124,10 +133,19 @@ function lead({ partition, log }: Replica, ctx: Ctx): Leadership {
   const at = ctx.monotonicClock();
   const followers = new Map<NodeId, Follower>();
   for (const node of partition.replicas)
-    if (node !== ctx.self) followers.set(node, { end: 0, caughtUpAt: at, offered: { end: log.end, at }, waiting: undefined });
+    if (node !== ctx.self)
+      followers.set(node, { end: 0, caughtUpAt: at, offered: { end: log.end, at }, waiting: undefined });
   const appended = new Map<number, number>();
   if (isIdempotent(ctx))
     for (const { offset, records } of log.batches)
       for (const [i, record] of records.entries()) appended.set(publishOf(record), offset + i);
-  return { epochStart: log.end, followers, open: [], closed: 0, unacknowledged: [], appended, fetches: new Set() };
+  return {
+    epochStart: log.end,
+    followers,
+    open: [],
+    closed: 0,
+    unacknowledged: [],
+    appended,
+    fetches: new Set(),
+  };
 }

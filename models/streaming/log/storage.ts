@@ -7,7 +7,8 @@ export const costOf = (records: number, { params }: Ctx): Duration =>
   params.batchCost + Math.round((records * params.recordSize * SECOND) / params.throughput);
 
 /** The offset up to which a replica's records count as replicated. */
-export const storedEnd = ({ log }: Replica, ctx: Ctx): number => (ctx.params.flushInterval === 0 ? log.flushed : log.end);
+export const storedEnd = ({ log }: Replica, ctx: Ctx): number =>
+  ctx.params.flushInterval === 0 ? log.flushed : log.end;
 
 /** Starts to write the logs to disk. */
 export function flush(replicas: readonly Replica[], ctx: Ctx): void {

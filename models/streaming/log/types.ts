@@ -115,7 +115,11 @@ export interface Append extends InEpoch {
 
 export interface Flushed {
   readonly kind: 'flushed';
-  readonly logs: readonly { readonly partition: PartitionName; readonly end: number; readonly truncations: number }[];
+  readonly logs: readonly {
+    readonly partition: PartitionName;
+    readonly end: number;
+    readonly truncations: number;
+  }[];
 }
 
 export interface Log {

@@ -6,7 +6,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { ParamSpec } from '../../model/params.js';
 import { nameService } from '../../model/places.js';
 import type { Policy } from '../../model/policy.js';
-import { policyOf } from '../../sim/calls/defaults.js';
+import { balanceFor, policyOf } from '../../sim/calls/defaults.js';
 import { type Unused, type Usage, unusedIn } from '../../sim/calls/no-effect.js';
 import { fieldsLike } from '../../sim/calls/policy.js';
 import { usesPrimary } from '../../sim/calls/primary.js';
@@ -153,7 +153,7 @@ export function checkPolicy(
       causes: [join(path, 'target'), `nodes.${target}.model`],
     });
   if (values.prefer !== undefined && values.prefer.kind !== 'none') {
-    const isFixed = balance === undefined ? model?.primary === 'default' : FIXED.includes(balance.kind);
+    const isFixed = balance === undefined ? balanceFor(model) !== undefined : FIXED.includes(balance.kind);
     const [needs, hint] =
       context.regions?.length === 0
         ? ['a scenario with regions', 'add regions at the top level of the file, or remove prefer']

@@ -34,9 +34,17 @@ export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 's
 
 export const PRIMARY: Balance = { kind: 'primary', failoverDelay: 0 };
 
-/** Replaces the default balancer if the callee's model wants its callers to use the primary. */
-export const defaultsFor = (defaults: Policy, callee: Pick<AnyModel, 'primary'> | undefined): Policy =>
-  callee?.primary === 'default' ? { ...defaults, balance: PRIMARY } : defaults;
+type Callee = Pick<AnyModel, 'primary' | 'isRoutedByKey'> | undefined;
+
+/** The balancer that a model wants its callers to use, if any. */
+export const balanceFor = (callee: Callee): Balance | undefined =>
+  callee?.primary === 'default' ? PRIMARY : callee?.isRoutedByKey && { kind: 'by-key' };
+
+/** Replaces the default balancer by the one that the callee's model wants. */
+export function defaultsFor(defaults: Policy, callee: Callee): Policy {
+  const balance = balanceFor(callee);
+  return balance === undefined ? defaults : { ...defaults, balance };
+}
 
 /**
  * Extends the default timeout to the deadline if the policy sets a longer deadline but neither `timeout` nor

@@ -20,7 +20,7 @@ import type {
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call } from '../../model/process.js';
 import { Calls } from '../calls/calls.js';
-import { PRIMARY } from '../calls/defaults.js';
+import { balanceFor } from '../calls/defaults.js';
 import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
@@ -114,7 +114,7 @@ export class Callers {
     const stated = (isPlain ? undefined : node.group.calls[via?.group ?? group]) ?? NOT_STATED;
     const all = first.group.members;
     const isWholeGroup = members.length === all.length && members.every((id, i) => id === all[i]);
-    const isToPrimary = model?.primary === 'default' && isWholeGroup && given?.balance === undefined;
+    const balance = isWholeGroup && given?.balance === undefined ? balanceFor(model) : undefined;
     const edge: Edge = new Edge(
       {
         caller: node.id,
@@ -142,7 +142,7 @@ export class Callers {
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
       },
-      isToPrimary ? { balance: PRIMARY, ...stated } : stated,
+      balance === undefined ? stated : { balance, ...stated },
       given,
     );
     node.edges.set(to, edge);
