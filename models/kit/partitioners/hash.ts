@@ -8,6 +8,7 @@ import { utf8 } from './hash/bytes.js';
 import { crc32 } from './hash/crc32.js';
 import { fnv1a32, fnv1a64 } from './hash/fnv.js';
 import { md5 } from './hash/md5.js';
+import { kafkaMurmur2 } from './hash/murmur2.js';
 import { murmur3x32, murmur3x128 } from './hash/murmur3.js';
 import { type Word, word } from './hash/word.js';
 import { xxh64 } from './hash/xxh64.js';
@@ -35,6 +36,8 @@ export const HASHES = {
   'fnv-1a-64': of64(fnv1a64),
   'fnv-1a-32': of32(fnv1a32),
   crc32: of32(crc32),
+  // It has Kafka's seed and only 31 bits, so it suits no algorithm but `modulo`.
+  murmur2: of32(kafkaMurmur2),
   // Read the bytes as big-endian, which matches the way in which an MD5 digest is printed.
   md5: of64((bytes) => {
     const [first, second] = md5(bytes);

@@ -9,7 +9,11 @@ export const params = {
     ALGORITHMS.map(({ name }) => name),
     'ring',
   ),
-  hash: choice(Object.keys(HASHES) as HashName[], 'murmur3-128', 'Hash function for keys and member names'),
+  hash: choice(
+    Object.keys(HASHES).filter((name) => name !== 'murmur2') as HashName[],
+    'murmur3-128',
+    'Hash function for keys and member names',
+  ),
   members: count(10, 'Number of members, all with the same weight', { min: 2, max: 2000 }),
   keys: count(10_000, 'Number of keys. Each run generates different keys', { min: 1, max: 1_000_000 }),
   virtualNodes: shared.virtualNodes(100, 'For ketama, use a multiple of 4'),

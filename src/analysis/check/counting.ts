@@ -19,6 +19,7 @@ import {
 } from './counting/checker.js';
 import { counter } from './counting/counter.js';
 import { delivery } from './counting/delivery.js';
+import { kafka } from './counting/kafka.js';
 import { longFork } from './counting/long-fork.js';
 import { pnCounter } from './counting/pn-counter.js';
 import { queue } from './counting/queue.js';
@@ -42,6 +43,7 @@ const CHECKERS: { readonly [name in CountingCheckerName]: CountingChecker } = {
   'causal-reverse': causalReverse,
   comments: causalReverse,
   bank,
+  kafka,
   ...byDeliveryName(delivery),
   lag: delivery('lag'),
 };

@@ -27,6 +27,7 @@ export const COUNTING_CHECKER_NAMES = [
   'causal-reverse',
   'comments',
   'bank',
+  'kafka',
   ...DELIVERY_NAMES,
   'lag',
 ] as const;
@@ -48,6 +49,7 @@ export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: reado
   'causal-reverse': ['write', 'read'],
   comments: ['write', 'read'],
   bank: ['transfer', 'read'],
+  kafka: ['send', 'poll', 'assign', 'subscribe'],
   ...byDeliveryName(() => BROKER_OPERATIONS),
   lag: BROKER_OPERATIONS,
 };

@@ -211,6 +211,14 @@ function matchesInvocation(invoked: Json, reported: Json): boolean {
   if (invoked === null || reported === null || invoked === reported) return true;
   if (typeof invoked !== 'object' || typeof reported !== 'object') return false;
   if (Array.isArray(invoked) && Array.isArray(reported) && invoked.length > reported.length) return false;
+  // A send to a log completes with `[offset, value]` in place of its value.
+  if (
+    Array.isArray(invoked) &&
+    invoked[0] === 'send' &&
+    Array.isArray(reported) &&
+    Array.isArray(reported[2])
+  )
+    return matchesInvocation(invoked, [reported[0], reported[1], reported[2][1] ?? null]);
   const response = reported as { readonly [key: string]: Json };
   return Object.entries(invoked).every(([name, each]) =>
     matchesInvocation(each as Json, response[name] ?? null),

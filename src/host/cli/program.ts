@@ -261,7 +261,7 @@ program
   )
   .option(
     '--expect <expectation>',
-    'the property to check, written as in scenario files (the group name is optional): linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
+    'the property to check, written as in scenario files (the group name is optional): linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, kafka, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
     several('--expect'),
   )
   // These options are deprecated. They take different values from --expect, so they are not simple aliases.

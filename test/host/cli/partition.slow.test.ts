@@ -43,6 +43,11 @@ test('the installed command works', () => {
   expect(bad.stderr).toBe('foretell: there is no algorithm "rign"; did you mean ring?\n');
 });
 
+test("modulo places keys as Kafka's clients do", () => {
+  expect(json('modulo --nodes 12 --hash murmur2 --keys a,user-1,café').owners).toEqual([4, 8, 6]);
+  expect(json('modulo --nodes 12 --hash crc32 --keys a,user-1,café').owners).toEqual([3, 8, 5]);
+});
+
 describe('keys', () => {
   test('can be a list, a single key with a trailing comma, a count, a large number or a hexadecimal number', () => {
     expect(json('jump --nodes 100001 --keys 2,2201,2202 --raw').owners).toEqual([80343, 22152, 15018]);
@@ -218,6 +223,7 @@ test.each([
   ['ketama --nodes 3 --virtual-nodes 10', 'a multiple of 4'],
   ['bounded --nodes 3 --bound 0.9', 'takes a number from 1'],
   ['shuffle --nodes 3 --shard-size 4', 'there are 3'],
+  ['ring --nodes 3 --hash murmur2', 'is for modulo, not for ring'],
   ['ring --nodes 3 --hash murmur3-129', 'did you mean murmur3-128?'],
   ['ring --nodes 3 --hash ketama', 'there is no ketama'],
   ['ring --nodes 3.5', 'a whole number of nodes'],

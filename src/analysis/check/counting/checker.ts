@@ -32,7 +32,7 @@ export interface CountingOptions {
   readonly negativeBalances?: boolean;
   /** Faults recorded in the history, to explain losses. */
   readonly faults?: readonly RecordedFault[];
-  /** Looks up an additional field, such as `redelivered`, in the events of an operation. */
+  /** Looks up an additional field, such as `redelivered`, in the events of an operation, or its completion's `value`. */
   readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
   /** For `lag`: the longest time that a message may wait, in ns. */
   readonly lagMax?: number;
@@ -43,6 +43,8 @@ export interface CountingOptions {
 export interface CountingChecker {
   /** Operations that the checker cannot handle, each with the reason. */
   readonly refuses?: { readonly [f: string]: string };
+  /** Operations that make the whole history an error, each with a hint. */
+  readonly rejects?: { readonly [f: string]: string };
   /** The hint shown if a history contains none of the checker's operations. */
   readonly hint?: string;
   /** Whether the checker processes all keys together instead of one at a time. */

@@ -69,6 +69,7 @@ function fieldsIn({ events }: HistoryText): NonNullable<CountingOptions['fieldOf
   return ({ id }, name) => {
     pairs ??= pairEvents(events).pairs;
     const { invocation, completion } = pairs[id]!;
+    if (name === 'value') return completion?.value;
     return completion?.extra?.[name] ?? invocation?.extra?.[name];
   };
 }
@@ -76,6 +77,8 @@ function fieldsIn({ events }: HistoryText): NonNullable<CountingOptions['fieldOf
 function misfits(name: CountingCheckerName, operations: readonly Operation[]): HistoryProblem[] {
   const checker = countingCheckerOf(name);
   const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));
+  const rejected = operations.find(({ f }) => checker.rejects?.[f] !== undefined);
+  if (rejected !== undefined) return [{ ...noneKnown(name, rejected), hint: checker.rejects![rejected.f]! }];
   const [first] = operations;
   if (known.length === 0 && first !== undefined) return [noneKnown(name, first)];
   return malformed(known, (each) => checker.malformed?.(each), 'checker');

@@ -77,6 +77,10 @@ export function readSettings(
     settings[name] =
       name === 'hash' ? readHash(text) : readNumber(`${SETTINGS[name].option} takes`, text, SETTINGS[name]);
   }
+  if (settings.hash === 'murmur2' && algorithm.name !== 'modulo')
+    throw new UsageError(
+      `--hash murmur2 is Kafka's 31-bit hash, which is for modulo, not for ${algorithm.name}`,
+    );
   return { ...DEFAULTS, ...algorithm.defaults, ...settings };
 }
 

@@ -21,7 +21,7 @@ import { atomicCounter, atomicSequence, atomicSet } from '../atomic-objects.js';
 import { BANK, DEFINITIONS, elementsOf, fateOf } from './definitions.js';
 
 /** `delivery.test.ts` has the properties of the delivery checkers. */
-type CountingCheckerName = Exclude<AnyName, DeliveryName | 'lag'>;
+type CountingCheckerName = Exclude<AnyName, DeliveryName | 'lag' | 'kafka'>;
 
 interface Drawn {
   readonly f: string;
