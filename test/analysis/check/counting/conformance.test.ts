@@ -39,13 +39,11 @@ describe.skipIf(!existsSync(CASES))(
   () => {
     const cases = readCases();
 
-    it('has cases for all of their checkers but three', () => {
+    it('has cases for all of their checkers but four', () => {
       const names = new Set(cases.map(({ checker }) => checker.split(' ')[0]));
       expect(
-        COUNTING_CHECKER_NAMES.filter(
-          (name) => name !== 'kafka' && !names.has(name) && !(name in DELIVERY_CHECKERS),
-        ),
-      ).toEqual(['comments', 'bank', 'lag']);
+        COUNTING_CHECKER_NAMES.filter((name) => !names.has(name) && !(name in DELIVERY_CHECKERS)),
+      ).toEqual(['comments', 'bank', 'kafka', 'lag']);
     });
 
     it.each(cases)('$id', ({ checker, history, expect: expected }) => {
