@@ -127,3 +127,6 @@ export function clusterOf({
   if (!clusters.has(members)) clusters.set(members, new Cluster(members, params));
   return clusters.get(members)!;
 }
+
+/** The controller of another group, once one of its brokers has started. */
+export const clusterAt = (members: readonly NodeId[]): Cluster | undefined => clusters.get(members);

@@ -4,6 +4,7 @@ import {
   bandwidth,
   choice,
   count,
+  delay,
   duration,
   flag,
   orNone,
@@ -61,6 +62,10 @@ export const params = {
   ),
   linger: duration('5ms', 'Maximum time that a record waits for its batch to fill'),
   batchSize: size('16KiB', 'Size at which a batch is full'),
+  eventAge: delay(
+    '0s',
+    'Time from an event to its publication. It is subtracted from the record’s timestamp, so records can be out of order in event time',
+  ),
   recordSize: size('1KB', 'Size of a record'),
   throughput: bandwidth(
     '200MB/s',

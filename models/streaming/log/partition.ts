@@ -16,6 +16,8 @@ export class Partition implements PartitionView {
   eligible: readonly NodeId[] = [];
   start = 0;
   highWatermark = 0;
+  /** Called with each record that the high watermark passes. */
+  readonly onCommit: ((record: LogRecord) => void)[] = [];
   /** The lowest offset that each reader may still fetch. */
   readonly readers = new Map<string, number>();
   /** The publishes whose records were freed in this period and in the previous one, with their offsets. */

@@ -25,7 +25,7 @@ export function onPublish(state: State, request: Request, ctx: Ctx): void {
   if (acks === '0') ctx.ok(request, null);
   const { open, closed } = replica.leading;
   const { operationSeed: id, key = null, value = null, from: producer } = request;
-  const timestamp = eventTime.of(request) ?? ctx.wallClock();
+  const timestamp = eventTime.of(request) ?? ctx.wallClock() - ctx.params.eventAge();
   open.push({ request, record: { id, key, value, timestamp, producer } });
   if (linger === 0 || (open.length + 1) * recordSize > batchSize) closeBatch(replica, ctx);
   else if (open.length === 1)

@@ -1,0 +1,68 @@
+/** `exact-windows`: the sink of a stream processor holds the true count for each key and window. */
+import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
+import type { Evaluation, ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
+import { defineObserver, evaluation, nothingChecked, ok, resultOf, wholeGroup } from '../../../src/plugin.js';
+import { ledgerOf, type Result } from '../processor/ledger.js';
+import { processor } from '../processor.js';
+
+interface ExactWindows extends ExpectationData {
+  readonly kind: 'exact-windows';
+  readonly group: string;
+}
+
+/** The results that were due in a run, by group. */
+export const windowResults = defineObserver<Readonly<Record<string, readonly Result[]>>>(
+  'streaming/windows',
+  ({ groups }) => ({
+    finish: () =>
+      Object.fromEntries(
+        [...groups.values()]
+          .filter(({ model }) => model?.name === processor.name)
+          .map(({ name, members }) => [name, ledgerOf(members).due]),
+      ),
+  }),
+);
+
+export const exactWindows: ExpectationKeyword<ExactWindows> = {
+  name: 'exact-windows',
+  about:
+    'For each key and window, the sink of a stream processor holds the number of events that the log has for them. The last windows of a run, whose results are not yet due, are not checked.',
+  example: 'exact-windows(counts)',
+  groups: 'nodes',
+  read: (subject) =>
+    wholeGroup(subject, 'a stream processor') ??
+    ok({ kind: 'exact-windows', text: subject.text, group: subject.of }),
+  groupOf: ({ group }) => group,
+  misuse: (_, { name, model }) =>
+    model === undefined || model.name === processor.name
+      ? undefined
+      : {
+          keyword: name,
+          expected: `a group of the model ${processor.name}`,
+          hint: `${name} uses the model ${model.name}`,
+        },
+  evaluate: ({ group }, { record }) => evaluate(group, resultOf(record, windowResults)[group]!),
+  summary: 'checks',
+  needs: [windowResults],
+  // A node that has restarted needs time to replay the log.
+  calmAtEnd: (_, duration) => duration / 4,
+};
+
+function evaluate(group: string, results: readonly Result[]): Evaluation {
+  if (results.length === 0) return nothingChecked(`no window of ${group} was due before the run ended`);
+  const seen = formatCount(results.length, 'result');
+  const wrong = results.filter(({ counted, events }) => counted !== events);
+  const [first] = wrong;
+  if (first === undefined) return evaluation('pass', seen, results.length);
+  const { row, end, events, counted } = first;
+  return evaluation('fail', `${formatCount(wrong.length)} of ${seen} are wrong`, results.length, {
+    reason: `${row} has ${formatCount(events, 'event')} in the window that ends at ${formatInstant(end)}, but the sink holds ${formatCount(counted)}: ${causeOf(first)}`,
+    at: first.changedAt,
+  });
+}
+
+function causeOf({ counted, events, isPassed, hasDropped }: Result): string {
+  if (counted > events) return 'events were written to the sink more than once';
+  if (!isPassed) return 'the watermark never reached the end of the window';
+  return hasDropped ? 'late events were dropped' : 'the processor did not read all events';
+}

@@ -1,0 +1,63 @@
+/** The sink of a processor, next to the true counts. It outlives crashes, and no node reads it. */
+import type { Duration, Instant, NodeId } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import type { Partition } from '../log/partition.js';
+import { rowOf, windowEndOf } from './windows.js';
+
+/** The result for one key and window. */
+export interface Result {
+  readonly end: Instant;
+  readonly row: string;
+  /** Unknown until the log has reported an event. */
+  partition: PartitionName | undefined;
+  /** The number of events in the log. */
+  events: number;
+  /** The number that the sink holds. */
+  counted: number;
+  hasDropped: boolean;
+  /** When the result was last written, or one of its events was dropped. */
+  changedAt?: Instant;
+  /** Whether the watermark has reached the end of the window. It is set when the run ends. */
+  isPassed: boolean;
+}
+
+export class Ledger {
+  readonly windows = new Map<Instant, Map<string, Result>>();
+  /** The latest event time in the log. */
+  latest: Instant = 0;
+  private isWatching = false;
+  /** The results that are judged, in order of time. The monitor sets them when the run ends. */
+  due: readonly Result[] = [];
+
+  /** Counts the events that the log commits from now on, including those that retention will delete unread. */
+  watch(partitions: readonly Partition[], windowSize: Duration): void {
+    if (this.isWatching) return;
+    this.isWatching = true;
+    for (const { name, onCommit } of partitions)
+      onCommit.push((record) => {
+        const result = this.resultOf(windowEndOf(record.timestamp, windowSize), rowOf(name, record));
+        result.partition = name;
+        result.events++;
+        this.latest = Math.max(this.latest, record.timestamp);
+      });
+  }
+
+  resultOf(end: Instant, row: string): Result {
+    const rows = this.windows.get(end) ?? new Map<string, Result>();
+    if (rows.size === 0) this.windows.set(end, rows);
+    let result = rows.get(row);
+    if (result === undefined) {
+      result = { end, row, partition: undefined, events: 0, counted: 0, hasDropped: false, isPassed: false };
+      rows.set(row, result);
+    }
+    return result;
+  }
+}
+
+/** The list of members is one object for each group and run. */
+const ledgers = new WeakMap<readonly NodeId[], Ledger>();
+
+export function ledgerOf(members: readonly NodeId[]): Ledger {
+  if (!ledgers.has(members)) ledgers.set(members, new Ledger());
+  return ledgers.get(members)!;
+}

@@ -1,0 +1,41 @@
+/** Measures the delay and the completeness of results. */
+import type { Instant, Monitor, MonitoredGroup } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import type { Processor } from '../processor.js';
+import { ledgerOf, type Result } from './ledger.js';
+import { BEFORE_ALL } from './windows.js';
+
+export function monitor({ members, params, measure }: MonitoredGroup<Processor>): Monitor<Processor> {
+  const ledger = ledgerOf(members);
+  /** The highest watermark that the task of each partition has had. */
+  const watermarks = new Map<PartitionName | undefined, Instant>();
+  const watermarkOf = (partition: PartitionName | undefined) => watermarks.get(partition) ?? BEFORE_ALL;
+
+  /**
+   * A result is due if its window has expired, or if the log has been ahead of its expiry for another whole window. A
+   * window that begins before the run lacks its punctual events, so it is left out.
+   */
+  function isDue({ end, partition }: Result): boolean {
+    const { windowSize, watermarkDelay, allowedLateness, idleness } = params();
+    const overdue = ledger.latest - watermarkDelay - windowSize - (idleness === Infinity ? 0 : idleness);
+    return end > 0 && end + allowedLateness <= Math.max(watermarkOf(partition), overdue);
+  }
+
+  return {
+    after(_node, { task }) {
+      for (const { partition } of task.sources)
+        if (task.watermark > watermarkOf(partition)) watermarks.set(partition, task.watermark);
+      return undefined;
+    },
+    ended(now) {
+      const all = [...ledger.windows.values()].flatMap((rows) => [...rows.values()]);
+      ledger.due = all.filter(isDue).sort((a, b) => a.end - b.end);
+      for (const result of ledger.due) {
+        const { end, events, counted, partition } = result;
+        result.isPassed = end <= watermarkOf(partition);
+        if (!result.isPassed) measure('result-delay', Math.max(0, now - end), { isUndecided: true });
+        for (let event = 0; event < events; event++) measure('completeness', event < counted);
+      }
+    },
+  };
+}

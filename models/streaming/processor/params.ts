@@ -1,0 +1,32 @@
+/** The parameters of `streaming/processor`. */
+import { choice, delay, duration, orNone, type ParamsOf } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+
+export const params = {
+  upstream: shared.upstream('This is the log. The processor reads every partition of its first topic'),
+  perEvent: delay('20us', 'Time to process one event. Each node processes one event at a time'),
+  windowSize: duration('10s', 'Length of the tumbling windows, in event time'),
+  watermarkDelay: duration(
+    '1s',
+    'Time by which the watermark of a partition trails the latest event time that was read from it. A window’s result is emitted when the watermarks of all the node’s partitions have reached its end',
+  ),
+  allowedLateness: duration(
+    '0s',
+    'Event time for which a window is kept after its result was emitted. An event that arrives in this time updates the result. Later events are dropped',
+  ),
+  idleness: orNone(
+    duration('none', 'Time without an event after which a partition no longer holds back the watermark'),
+    Infinity,
+  ),
+  checkpointInterval: duration(
+    '10s',
+    'Interval at which a node saves its offsets, watermarks and open windows. After a crash, it continues from the last checkpoint',
+  ),
+  sink: choice(
+    ['plain', 'idempotent'],
+    'idempotent',
+    'How results are written. A plain sink adds each new count to its total, so a replay counts events twice. An idempotent sink overwrites the row of the key and window',
+  ),
+};
+
+export type Params = ParamsOf<typeof params>;

@@ -1,0 +1,87 @@
+/** Reads one partition, and passes its events to the task's windows. */
+import { type Context, MILLISECOND, type NodeId, type Process, SECOND } from '../../../src/model/index.js';
+import type { Fetch, Fetched, LogRecord, Metadata } from '../api.js';
+import type { Processor } from '../processor.js';
+import { ledgerOf } from './ledger.js';
+import { add, advance, type Emit, rowOf, type Source, type Task, windowEndOf } from './windows.js';
+
+type Ctx = Context<Processor>;
+
+// The defaults of Kafka's max.poll.records, fetch.max.wait.ms and retry.backoff.ms.
+const RECORDS_MAX = 500;
+const WAIT_MAX = 500 * MILLISECOND;
+const BACKOFF = 100 * MILLISECOND;
+const POLICY = { timeout: 2 * SECOND, attempts: 1 };
+
+export function* read(state: Processor['state'], source: Source, ctx: Ctx): Process {
+  const { partition } = source;
+  const { upstream, idleness, perEvent } = ctx.params;
+  const meter = ctx.meter({ name: 'backlog' });
+  const emit = sinkOf(ctx);
+  let leader: NodeId | null = null;
+  let activeAt = ctx.monotonicClock();
+  /** The records that the log is known to have beyond the offset. */
+  let behind = 0;
+  const setBehind = (records: number) => {
+    state.backlog += records - behind;
+    behind = records;
+    meter.queued(state.backlog);
+  };
+  for (;;) {
+    if (leader === null) {
+      const found = yield* ctx.call(upstream, { f: 'metadata' }, POLICY);
+      leader = found.ok ? ((found.value as Metadata).leaders[partition] ?? null) : null;
+    }
+    const value: Fetch = {
+      offsets: { [partition]: source.offset },
+      maxRecords: RECORDS_MAX,
+      maxWait: Math.min(WAIT_MAX, idleness),
+    };
+    const reply = leader === null ? undefined : yield* ctx.call(leader, { f: 'fetch', value }, POLICY);
+    const fetched = reply?.ok ? (reply.value as Fetched)[partition] : undefined;
+    if (fetched === undefined || 'error' in fetched) {
+      if (fetched?.error === 'out-of-range') source.offset = 'earliest';
+      leader = null;
+      yield* ctx.sleep(BACKOFF);
+      continue;
+    }
+    const { offset, batches, highWatermark } = fetched;
+    const records = batches.flatMap((batch) => batch.records.slice(Math.max(0, offset - batch.offset)));
+    meter.offered(Math.max(0, highWatermark - offset - behind));
+    setBehind(Math.max(records.length, highWatermark - offset));
+    if (records.length > 0) {
+      source.isIdle = false;
+      let service = 0;
+      for (let i = 0; i < records.length; i++) service += perEvent();
+      yield* ctx.work('task', service);
+      for (const record of records) count(state.task, source, record, emit, ctx);
+      meter.completed(records.length);
+      setBehind(behind - records.length);
+      activeAt = ctx.monotonicClock();
+    } else if (!source.isIdle && ctx.monotonicClock() - activeAt >= idleness) {
+      source.isIdle = true;
+      advance(state.task, ctx.params, emit);
+    }
+    source.offset = offset + records.length;
+  }
+}
+
+function count(task: Task, source: Source, record: LogRecord, emit: Emit, ctx: Ctx): void {
+  if (add(task, source, record, ctx.params, emit)) return;
+  ctx.sometimes('a late event is dropped');
+  const end = windowEndOf(record.timestamp, ctx.params.windowSize);
+  const result = ledgerOf(ctx.members).resultOf(end, rowOf(source.partition, record));
+  result.hasDropped = true;
+  result.changedAt = ctx.controlPlane().now();
+}
+
+function sinkOf(ctx: Ctx): Emit {
+  const { members, params } = ctx;
+  const ledger = ledgerOf(members);
+  return (end, row, { count, emitted }) => {
+    const result = ledger.resultOf(end, row);
+    result.changedAt = ctx.controlPlane().now();
+    if (result.counted === 0 && end > 0) ctx.measure('result-delay', Math.max(0, result.changedAt - end));
+    result.counted = params.sink === 'plain' ? result.counted + count - emitted : count;
+  };
+}
