@@ -57,6 +57,15 @@ export const delivering = (message: Delivery): Meta => ({ operationSeed: message
 /** The body of a message from a database's outbox: the key's new value, and a version that counts commits from 1. */
 export type Change = { readonly version: number; readonly value: Json };
 
+/**
+ * Extracts the change from a message. A message that a service published directly has no version, so the last message
+ * to arrive wins.
+ */
+export const changeIn = (value: Json): Change =>
+  typeof value === 'object' && value !== null && 'version' in value
+    ? (value as Change)
+    : { version: 0, value };
+
 /** A broker has discarded a message on purpose. */
 export interface Dropped {
   /** The id of the message. */

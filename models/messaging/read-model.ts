@@ -11,14 +11,13 @@ import {
   choice,
   delay,
   duration,
-  type Json,
   type Model,
   type Request,
   share,
 } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { shared } from '../kit/params.js';
-import { type Change, delivery } from './api.js';
+import { type Change, changeIn, delivery } from './api.js';
 
 const params = {
   upstream: shared.upstream('This is the database that the model copies and forwards writes to'),
@@ -60,7 +59,7 @@ const model: Model<ReadModel> = {
     'A read-only copy of a database, updated by the messages that the database publishes (CQRS). Version tokens let users read their own writes.',
   source:
     'Richardson, Microservices Patterns, 2018, §7.2 and §7.3; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994, §4',
-  leavesOut: 'replicas, joins of several databases, rebuilding the copy',
+  leavesOut: 'replicas, joins of several databases, rebuilding the copy (see streaming/projection)',
   countMax: 1,
   params,
   callees: ['named'],
@@ -81,8 +80,7 @@ const model: Model<ReadModel> = {
   },
   on: {
     request(state, request, ctx) {
-      if (delivery.of(request) !== undefined)
-        ctx.serve('projector', ctx.params.apply(), { kind: 'apply', request });
+      if (isMessage(request)) ctx.serve('projector', ctx.params.apply(), { kind: 'apply', request });
       else if (ctx.kinds.kindOf(request.f) === 'read') read(state, request, ctx);
       else ctx.forward(request, ctx.params.upstream);
     },
@@ -107,6 +105,9 @@ export const readModel = withCapacity(
   model,
   (_state, request) => request.f === 'read' && delivery.of(request) === undefined,
 );
+
+/** A queue delivers messages itself. A consumer of a log passes them on with the operation `apply`. */
+const isMessage = (request: Request): boolean => request.f === 'apply' || delivery.of(request) !== undefined;
 
 function read(state: State, request: Request, ctx: Ctx): void {
   const { upstream, whenBehind, maxWait } = ctx.params;
@@ -153,15 +154,6 @@ function advance(state: State, version: number): void {
   if (version > state.upTo) state.ahead.add(version);
   while (state.ahead.delete(state.upTo + 1)) state.upTo++;
 }
-
-/**
- * Extracts the change from a message. A message that a service published directly has no version, so the last message
- * to arrive wins.
- */
-const changeIn = (value: Json): Change =>
-  typeof value === 'object' && value !== null && 'version' in value
-    ? (value as Change)
-    : { version: 0, value };
 
 const rowName = ({ key = null }: Request): string => `row ${JSON.stringify(key)}`;
 

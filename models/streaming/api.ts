@@ -32,6 +32,8 @@ export type Fetch = {
   readonly offsets: Readonly<Record<PartitionName, number | 'earliest' | 'latest'>>;
   readonly maxRecords: number;
   readonly maxWait: Duration;
+  /** Declares the sender as a reader that may return to offset 0, as {@link PartitionView.retain} does. */
+  readonly mayReplay?: boolean;
 };
 
 /** The result of `fetch` for each partition. The first batch may begin before `offset`, which is the resolved position. */

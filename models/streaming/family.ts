@@ -1,8 +1,9 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
 import { log } from './log.js';
+import { projection } from './projection.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log],
+  models: [log, projection],
 });

@@ -17,6 +17,7 @@ export function onFetch(state: State, request: Request, ctx: Ctx): void {
   const offsets: Record<PartitionName, number> = {};
   for (const [name, offset] of Object.entries(given.offsets)) {
     const { start = 0, highWatermark = 0 } = state.cluster.partitions.get(name) ?? {};
+    if (given.mayReplay) state.cluster.partitions.get(name)?.retain('replay', 0);
     offsets[name] = offset === 'earliest' ? start : offset === 'latest' ? highWatermark : offset;
   }
   const fetch = { request, offsets };

@@ -1,0 +1,211 @@
+/**
+ * An event-sourced read model: the latest value of each key in a log, held in memory. After a restart, it loads its
+ * snapshot and replays the later events. See docs/how-to/message-delivery.md.
+ */
+import {
+  type Context,
+  count,
+  delay,
+  duration,
+  elapsed,
+  type Instant,
+  MILLISECOND,
+  type Model,
+  type NodeId,
+  orNone,
+  type Process,
+  type Request,
+  SECOND,
+} from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
+import { rule } from '../kit/rule.js';
+import { type Change, changeIn } from '../messaging/api.js';
+import type { Fetch, Fetched, LogRecord, Metadata, PartitionName } from './api.js';
+
+// The defaults of Kafka's max.poll.records, fetch.max.wait.ms and retry.backoff.ms.
+const RECORDS_MAX = 500;
+const WAIT_MAX = 500 * MILLISECOND;
+const BACKOFF = 100 * MILLISECOND;
+const POLICY = { timeout: 2 * SECOND, attempts: 1 };
+
+const params = {
+  upstream: shared.upstream(
+    'This is the log whose first topic the model reads, and to which it forwards writes',
+  ),
+  apply: delay('1ms', 'Time to apply one message. Loading one row of a snapshot takes the same time'),
+  snapshotEvery: orNone(
+    count(
+      'none',
+      'Number of entries applied between two snapshots. With none, a restart replays the whole log',
+      {
+        min: 1,
+      },
+    ),
+    Infinity,
+  ),
+};
+
+/** The rows together with the offsets that they reflect, which is what a snapshot holds. */
+interface View {
+  readonly rows: Record<string, Change>;
+  readonly offsets: Record<PartitionName, number>;
+}
+
+interface State {
+  readonly view: View;
+  sinceSnapshot: number;
+  lacksEvents: boolean;
+  /** During a rebuild: the events applied so far, and the partitions that have not caught up. */
+  rebuild: { replayed: number; readonly behind: Set<PartitionName> } | undefined;
+}
+
+interface Projection {
+  params: typeof params;
+  state: State;
+  messages:
+    | Request
+    | { readonly kind: 'load' }
+    | { readonly kind: 'follow'; readonly partition: PartitionName };
+  measures: 'rebuild-time' | 'replayed';
+  resources: 'projector';
+}
+
+type Ctx = Context<Projection>;
+
+export const projection: Model<Projection> = {
+  name: 'streaming/projection',
+  kind: 'store',
+  about:
+    'An event-sourced read model that keeps the latest value of each key in memory, and is rebuilt from a snapshot and the log after a restart.',
+  source: 'Fowler, Event Sourcing, 2005; Richardson, Microservices Patterns, 2018, §6.1.5 and §7.3.3',
+  leavesOut:
+    'the time to write a snapshot or to serve a read, version tokens, and dividing the partitions among nodes: each node reads all of them',
+  params,
+  callees: ['named'],
+  checkParams: (_params, groupsOf) => {
+    const [log, ...others] = groupsOf('upstream');
+    const isLog = log !== undefined && (log.model?.name ?? 'streaming/log') === 'streaming/log';
+    return [rule(!isLog || others.length > 0, 'upstream', 'exactly one group of the model streaming/log')];
+  },
+  measures: {
+    'rebuild-time': elapsed(duration('time from a restart until reads are served again')),
+    replayed: count('events replayed in a rebuild'),
+  },
+  resources: () => ({ projector: { servers: 1, queueLimit: Infinity, isHeld: false } }),
+  // A rebuild can span several crashes, and can outlast the run.
+  monitor(group) {
+    const rebuilds = new Map<NodeId, { readonly since: Instant; readonly state: State }>();
+    return {
+      after(node, state, now) {
+        const since = rebuilds.get(node)?.since ?? now;
+        if (state.rebuild !== undefined) rebuilds.set(node, { since, state });
+        else if (rebuilds.delete(node)) group.measure('rebuild-time', now - since);
+        return undefined;
+      },
+      ended(now) {
+        for (const { since, state } of rebuilds.values())
+          group.measure('rebuild-time', state.lacksEvents ? Infinity : now - since, {
+            isUndecided: !state.lacksEvents,
+          });
+      },
+    };
+  },
+  init(snapshot, ctx) {
+    ctx.after(0, { kind: 'load' });
+    return {
+      view: (snapshot as View | undefined) ?? { rows: {}, offsets: {} },
+      sinceSnapshot: 0,
+      lacksEvents: false,
+      rebuild: ctx.controlPlane().now() === 0 ? undefined : { replayed: 0, behind: new Set() },
+    };
+  },
+  on: {
+    request({ view, rebuild }, request, ctx) {
+      if (ctx.kinds.kindOf(request.f) !== 'read') ctx.forward(request, ctx.params.upstream);
+      else if (rebuild !== undefined) ctx.fail(request, 'the read model is being rebuilt');
+      else ctx.ok(request, view.rows[JSON.stringify(request.key ?? null)]?.value ?? null);
+    },
+    *load({ view, rebuild }, _message, ctx) {
+      yield* spend(Object.keys(view.rows).length, ctx);
+      const names = Object.keys(yield* findLeaders(ctx));
+      const topic = names[0]!.slice(0, names[0]!.lastIndexOf('/') + 1);
+      for (const partition of names.filter((name) => name.startsWith(topic))) {
+        rebuild?.behind.add(partition);
+        ctx.after(0, { kind: 'follow', partition });
+      }
+    },
+    follow: (state, { partition }, ctx) => follow(state, partition, ctx),
+  },
+};
+
+/** Applies the events of one partition. It has caught up when it reaches the high watermark of its first fetch. */
+function* follow(state: State, partition: PartitionName, ctx: Ctx): Process {
+  const { offsets } = state.view;
+  let leader: NodeId | null = null;
+  let goal: number | undefined;
+  for (;;) {
+    leader ??= (yield* findLeaders(ctx))[partition] ?? null;
+    const from = offsets[partition] ?? 0;
+    const maxWait = goal === undefined ? 0 : WAIT_MAX;
+    const value: Fetch = {
+      offsets: { [partition]: from },
+      maxRecords: RECORDS_MAX,
+      maxWait,
+      mayReplay: true,
+    };
+    const reply = leader === null ? undefined : yield* ctx.call(leader, { f: 'fetch', value }, POLICY);
+    const fetched = reply?.ok ? (reply.value as Fetched)[partition] : undefined;
+    if (fetched === undefined || 'error' in fetched) {
+      if (fetched?.error === 'out-of-range') return giveUp(state, partition, ctx);
+      leader = null;
+      yield* ctx.sleep(BACKOFF);
+      continue;
+    }
+    goal ??= fetched.highWatermark;
+    const records = fetched.batches.flatMap((batch) => batch.records.slice(Math.max(0, from - batch.offset)));
+    yield* spend(records.length, ctx);
+    offsets[partition] = from + records.length;
+    apply(state, records, ctx);
+    const { rebuild } = state;
+    if (from + records.length >= goal && rebuild?.behind.delete(partition) && rebuild.behind.size === 0) {
+      ctx.measure('replayed', rebuild.replayed);
+      state.rebuild = undefined;
+    }
+  }
+}
+
+/** The log no longer has events that the view lacks. The view would be wrong, so it serves no more reads. */
+function giveUp(state: State, partition: PartitionName, ctx: Ctx): void {
+  state.rebuild ??= { replayed: 0, behind: new Set() };
+  state.rebuild.behind.add(partition);
+  state.lacksEvents = true;
+  ctx.count('partitions whose events are no longer in the log');
+}
+
+/** An outbox may publish a change again after later ones, so an older version never replaces a newer one. */
+function apply(state: State, records: readonly LogRecord[], ctx: Ctx): void {
+  const { rows } = state.view;
+  for (const { key, value } of records) {
+    const [name, change] = [JSON.stringify(key), changeIn(value)];
+    if (change.version >= (rows[name]?.version ?? 0)) rows[name] = change;
+  }
+  if (state.rebuild !== undefined) state.rebuild.replayed += records.length;
+  state.sinceSnapshot += records.length;
+  if (state.sinceSnapshot < ctx.params.snapshotEvery) return;
+  state.sinceSnapshot = 0;
+  ctx.persist(state.view);
+}
+
+function* spend(items: number, ctx: Ctx): Process {
+  let service = 0;
+  for (let i = 0; i < items; i++) service += ctx.params.apply();
+  if (service > 0) yield* ctx.work('projector', service);
+}
+
+function* findLeaders(ctx: Ctx): Process<Metadata['leaders']> {
+  for (;;) {
+    const found = yield* ctx.call(ctx.params.upstream, { f: 'metadata' }, POLICY);
+    if (found.ok) return (found.value as Metadata).leaders;
+    yield* ctx.sleep(BACKOFF);
+  }
+}
