@@ -1,0 +1,140 @@
+/** A consumer's side of the group protocol: joining, heartbeats, commits and leaving. */
+import { MILLISECOND, type Process, SECOND } from '../../../src/model/index.js';
+import type { GroupOperation, GroupRequest, GroupResponse, Offsets } from '../coordinator/group.js';
+import type { Ctx, Lane, State } from './types.js';
+
+/** While a rebalance lasts, a consumer asks again after a tenth of the time so far, within these limits. */
+const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 500 * MILLISECOND];
+
+export const memberId = (ctx: Ctx, serial: number): string =>
+  ctx.params.staticMembership ? ctx.name(ctx.self) : `${ctx.name(ctx.self)}-${serial}`;
+
+/** The stored offsets that the coordinator does not have yet. A partition that gave no record has none. */
+export function uncommitted(lanes: readonly Lane[]): Offsets {
+  const offsets: Record<string, number> = {};
+  for (const { name, stored, committed } of lanes)
+    if (stored !== undefined && stored !== committed) offsets[name] = stored;
+  return offsets;
+}
+
+/** Sends a request without waiting for the response. */
+export const tellLater = ({ member }: State, f: GroupOperation, offsets: Offsets, ctx: Ctx): void =>
+  ctx.after(0, { kind: 'tell', f, member, offsets });
+
+/** Sends a request and notes what the response demands. Returns whether the consumer is still known as a member. */
+export function* tell(state: State, f: GroupOperation, offsets: Offsets, ctx: Ctx, member = state.member): Process<boolean> {
+  const { generation } = state;
+  if (f === 'heartbeat') state.heartbeatAt = ctx.monotonicClock();
+  const status = (yield* ask(state, f, { member, offsets }, ctx))?.status;
+  if (status === undefined || member !== state.member || generation !== state.generation) return false;
+  if (status === 'unknown-member') {
+    if (state.due !== 'leave' && generation > 0) state.due = 'reset';
+    return false;
+  }
+  for (const name in offsets) state.lanes[state.group.indexOf(name)]!.committed = offsets[name];
+  if (status === 'rebalancing' && f === 'heartbeat' && !state.isJoining) state.due ??= 'join';
+  return true;
+}
+
+/** Joins the next generation. With an eager assignor, the consumer first gives up all its partitions. */
+export function* join(state: State, ctx: Ctx): Process {
+  const { lanes, member, generation } = state;
+  const since = ctx.monotonicClock();
+  while (state.member === member && state.generation === generation && !state.hasLeft) {
+    const owned = lanes.filter(({ isOwned }) => isOwned).map(({ name }) => name);
+    const response = yield* ask(state, 'join-group', { member, generation, owned, offsets: uncommitted(lanes) }, ctx);
+    if (response !== undefined && response.status !== 'rebalancing') {
+      if (state.member === member && state.due === undefined)
+        state.due = response.status === 'assigned' ? response : 'reset';
+      break;
+    }
+    yield* ctx.sleep(Math.min(REJOIN_MAX, Math.max(REJOIN_MIN, Math.floor((ctx.monotonicClock() - since) / 10))));
+  }
+  state.isJoining = false;
+}
+
+/** Does what is `due`. No record is being processed, unless the application has taken them from the library. */
+export function poll(state: State, ctx: Ctx): void {
+  const { due, lanes } = state;
+  state.due = undefined;
+  if (typeof due === 'object') {
+    accept(state, due, ctx);
+    return;
+  }
+  if (due !== 'join' || ctx.params.assignor !== 'cooperative-sticky')
+    for (const lane of lanes) if (lane.isOwned) revoke(lane, ctx);
+  if (due === 'leave') {
+    tellLater(state, ctx.params.staticMembership ? 'commit-offsets' : 'leave-group', uncommitted(lanes), ctx);
+    state.hasLeft = true;
+    return;
+  }
+  if (due === 'reset') {
+    for (const lane of lanes) lane.stored = undefined;
+    state.member = memberId(ctx, ++state.group.serial);
+    state.generation = 0;
+  }
+  // An earlier attempt to join ends when its response arrives.
+  if (state.isJoining) state.due = 'join';
+  else startJoining(state, ctx);
+}
+
+/** Leaves the group if a handler has not polled in time. The handler is not interrupted. */
+export function checkPolls(state: State, ctx: Ctx): void {
+  const { heartbeats, maxPollInterval, pollTimeoutFactor, commitOffsets, staticMembership } = ctx.params;
+  if (heartbeats !== 'background' || commitOffsets === 'on-fetch') return;
+  if (state.due === 'reset' || state.due === 'leave') return;
+  const limit = ctx.monotonicClock() - pollTimeoutFactor * maxPollInterval;
+  if (!state.lanes.some(({ phase, polledAt }) => phase === 'busy' && polledAt < limit)) return;
+  ctx.count('poll timeouts');
+  state.due = 'reset';
+  if (!staticMembership) tellLater(state, 'leave-group', {}, ctx);
+}
+
+export const isMember = ({ generation, due, hasLeft }: State): boolean =>
+  generation > 0 && due !== 'reset' && !hasLeft;
+
+function startJoining(state: State, ctx: Ctx): void {
+  state.isJoining = true;
+  ctx.after(0, { kind: 'join' });
+}
+
+function accept(state: State, { generation, partitions }: Extract<State['due'], object>, ctx: Ctx): void {
+  const reset = state.isOriginal && generation === 1 ? 'earliest' : ctx.params.autoOffsetReset;
+  state.generation = generation;
+  state.isOriginal = false;
+  state.group.noteGeneration(generation, ctx);
+  for (const lane of state.lanes) {
+    const committed = partitions[lane.name];
+    if (committed === undefined && lane.isOwned) {
+      revoke(lane, ctx);
+      state.due = 'join';
+    } else if (!lane.isOwned) {
+      lane.stored = lane.committed = undefined;
+      if (committed === undefined) continue;
+      lane.isOwned = true;
+      lane.fetchAt = committed ?? reset;
+      lane.progress.assigned(ctx);
+    }
+  }
+}
+
+function revoke(lane: Lane, ctx: Ctx): void {
+  lane.isOwned = lane.isFetching = false;
+  lane.epoch++;
+  lane.progress.revoked(ctx.self, ctx.controlPlane().now());
+  if (ctx.params.commitOffsets === 'on-fetch') return;
+  lane.chunks = [];
+  lane.failures = 0;
+}
+
+function* ask(
+  state: State,
+  f: GroupOperation,
+  body: Omit<GroupRequest, 'sequence'>,
+  ctx: Ctx,
+): Process<GroupResponse | undefined> {
+  const { log } = ctx.params;
+  const value = { ...body, sequence: ++state.group.serial };
+  const result = yield* ctx.call(log, { f, value }, { timeout: SECOND, attempts: log.length });
+  return result.ok ? (result.value as GroupResponse) : undefined;
+}

@@ -1,0 +1,141 @@
+/** The parameters of a consumer, and the presets for the client libraries that were measured. */
+import {
+  type AppliesWhen,
+  choice,
+  count,
+  duration,
+  durations,
+  flag,
+  type NamedGroup,
+  names,
+  nodes,
+  type ParamsOf,
+} from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { rule } from '../../kit/rule.js';
+import { checkService, serviceParams } from '../../kit/service.js';
+
+const LIBRDKAFKA = {
+  autoOffsetReset: 'latest',
+  maxPollRecords: 10_000,
+  pollEvery: 'record',
+  commitBy: 'timer',
+  commitOffsets: 'before-work',
+};
+
+export const CLIENTS = {
+  'librdkafka@2.14': LIBRDKAFKA,
+  'librdkafka-flowing@2.14': { ...LIBRDKAFKA, commitOffsets: 'on-fetch' },
+  'librdkafka-promise@2.14': { ...LIBRDKAFKA, commitOffsets: 'after-work', pollTimeoutFactor: 2 },
+  'kafkajs@2.2': {
+    autoOffsetReset: 'latest',
+    maxPollRecords: 10_000,
+    pollEvery: 'record',
+    assignor: 'round-robin',
+    heartbeats: 'between-records',
+    sessionTimeout: '30s',
+    maxPollInterval: '60s',
+    fetchMaxWait: '5s',
+  },
+};
+
+export const params = {
+  like: shared.like(
+    ['none', 'librdkafka@2.14', 'librdkafka-flowing@2.14', 'librdkafka-promise@2.14', 'kafkajs@2.2'],
+    'none',
+    'The presets for librdkafka are the three styles of @confluentinc/kafka-javascript: consume(1) in a loop, data events, and eachMessage',
+  ),
+  log: nodes('The brokers of the log that this group consumes'),
+  subscribe: names('The topics to consume. The default is the first topic of the log'),
+  ...serviceParams,
+  handlers: count(1, 'Maximum number of partitions whose records a consumer processes concurrently', { min: 1 }),
+
+  assignor: choice(
+    ['range', 'round-robin', 'cooperative-sticky'],
+    'range',
+    'How partitions are assigned to consumers. With range and round-robin, a rebalance revokes all partitions. With cooperative-sticky, it revokes only those that move',
+  ),
+  staticMembership: flag(
+    false,
+    'Whether a consumer keeps its identity when it restarts, as with group.instance.id. It then causes no rebalance if it is back within sessionTimeout',
+  ),
+  sessionTimeout: duration('45s', 'Time without a heartbeat after which a consumer is removed from its group'),
+  heartbeat: shared.heartbeat('3s', 'A consumer learns of a rebalance from the response'),
+  heartbeats: choice(
+    ['background', 'between-records'],
+    'background',
+    'Whether heartbeats are sent by a background thread, or only while no record is being processed',
+  ),
+  maxPollInterval: duration(
+    '5min',
+    'Maximum time between two polls, after which a consumer with background heartbeats leaves its group. A rebalance waits at most this long for a consumer',
+  ),
+  pollTimeoutFactor: count(1, 'Multiple of maxPollInterval after which the library notices a missed poll', {
+    min: 1,
+  }),
+  pollEvery: choice(
+    ['batch', 'record'],
+    'batch',
+    'Whether a consumer polls after each batch or after each record. It can take part in a rebalance only when it polls',
+  ),
+  maxPollRecords: count(500, 'Maximum number of records in a batch, which are all of one partition', { min: 1 }),
+  fetchMaxWait: duration('500ms', 'Maximum time for which a broker holds a fetch that finds no records'),
+
+  commitOffsets: choice(
+    ['after-work', 'before-work', 'on-fetch'],
+    'after-work',
+    'When a record counts as consumed, so that its offset may be committed. With on-fetch, the application takes all records as they arrive, and processes them even if their partition is revoked',
+  ),
+  commitBy: choice(
+    ['batch', 'record', 'timer'],
+    'batch',
+    'Whether offsets are committed once per batch, once per record, or by a background timer. They are also committed when a partition is revoked',
+  ),
+  autoCommitInterval: duration('5s', 'Interval of the timer that commits offsets'),
+  autoOffsetReset: choice(
+    ['earliest', 'latest'],
+    'earliest',
+    'Where to start in a partition that has no committed offset, or whose offset is no longer in the log',
+  ),
+
+  maxDeliveries: count(
+    'unlimited',
+    'Maximum number of deliveries of a message, including the first, before it becomes a dead letter. Until then, a failing record blocks its partition. It then moves to the next retry topic or to the dead-letter topic, or is skipped if there is none',
+    { min: 1, unlimited: true },
+  ),
+  backoff: shared.backoff('100ms', 'A record that has failed is processed again after this time'),
+  retryTopics: names('Topics of the same log through which a failing record moves in turn. The group also consumes them'),
+  retryDelays: durations('For each retry topic, the time for which a record waits there'),
+  deadLetterTopic: names('The topic of the same log that receives the records that have failed everywhere else'),
+};
+
+export type Params = ParamsOf<typeof params>;
+
+export const appliesWhen: AppliesWhen<typeof params> = {
+  autoCommitInterval: { commitBy: ['timer'] },
+  pollTimeoutFactor: { heartbeats: ['background'] },
+};
+
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const logs = groupsOf('log');
+  const moves = p.retryTopics.length + p.deadLetterTopic.length > 0;
+  return [
+    ...checkService(p),
+    rule(
+      logs.length !== 1 || (logs[0]!.model?.name ?? 'streaming/log') !== 'streaming/log',
+      'log',
+      'one node group with the model streaming/log',
+    ),
+    rule(p.heartbeat <= 0 || p.heartbeat >= p.sessionTimeout, 'heartbeat', 'a time above 0 and below sessionTimeout'),
+    rule(p.autoCommitInterval <= 0, 'autoCommitInterval', 'a time above 0'),
+    rule(p.fetchMaxWait <= 0, 'fetchMaxWait', 'a time above 0'),
+    rule(p.backoff <= 0 && p.maxDeliveries === Infinity, 'backoff', 'a time above 0, or a limit in maxDeliveries'),
+    rule(p.retryDelays.length !== p.retryTopics.length, 'retryDelays', 'one delay for each of the retryTopics'),
+    rule(p.deadLetterTopic.length > 1, 'deadLetterTopic', 'one topic'),
+    rule(
+      moves && p.maxDeliveries === Infinity,
+      'maxDeliveries',
+      'a limit, because otherwise no record reaches a retry topic or the dead-letter topic',
+    ),
+  ];
+}

@@ -1,0 +1,75 @@
+/** The state and the messages of a consumer. */
+import type { Context, Fifo, InstanceChanged, Instant, NodeId, Request } from '../../../src/model/index.js';
+import type { LogRecord, Metadata, PartitionName } from '../api.js';
+import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
+import type { params } from './params.js';
+import type { GroupProgress, Progress } from './progress.js';
+
+/** Fetched records of one partition. `offset` is that of the first record, and `done` counts the processed ones. */
+export interface Chunk {
+  readonly offset: number;
+  readonly records: readonly LogRecord[];
+  done: number;
+}
+
+/** What one consumer knows about one partition. A lane processes one record at a time. */
+export interface Lane {
+  readonly index: number;
+  readonly name: PartitionName;
+  readonly progress: Progress;
+  isOwned: boolean;
+  /** Grows when the partition is revoked, so that the responses to earlier fetches are ignored. */
+  epoch: number;
+  fetchAt: number | 'earliest' | 'latest';
+  isFetching: boolean;
+  chunks: Chunk[];
+  /** A `delayed` lane waits until its first record, which is in a retry topic, is due. */
+  phase: 'idle' | 'ready' | 'busy' | 'delayed';
+  polledAt: Instant;
+  /** The failed deliveries of the first record. */
+  failures: number;
+  /** The offset to commit next, and the last one that the coordinator has accepted. */
+  stored: number | undefined;
+  committed: number | undefined;
+}
+
+export interface State {
+  readonly group: GroupProgress;
+  readonly lanes: readonly Lane[];
+  /** The lanes that wait for a handler, and the number that have one. */
+  readonly ready: Fifo<Lane>;
+  busy: number;
+  leaders: Metadata['leaders'];
+  isAskingForLeaders: boolean;
+
+  member: string;
+  generation: number;
+  /** What the consumer must do at its next poll. With `reset`, it has been removed from the group. */
+  due: 'join' | 'reset' | 'leave' | Extract<GroupResponse, { status: 'assigned' }> | undefined;
+  isJoining: boolean;
+  hasLeft: boolean;
+  /** Until its first assignment, whether it has run since the beginning, when the log was empty. */
+  isOriginal: boolean;
+  heartbeatAt: Instant;
+}
+
+export interface Consumer {
+  params: typeof params;
+  state: State;
+  messages:
+    | Request
+    | InstanceChanged
+    | { readonly kind: 'record'; readonly lane: number; readonly request: Request }
+    | { readonly kind: 'resume'; readonly lane: number }
+    | { readonly kind: 'fetch'; readonly leader: NodeId; readonly lanes: readonly number[] }
+    | { readonly kind: 'tell'; readonly f: GroupOperation; readonly member: string; readonly offsets: Offsets }
+    | { readonly kind: 'join' }
+    | { readonly kind: 'find-leaders' }
+    | { readonly kind: 'heartbeat' }
+    | { readonly kind: 'auto-commit' }
+    | { readonly kind: 'tick' };
+  measures: 'done' | 'partition-lag' | 'redelivered' | 'unassigned';
+  resources: 'handlers' | 'threads' | 'cores' | 'waits';
+}
+
+export type Ctx = Context<Consumer>;

@@ -1,0 +1,147 @@
+/** The poll loop: it gives batches to handlers, and runs the service's steps for each record. */
+import type { CallResult, Process, Request } from '../../../src/model/index.js';
+import { delivering, handled } from '../../messaging/api.js';
+import type { LogRecord } from '../api.js';
+import { makeReady, startFetches } from './fetch.js';
+import { isMember, poll, tell, tellLater, uncommitted } from './membership.js';
+import { LANES_MAX } from './progress.js';
+import type { Ctx, Lane, State } from './types.js';
+
+/** The sessions of lanes start here, above those of clients. */
+const SESSIONS_FROM = 1e12;
+
+/** Does whatever has become possible. Call it after each change of the state. */
+export function proceed(state: State, ctx: Ctx): void {
+  const { ready } = state;
+  const isDetached = ctx.params.commitOffsets === 'on-fetch';
+  if (state.due !== undefined && !state.hasLeft && (state.busy === 0 || isDetached)) {
+    poll(state, ctx);
+    // The first round of an incremental rebalance has revoked partitions, so the second can begin.
+    if (state.due === 'join' && !state.isJoining) poll(state, ctx);
+  }
+  while (ready.length > 0 && state.busy < ctx.params.handlers && (state.due === undefined || isDetached)) {
+    const lane = ready.shift()!;
+    lane.phase = 'idle';
+    if (lane.chunks.length === 0 || !isDue(lane, ctx)) continue;
+    lane.phase = 'busy';
+    lane.polledAt = ctx.monotonicClock();
+    state.busy++;
+    deliver(state, lane, ctx);
+  }
+  startFetches(state, state.lanes, ctx);
+}
+
+/** Processes the first record of a lane. */
+export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): Process {
+  const { commitOffsets, commitBy, operations, threads, pollEvery, heartbeats, heartbeat } = ctx.params;
+  const chunk = lane.chunks[0]!;
+  const offset = chunk.offset + chunk.done;
+  const record = chunk.records[chunk.done]!;
+  if (commitOffsets === 'before-work' && (lane.stored ?? 0) <= offset) {
+    lane.stored = commitBy === 'batch' ? chunk.offset + chunk.records.length : offset + 1;
+    if (commitBy !== 'timer' && !(yield* tell(state, 'commit-offsets', uncommitted([lane]), ctx))) {
+      lane.stored = undefined;
+      yield* ctx.sleep(ctx.params.backoff);
+      return release(state, lane, ctx);
+    }
+  }
+
+  lane.progress.started(offset, record, ctx);
+  ctx.emit(handled, { log: ctx.params.log[0]!, request });
+  const handler = (yield* ctx.acquire('handlers'))!;
+  const thread = threads === Infinity ? 0 : yield* ctx.acquire('threads');
+  const since = ctx.controlPlane().now();
+  const result = thread === undefined ? NO_THREAD : yield* operations(request, ctx);
+  if (thread) ctx.release('threads', thread, 'finished');
+  ctx.release('handlers', handler, 'finished');
+  lane.progress.occupied(ctx.controlPlane().now() - since);
+  ctx.emit(handled, { log: ctx.params.log[0]!, request, result });
+
+  const outcome = result.ok ? 'done' : yield* afterFailure(state, lane, record, result, ctx);
+  if (outcome === 'retry') return release(state, lane, ctx);
+  lane.failures = 0;
+  lane.progress.finished(offset, record, outcome, ctx);
+  const isLast = ++chunk.done === chunk.records.length;
+  if (isLast) lane.chunks.shift();
+  if (commitOffsets === 'after-work') {
+    lane.stored = offset + 1;
+    if (commitBy === 'record') yield* tell(state, 'commit-offsets', uncommitted([lane]), ctx);
+    else if (commitBy === 'batch' && isLast) tellLater(state, 'commit-offsets', uncommitted([lane]), ctx);
+  }
+  if (heartbeats === 'between-records' && isMember(state) && ctx.monotonicClock() - state.heartbeatAt >= heartbeat)
+    yield* tell(state, 'heartbeat', {}, ctx);
+  if (pollEvery === 'record') lane.polledAt = ctx.monotonicClock();
+  if (isLast || (pollEvery === 'record' && state.due !== undefined) || lane.progress.delay > 0)
+    release(state, lane, ctx);
+  else deliver(state, lane, ctx);
+}
+
+const NO_THREAD: CallResult = { ok: false, status: 'failed', error: 'no thread is free' };
+
+/** Starts a process whose calls belong to the record. A record that is processed again makes new calls. */
+function deliver(state: State, lane: Lane, ctx: Ctx): void {
+  const { offset, records, done } = lane.chunks[0]!;
+  const { id, key, value } = records[done]!;
+  const slot = ctx.self * LANES_MAX + lane.index;
+  const request: Request = {
+    kind: 'request',
+    from: ctx.self,
+    // The ids of requests on the network are not negative.
+    id: -1 - slot,
+    f: lane.progress.operation,
+    key,
+    value,
+    session: SESSIONS_FROM + slot,
+    sequence: ++state.group.serial,
+    operationSeed: id,
+    meta: delivering({ id, redelivered: lane.progress.hasStarted(offset + done) }),
+  };
+  ctx.after(0, { kind: 'record', lane: lane.index, request });
+}
+
+function release(state: State, lane: Lane, ctx: Ctx): void {
+  state.busy--;
+  makeReady(state, lane);
+  proceed(state, ctx);
+}
+
+/** If the first record of a retry topic is not due yet, its partition pauses without occupying a handler. */
+function isDue(lane: Lane, ctx: Ctx): boolean {
+  const { records, done } = lane.chunks[0]!;
+  const { delay } = lane.progress;
+  const left = delay === 0 ? 0 : Math.ceil(records[done]!.timestamp + delay - ctx.wallClock());
+  if (left <= 0) return true;
+  lane.phase = 'delayed';
+  ctx.after(left, { kind: 'resume', lane: lane.index });
+  return false;
+}
+
+/** A negative answer is final, so it skips the remaining deliveries and the retry topics. */
+function* afterFailure(
+  { group }: State,
+  lane: Lane,
+  { id, key, value }: LogRecord,
+  result: CallResult,
+  ctx: Ctx,
+): Process<'retry' | 'moved' | 'given up'> {
+  const { maxDeliveries, backoff, deadLetterTopic, log } = ctx.params;
+  const isFinal = !result.ok && result.status === 'no';
+  if (isFinal || ++lane.failures >= maxDeliveries) {
+    const retryTopic = isFinal ? undefined : lane.progress.retryTopic;
+    const topic = retryTopic ?? deadLetterTopic[0];
+    if (topic === undefined) {
+      ctx.emit(handled, { log: log[0]!, skipped: id });
+      ctx.count('records skipped');
+      return 'given up';
+    }
+    const request = { f: topic, key, value, meta: delivering({ id, redelivered: true }) };
+    if ((yield* ctx.call(log, request)).ok) {
+      ctx.count(retryTopic === undefined ? 'dead letters' : 'records retried later');
+      if (retryTopic !== undefined) return 'moved';
+      group.dead.push(id);
+      return 'given up';
+    }
+  }
+  yield* ctx.sleep(backoff);
+  return 'retry';
+}

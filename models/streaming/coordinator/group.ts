@@ -1,0 +1,149 @@
+/**
+ * The coordinator's state machine for one consumer group, after Kafka's classic group protocol, with incremental
+ * rebalances (KIP-429) and static members (KIP-345). It has no timers: each request first applies what has become due.
+ */
+import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import { type AssignorKind, assign } from '../assignors.js';
+
+export type GroupOperation = 'join-group' | 'heartbeat' | 'commit-offsets' | 'leave-group';
+
+export type Offsets = Readonly<Record<PartitionName, number>>;
+
+/** What a member sends with every request. */
+export type GroupRequest = {
+  readonly member: string;
+  /** Grows with each request, so that a request that was overtaken can be ignored. */
+  readonly sequence: number;
+  /** Offsets to commit first. */
+  readonly offsets: Offsets;
+  /** For `join-group`: the last generation that the member has seen, and the partitions that it still holds. */
+  readonly generation?: number;
+  readonly owned?: readonly PartitionName[];
+};
+
+export type GroupResponse =
+  | { readonly status: 'stable' | 'rebalancing' | 'unknown-member' }
+  | {
+      readonly status: 'assigned';
+      readonly generation: number;
+      /** The member's partitions with their committed offsets. */
+      readonly partitions: Readonly<Record<PartitionName, number | null>>;
+    };
+
+export interface GroupSettings {
+  readonly assignor: AssignorKind;
+  readonly partitionsByTopic: Readonly<Record<string, number>>;
+  readonly sessionTimeout: Duration;
+  readonly rebalanceTimeout: Duration;
+  /** The number of consumers that are running. An empty group waits briefly for all of them. */
+  running(): number;
+}
+
+interface Member {
+  readonly rank: number;
+  seenAt: Instant;
+  sequence: number;
+  /** Set when it has joined the rebalance that is in progress. */
+  owned: readonly PartitionName[] | undefined;
+}
+
+/** Kafka's `group.initial.rebalance.delay.ms`. */
+const INITIAL_DELAY_MAX = 3 * SECOND;
+
+export class Group {
+  generation = 0;
+  readonly committed = new Map<PartitionName, number>();
+  private readonly members = new Map<string, Member>();
+  /** The member that may commit each partition. A partition in `moving` is in nobody's assignment. */
+  private owners = new Map<PartitionName, string>();
+  private readonly moving = new Set<PartitionName>();
+  private rebalance: { readonly since: Instant; readonly isFirst: boolean } | undefined;
+
+  constructor(private readonly settings: GroupSettings) {}
+
+  /** A member repeats this request until it has its assignment. `rank` orders the members for the assignor. */
+  join(request: GroupRequest, rank: number, now: Instant): GroupResponse {
+    const { member: id, generation = 0, owned = [], sequence } = request;
+    let member = this.hear(request, now);
+    if (member === undefined) {
+      if (generation > 0) return { status: 'unknown-member' };
+      this.begin(now);
+      member = { rank, seenAt: now, sequence, owned };
+      this.members.set(id, member);
+    } else if (generation === this.generation) this.begin(now);
+    if (this.rebalance !== undefined && sequence === member.sequence) member.owned = owned;
+    this.advance(now);
+    if (this.rebalance !== undefined) return { status: 'rebalancing' };
+    const own = [...this.owners].filter(([name, owner]) => owner === id && !this.moving.has(name));
+    const partitions = Object.fromEntries(own.map(([name]) => [name, this.committed.get(name) ?? null]));
+    return { status: 'assigned', generation: this.generation, partitions };
+  }
+
+  /** A heartbeat or a commit. */
+  heartbeat(request: GroupRequest, now: Instant): GroupResponse {
+    if (this.hear(request, now) === undefined) return { status: 'unknown-member' };
+    return { status: this.rebalance === undefined ? 'stable' : 'rebalancing' };
+  }
+
+  leave(request: GroupRequest, now: Instant): GroupResponse {
+    if (this.hear(request, now) !== undefined) this.remove(request.member, now);
+    return { status: 'unknown-member' };
+  }
+
+  private hear({ member: id, sequence, offsets }: GroupRequest, now: Instant): Member | undefined {
+    this.advance(now);
+    const member = this.members.get(id);
+    if (member === undefined || sequence < member.sequence) return member;
+    member.seenAt = now;
+    member.sequence = sequence;
+    for (const name in offsets) if (this.owners.get(name) === id) this.committed.set(name, offsets[name]!);
+    return member;
+  }
+
+  private begin(now: Instant): void {
+    if (this.rebalance === undefined || this.members.size === 0)
+      this.rebalance = { since: now, isFirst: this.members.size === 0 };
+  }
+
+  private remove(id: string, now: Instant): void {
+    this.begin(now);
+    this.members.delete(id);
+    for (const [name, owner] of this.owners) if (owner === id) this.owners.delete(name);
+  }
+
+  private advance(now: Instant): void {
+    const { members, settings } = this;
+    for (const [id, { seenAt }] of members) if (now - seenAt > settings.sessionTimeout) this.remove(id, now);
+    if (this.rebalance === undefined) return;
+    const waited = now - this.rebalance.since;
+    if (this.rebalance.isFirst && waited < INITIAL_DELAY_MAX && members.size < settings.running()) return;
+    for (const [id, { owned }] of members) {
+      if (owned !== undefined) continue;
+      if (waited <= settings.rebalanceTimeout) return;
+      this.remove(id, now);
+    }
+    if (members.size > 0) this.complete();
+  }
+
+  /** Starts the next generation. A partition that another member still holds is assigned only in the next round. */
+  private complete(): void {
+    const { assignor, partitionsByTopic } = this.settings;
+    const members = [...this.members].sort(([, a], [, b]) => a.rank - b.rank);
+    const topics = Object.keys(partitionsByTopic);
+    const subscribers = members.map(([id]) => ({ id, topics }));
+    const previous = this.owners;
+    this.owners = new Map(assign(assignor, subscribers, partitionsByTopic, previous));
+    this.moving.clear();
+    for (const [id, member] of members) {
+      for (const name of member.owned!) {
+        if (previous.get(name) !== id || this.owners.get(name) === id) continue;
+        this.owners.set(name, id);
+        this.moving.add(name);
+      }
+      member.owned = undefined;
+    }
+    this.generation++;
+    this.rebalance = undefined;
+  }
+}
