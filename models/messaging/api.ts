@@ -6,6 +6,7 @@
  * request that published it, and every request that delivers it has the entry {@link delivery} in its `meta`.
  */
 import {
+  type CallResult,
   defineChannel,
   defineMeta,
   defineTrait,
@@ -25,6 +26,8 @@ export interface Broker<Params, State> {
   readonly publishes?: readonly string[] | ((request: Request) => boolean);
   /** Operations that do not publish a message, such as administrative commands. */
   readonly commands?: readonly string[];
+  /** For a broker with topics from which consumers pull: the topic to which a request publishes. */
+  readonly topicOf?: (f: string, params: Params) => string;
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
   readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
   /**
@@ -68,3 +71,31 @@ export interface Dropped {
 }
 
 export const dropped = defineChannel<Dropped>('messaging/dropped');
+
+/** The subscription of a node group that pulls messages from a broker, at the end of a run. */
+export interface Pulled {
+  /** Any node of the broker. */
+  readonly broker: NodeId;
+  readonly topics: readonly string[];
+  /** The ids of the messages that the group would still process, and of those that it made dead letters. */
+  readonly held: Iterable<number>;
+  readonly dead: Iterable<number>;
+}
+
+type Puller<State> = (members: readonly NodeId[], nodes: readonly NodeView<State>[]) => Pulled | undefined;
+
+export const pullerTrait = defineTrait<Puller<never>>('messaging/puller');
+
+/** The trait of a consumer that pulls its messages, which reports each delivery on the channel {@link handled}. */
+export const puller = <State>(subscription: Puller<State>): TraitValue => pullerTrait(subscription);
+
+/**
+ * A consumer begins to process a message that it has pulled, has finished with a `result`, or has skipped the message
+ * with this id. `request` has the entry {@link delivery}, and is the parent of the calls that the consumer makes.
+ */
+export type Handled = { readonly broker: NodeId } & (
+  | { readonly request: Request; readonly result?: CallResult }
+  | { readonly skipped: number }
+);
+
+export const handled = defineChannel<Handled>('messaging/handled');

@@ -17,7 +17,7 @@ import type {
   ObservedRun,
 } from '../../../src/plugin.js';
 import { defineObserver, put } from '../../../src/plugin.js';
-import { brokerTrait, type Dropped, delivery as deliverySlot, dropped } from '../api.js';
+import { brokerTrait, type Dropped, delivery as deliverySlot, dropped, type Handled, handled } from '../api.js';
 import { flowsOf } from './observer/flows.js';
 import type { Entry, Seen } from './observer/types.js';
 
@@ -60,8 +60,10 @@ class Deliveries implements Observation<readonly Flow[]> {
     this.transitMax = Math.max(this.transitMax, 2 * (this.run.now() - seen.transfer.sent.at));
   }
 
-  emitted({ group, name }: Node, channel: Channel<unknown>, event: unknown): void {
+  emitted(node: Node, channel: Channel<unknown>, event: unknown): void {
+    if (channel.name === handled.name) this.handled(node, event as Handled);
     if (channel.name !== dropped.name) return;
+    const { group, name } = node;
     const { id, why, subscription } = event as Dropped;
     const entry = this.entries.get(group)?.get(id);
     entry?.drops.push({ ...this.now(), node: name, why, subscription });
@@ -75,6 +77,24 @@ class Deliveries implements Observation<readonly Flow[]> {
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
     });
     return flowsOf(this.run, this.entries, this.sources, inProgress);
+  }
+
+  /** Treats a message that a consumer has pulled as a delivery that arrives at once. */
+  private handled(consumer: Node, event: Handled): void {
+    const broker = this.run.nodes[event.broker]!;
+    if ('skipped' in event) {
+      const drop = { ...this.now(), node: consumer.name, why: 'its processing failed' };
+      this.entries.get(broker.group)?.get(event.skipped)?.drops.push({ ...drop, subscription: consumer.group.name });
+      return;
+    }
+    const { request, result } = event;
+    if (result === undefined) {
+      // The consumer reuses the id, also after a crash.
+      this.open.delete(request.id);
+      this.requested(broker, consumer, request);
+      this.received(consumer, request);
+    } else if (result.ok) this.replied({ id: request.id, status: 'ok' });
+    else this.replied({ id: request.id, status: result.status === 'no' ? 'no' : 'fail', error: String(result.error) });
   }
 
   private requested(sender: Node, receiver: Node, request: Request): void {
@@ -125,10 +145,14 @@ class Deliveries implements Observation<readonly Flow[]> {
         : undefined,
     });
     delivered?.deliveries.push(seen.transfer);
-    if (isPublish) this.entry(receiver.group, request, messageId, seen.origin).publishes.push(seen.transfer);
+    if (!isPublish) return;
+    const entry = this.entry(receiver.group, request, messageId, seen.origin);
+    entry.publishes.push(seen.transfer);
+    const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(f, receiver.ctx.params as never);
+    if (topic !== undefined) entry.topics = [...(entry.topics ?? []), topic];
   }
 
-  private replied({ id, status, error, duplicated }: Reply): void {
+  private replied({ id, status, error, duplicated }: Omit<Reply, 'kind' | 'value'>): void {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;

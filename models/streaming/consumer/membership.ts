@@ -31,7 +31,7 @@ export function* tell(state: State, f: GroupOperation, offsets: Offsets, ctx: Ct
     if (state.due !== 'leave' && generation > 0) state.due = 'reset';
     return false;
   }
-  for (const name in offsets) state.lanes[state.group.indexOf(name)]!.committed = offsets[name];
+  for (const name in offsets) state.lanes[state.group.indices.get(name)!]!.committed = offsets[name];
   if (status === 'rebalancing' && f === 'heartbeat' && !state.isJoining) state.due ??= 'join';
   return true;
 }
@@ -102,7 +102,8 @@ function accept(state: State, { generation, partitions }: Extract<State['due'], 
   const reset = state.isOriginal && generation === 1 ? 'earliest' : ctx.params.autoOffsetReset;
   state.generation = generation;
   state.isOriginal = false;
-  state.group.noteGeneration(generation, ctx);
+  if (generation > Math.max(1, state.group.generation)) ctx.count('rebalances');
+  state.group.generation = Math.max(generation, state.group.generation);
   for (const lane of state.lanes) {
     const committed = partitions[lane.name];
     if (committed === undefined && lane.isOwned) {

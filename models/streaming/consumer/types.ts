@@ -3,7 +3,8 @@ import type { Context, Fifo, InstanceChanged, Instant, NodeId, Request } from '.
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
 import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
 import type { params } from './params.js';
-import type { GroupProgress, Progress } from './progress.js';
+import type { Progress } from './progress.js';
+import type { Subscription } from './subscription.js';
 
 /** Fetched records of one partition. `offset` is that of the first record, and `done` counts the processed ones. */
 export interface Chunk {
@@ -34,7 +35,7 @@ export interface Lane {
 }
 
 export interface State {
-  readonly group: GroupProgress;
+  readonly group: Subscription;
   readonly lanes: readonly Lane[];
   /** The lanes that wait for a handler, and the number that have one. */
   readonly ready: Fifo<Lane>;

@@ -4,11 +4,11 @@ import { delivering, handled } from '../../messaging/api.js';
 import type { LogRecord } from '../api.js';
 import { makeReady, startFetches } from './fetch.js';
 import { isMember, poll, tell, tellLater, uncommitted } from './membership.js';
-import { LANES_MAX } from './progress.js';
 import type { Ctx, Lane, State } from './types.js';
 
 /** The sessions of lanes start here, above those of clients. */
 const SESSIONS_FROM = 1e12;
+const LANES_MAX = 1e5;
 
 /** Does whatever has become possible. Call it after each change of the state. */
 export function proceed(state: State, ctx: Ctx): void {
@@ -33,7 +33,7 @@ export function proceed(state: State, ctx: Ctx): void {
 
 /** Processes the first record of a lane. */
 export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): Process {
-  const { commitOffsets, commitBy, operations, threads, pollEvery, heartbeats, heartbeat } = ctx.params;
+  const { commitOffsets, commitBy, operations, threads, pollEvery, heartbeats, heartbeat, log } = ctx.params;
   const chunk = lane.chunks[0]!;
   const offset = chunk.offset + chunk.done;
   const record = chunk.records[chunk.done]!;
@@ -47,7 +47,7 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   }
 
   lane.progress.started(offset, record, ctx);
-  ctx.emit(handled, { log: ctx.params.log[0]!, request });
+  ctx.emit(handled, { broker: log[0]!, request });
   const handler = (yield* ctx.acquire('handlers'))!;
   const thread = threads === Infinity ? 0 : yield* ctx.acquire('threads');
   const since = ctx.controlPlane().now();
@@ -55,7 +55,7 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   if (thread) ctx.release('threads', thread, 'finished');
   ctx.release('handlers', handler, 'finished');
   lane.progress.occupied(ctx.controlPlane().now() - since);
-  ctx.emit(handled, { log: ctx.params.log[0]!, request, result });
+  ctx.emit(handled, { broker: log[0]!, request, result });
 
   const outcome = result.ok ? 'done' : yield* afterFailure(state, lane, record, result, ctx);
   if (outcome === 'retry') return release(state, lane, ctx);
@@ -71,7 +71,7 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   if (heartbeats === 'between-records' && isMember(state) && ctx.monotonicClock() - state.heartbeatAt >= heartbeat)
     yield* tell(state, 'heartbeat', {}, ctx);
   if (pollEvery === 'record') lane.polledAt = ctx.monotonicClock();
-  if (isLast || (pollEvery === 'record' && state.due !== undefined) || lane.progress.delay > 0)
+  if (isLast || (pollEvery === 'record' && state.due !== undefined) || lane.progress.route.delay > 0)
     release(state, lane, ctx);
   else deliver(state, lane, ctx);
 }
@@ -88,7 +88,7 @@ function deliver(state: State, lane: Lane, ctx: Ctx): void {
     from: ctx.self,
     // The ids of requests on the network are not negative.
     id: -1 - slot,
-    f: lane.progress.operation,
+    f: lane.progress.route.operation,
     key,
     value,
     session: SESSIONS_FROM + slot,
@@ -101,6 +101,10 @@ function deliver(state: State, lane: Lane, ctx: Ctx): void {
 
 function release(state: State, lane: Lane, ctx: Ctx): void {
   state.busy--;
+  resume(state, lane, ctx);
+}
+
+export function resume(state: State, lane: Lane, ctx: Ctx): void {
   makeReady(state, lane);
   proceed(state, ctx);
 }
@@ -108,7 +112,7 @@ function release(state: State, lane: Lane, ctx: Ctx): void {
 /** If the first record of a retry topic is not due yet, its partition pauses without occupying a handler. */
 function isDue(lane: Lane, ctx: Ctx): boolean {
   const { records, done } = lane.chunks[0]!;
-  const { delay } = lane.progress;
+  const { delay } = lane.progress.route;
   const left = delay === 0 ? 0 : Math.ceil(records[done]!.timestamp + delay - ctx.wallClock());
   if (left <= 0) return true;
   lane.phase = 'delayed';
@@ -127,10 +131,10 @@ function* afterFailure(
   const { maxDeliveries, backoff, deadLetterTopic, log } = ctx.params;
   const isFinal = !result.ok && result.status === 'no';
   if (isFinal || ++lane.failures >= maxDeliveries) {
-    const retryTopic = isFinal ? undefined : lane.progress.retryTopic;
+    const retryTopic = isFinal ? undefined : lane.progress.route.retryTopic;
     const topic = retryTopic ?? deadLetterTopic[0];
     if (topic === undefined) {
-      ctx.emit(handled, { log: log[0]!, skipped: id });
+      ctx.emit(handled, { broker: log[0]!, skipped: id });
       ctx.count('records skipped');
       return 'given up';
     }

@@ -6,7 +6,7 @@ import type { Flow, MessageHistory, Transfer } from '../../../../src/analysis/to
 import { firstOk } from '../../../../src/analysis/toolkit.js';
 import type { ObservedGroup as Group, ObservedRun } from '../../../../src/plugin.js';
 import { groupedBy } from '../../../../src/plugin.js';
-import { type Broker, brokerTrait } from '../../api.js';
+import { type Broker, brokerTrait, pullerTrait } from '../../api.js';
 import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
 
@@ -34,24 +34,56 @@ export function flowsOf(
   return [...flows, ...sourced];
 }
 
-function ofBroker(
-  { nodes }: ObservedRun,
-  { name, model, members }: Group,
-  entries: ReadonlyMap<number, Entry>,
-  open: ReadonlySet<Transfer>,
-): readonly Traced[] {
+/** One subscription of a broker at the end of the run. A group that pulls its messages gets only those of its `topics`. */
+interface Subscription {
+  readonly id: number | string;
+  readonly nodes: readonly number[];
+  readonly topics?: readonly string[];
+  readonly held: Iterable<number>;
+  readonly dead: Iterable<number> | undefined;
+}
+
+function subscriptionsOf({ nodes, groups }: ObservedRun, { model, members }: Group): readonly Subscription[] {
   const broker = brokerTrait.of(model) as Broker<unknown, unknown> | undefined;
   if (broker === undefined) return [];
   const own = members.map((id) => nodes[id]!);
-  const subscriptions = broker.subscriptions(own[0]!.ctx.params, (id) => nodes[id]!.name);
+  const pushed = broker
+    .subscriptions(own[0]!.ctx.params, (id) => nodes[id]!.name)
+    .map((nodes, id) => ({ id, nodes, held: broker.held(own, id), dead: broker.dead?.(own, id) }));
+  const pulled = [...groups.values()].flatMap((group) => {
+    const views = group.members.map((id) => nodes[id] as never);
+    const found = pullerTrait.of(group.model)?.(group.members, views);
+    return found !== undefined && members.includes(found.broker) ? { ...found, id: group.name, nodes: group.members } : [];
+  });
+  return [...pushed, ...pulled];
+}
+
+function ofBroker(
+  run: ObservedRun,
+  group: Group,
+  entries: ReadonlyMap<number, Entry>,
+  open: ReadonlySet<Transfer>,
+): readonly Traced[] {
+  const { nodes } = run;
+  const { name } = group;
+  const own = group.members.map((id) => nodes[id]!);
+  const subscriptions = subscriptionsOf(run, group);
   const namesOf = (ids: readonly number[]) => new Set(ids.map((id) => nodes[id]!.name));
   const entriesOf = (ids: Iterable<number> = []) => new Set(Array.from(ids, (id) => entries.get(id)));
-  const subscribers = namesOf(subscriptions.flat());
-  return subscriptions.map((ids, index) => {
+  const subscribers = namesOf(subscriptions.flatMap((each) => each.nodes));
+  return subscriptions.map(({ id: index, nodes: ids, topics, ...stored }) => {
     const consumers = namesOf(ids);
-    const [held, dead] = [entriesOf(broker.held(own, index)), entriesOf(broker.dead?.(own, index))];
-    const messages = Array.from(new Set(entries.values()), (entry) => {
-      const { key, value, origin, publishes, drops } = entry;
+    const [held, dead] = [entriesOf(stored.held), entriesOf(stored.dead)];
+    const publishesOf = (entry: Entry) =>
+      topics === undefined || entry.topics === undefined
+        ? entry.publishes
+        : entry.publishes.filter((_, i) => topics.includes(entry.topics![i]!));
+    const subscribed = [...new Set(entries.values())].filter(
+      (entry) => entry.topics === undefined || publishesOf(entry).length > 0,
+    );
+    const messages = subscribed.map((entry) => {
+      const { key, value, origin, drops } = entry;
+      const publishes = publishesOf(entry);
       const deliveries = entry.deliveries.filter(({ to }) => consumers.has(to));
       const moves = entry.deliveries.filter(({ to }) => !subscribers.has(to));
       const last = (deliveries.at(-1) ?? publishes.at(-1) ?? entry.deliveries.at(-1))!;

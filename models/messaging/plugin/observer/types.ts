@@ -9,7 +9,10 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   readonly publishes: Transfer[];
   /** Deliveries to the consumers of all subscriptions, and to dead-letter queues. */
   readonly deliveries: Transfer[];
-  readonly drops: (Drop & { readonly subscription: number | undefined })[];
+  /** A subscription is given by its index, or by the name of the group that pulls it. */
+  readonly drops: (Drop & { readonly subscription: number | string | undefined })[];
+  /** If the broker has topics, the topic of each publish. */
+  topics?: readonly string[];
 }
 
 /** A request that is waiting for its response. */

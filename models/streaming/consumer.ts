@@ -1,0 +1,141 @@
+/**
+ * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
+ * library. docs/how-to/consumer-groups.md describes its use.
+ */
+import { Fifo, MILLISECOND, type Model, scalable } from '../../src/model/index.js';
+import { serve, serviceResources } from '../kit/service.js';
+import { puller } from '../messaging/api.js';
+import { fetchFrom, findLeaders } from './consumer/fetch.js';
+import { gauges, measures, monitor } from './consumer/measures.js';
+import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
+import { appliesWhen, CLIENTS, checkParams, params } from './consumer/params.js';
+import { held, subscriptionAt, subscriptionOf } from './consumer/subscription.js';
+import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
+import { handle, proceed, resume } from './consumer/work.js';
+
+/** The interval at which the poll timeout is checked and the lag is sampled. */
+const TICK = 500 * MILLISECOND;
+
+export const consumer: Model<Consumer> = {
+  name: 'streaming/consumer',
+  about:
+    'A service that consumes topics of a partitioned log as one consumer group, with rebalances, committed offsets and retry topics; it can behave like librdkafka or KafkaJS.',
+  source:
+    'the Kafka documentation on consumers, KIP-62, KIP-345 and KIP-429; measurements of librdkafka 2.14.1 and KafkaJS 2.2.4',
+  leavesOut:
+    'the group protocol of KIP-848, failover of the coordinator, the time that the assignor and rebalance callbacks take, ' +
+    'members with different subscriptions, batches that span partitions, limits in bytes, transactions',
+  params,
+  like: CLIENTS,
+  appliesWhen,
+  checkParams,
+  callees: ['named'],
+  traits: [
+    scalable(true),
+    puller<State>((members, nodes) => {
+      const group = subscriptionAt(members);
+      return group && { ...group, broker: group.params.log[0]!, held: held(group, nodes) };
+    }),
+  ],
+  resources: (p) => ({ handlers: { servers: p.handlers, queueLimit: Infinity }, ...serviceResources(p) }),
+  measures,
+  gauges,
+  monitor,
+  init: (_durable, ctx) => start(ctx),
+  on: {
+    request: (_state, request, ctx) => serve(request, ctx),
+    record: (state, { lane, request }, ctx) => handle(state, state.lanes[lane]!, request, ctx),
+    resume: (state, { lane }, ctx) => resume(state, state.lanes[lane]!, ctx),
+    *fetch(state, { leader, lanes }, ctx) {
+      yield* fetchFrom(state, leader, lanes, ctx);
+      proceed(state, ctx);
+    },
+    *'find-leaders'(state, _message, ctx) {
+      yield* findLeaders(state, ctx);
+      proceed(state, ctx);
+    },
+    *join(state, _message, ctx) {
+      yield* join(state, ctx);
+      proceed(state, ctx);
+    },
+    *tell(state, { f, offsets, member }, ctx) {
+      yield* tell(state, f, offsets, ctx, member);
+      if (state.due !== undefined) proceed(state, ctx);
+    },
+    *heartbeat(state, timer, ctx) {
+      ctx.setTimer(timer, ctx.params.heartbeat);
+      if (!isMember(state) || (ctx.params.heartbeats === 'between-records' && state.busy > 0)) return;
+      yield* tell(state, 'heartbeat', {}, ctx);
+      proceed(state, ctx);
+    },
+    *'auto-commit'(state, timer, ctx) {
+      ctx.setTimer(timer, ctx.params.autoCommitInterval);
+      const offsets = uncommitted(state.lanes);
+      if (!isMember(state) || Object.keys(offsets).length === 0) return;
+      yield* tell(state, 'commit-offsets', offsets, ctx);
+      proceed(state, ctx);
+    },
+    tick(state, timer, ctx) {
+      ctx.setTimer(timer, TICK);
+      checkPolls(state, ctx);
+      sampleLag(state, ctx);
+    },
+    instance(state, { node, group }, ctx) {
+      if (node !== ctx.self) return;
+      const instances = ctx.controlPlane().deployment(group)!.instances();
+      if (!instances.some((each) => each.node === node && each.phase === 'terminating')) return;
+      state.due = 'leave';
+      proceed(state, ctx);
+    },
+  },
+};
+
+function start(ctx: Ctx): State {
+  const { heartbeat, commitBy, autoCommitInterval } = ctx.params;
+  const group = subscriptionOf(ctx);
+  ctx.after(0, { kind: 'join' });
+  ctx.setTimer({ kind: 'tick' }, TICK);
+  // Consumers that start together would otherwise send their heartbeats in step.
+  ctx.setTimer({ kind: 'heartbeat' }, Math.ceil(heartbeat * ctx.random()));
+  if (commitBy === 'timer') ctx.setTimer({ kind: 'auto-commit' }, autoCommitInterval);
+  const lanes = group.partitions.map(
+    (progress, index): Lane => ({
+      index,
+      name: progress.view.name,
+      progress,
+      isOwned: false,
+      epoch: 0,
+      fetchAt: 0,
+      isFetching: false,
+      chunks: [],
+      phase: 'idle',
+      polledAt: 0,
+      failures: 0,
+      stored: undefined,
+      committed: undefined,
+    }),
+  );
+  return {
+    group,
+    lanes,
+    ready: new Fifo(),
+    busy: 0,
+    leaders: {},
+    isAskingForLeaders: false,
+    member: memberId(ctx, ++group.serial),
+    generation: 0,
+    due: undefined,
+    isJoining: true,
+    hasLeft: false,
+    isOriginal: ctx.controlPlane().now() === 0,
+    heartbeatAt: 0,
+  };
+}
+
+function sampleLag({ group }: State, ctx: Ctx): void {
+  const now = ctx.controlPlane().now();
+  if (now - group.sampledAt < TICK) return;
+  group.sampledAt = now;
+  for (const each of group.partitions) each.sample();
+  ctx.measure('partition-lag', Math.max(...group.partitions.map(({ lag }) => lag)));
+}

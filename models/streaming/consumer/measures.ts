@@ -1,0 +1,50 @@
+/** The measures and gauges of a consumer group. */
+import {
+  count,
+  duration,
+  elapsed,
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  overTime,
+  share,
+} from '../../../src/model/index.js';
+import { pendingFrom, subscriptionAt } from './subscription.js';
+import type { Consumer, State } from './types.js';
+
+export const measures = {
+  done: elapsed(duration('time from publishing until the record is processed')),
+  'partition-lag': overTime(count('unprocessed records in the partition with the most')),
+  redelivered: share('deliveries of a record that was delivered before'),
+  unassigned: duration('time for which a partition had no consumer'),
+};
+
+/** The values on which an autoscaler can scale. */
+export const gauges: NonNullable<Model<Consumer>['gauges']> = {
+  lag: {
+    kind: 'duration',
+    read: ({ group }, ctx) => Math.max(...group.partitions.map((each) => each.age(ctx.wallClock()))),
+  },
+  backlog: { kind: 'count', read: ({ group }) => group.partitions.reduce((sum, { lag }) => sum + lag, 0) },
+};
+
+/** Records the work that is unfinished at the end of the run, because a stalled group would otherwise look fast. */
+export function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
+  const states = new Map<NodeId, State>();
+  return {
+    after(node, state) {
+      if (!states.has(node)) states.set(node, state);
+      return undefined;
+    },
+    crashed(node, now) {
+      for (const { progress } of states.get(node)?.lanes ?? []) progress.revoked(node, now);
+      states.delete(node);
+    },
+    ended(now) {
+      const subscription = subscriptionAt(group.members);
+      for (const [index, progress] of subscription?.partitions.entries() ?? [])
+        progress.ended(pendingFrom(subscription!, index, [...states.values()]), now, group);
+    },
+  };
+}

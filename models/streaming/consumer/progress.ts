@@ -1,0 +1,124 @@
+/**
+ * How far a consumer group has got in each partition. All nodes of the group share this record, and only metrics and
+ * checks read it. Lag counts the records that are not processed yet, whatever has been committed.
+ */
+import type { Duration, Instant, Meter, MonitoredGroup, NodeId } from '../../../src/model/index.js';
+import type { LogRecord, PartitionView } from '../api.js';
+import type { Consumer, Ctx } from './types.js';
+
+type Recorder = Pick<MonitoredGroup<Consumer>, 'measure'>;
+
+/** How the group treats the records of one topic. */
+export interface Route {
+  /** The operation whose steps process a record. */
+  readonly operation: string;
+  /** For a retry topic, the time for which a record waits. */
+  readonly delay: Duration;
+  /** The topic to which a failing record moves next. */
+  readonly retryTopic: string | undefined;
+}
+
+export class Progress {
+  /** The first offset that the partition's owner has not processed. */
+  private next = 0;
+  /** The first offset that no handler has begun, and the high watermark when the meter was last updated. */
+  private fresh = 0;
+  private seen = 0;
+  /** When the records were published that a handler has begun but none has finished, by offset. */
+  private readonly unfinished = new Map<number, Instant>();
+  private owner: NodeId | undefined;
+  private revokedAt: Instant | undefined;
+
+  constructor(
+    readonly view: PartitionView,
+    readonly route: Route,
+    private readonly meter: Meter,
+    /** When the records that are in a retry topic were first published, by id. */
+    private readonly retried: Map<number, Instant>,
+  ) {}
+
+  get lag(): number {
+    return Math.max(0, this.view.highWatermark - Math.max(this.next, this.view.start));
+  }
+
+  /** The time for which the oldest unprocessed record has been due. */
+  age(now: Instant): Duration {
+    const oldest = this.lag === 0 ? undefined : this.view.recordAt(Math.max(this.next, this.view.start));
+    return oldest === undefined ? 0 : Math.max(0, now - oldest.timestamp - this.route.delay);
+  }
+
+  hasStarted(offset: number): boolean {
+    return offset < this.fresh;
+  }
+
+  assigned(ctx: Ctx): void {
+    if (this.revokedAt !== undefined) ctx.measure('unassigned', ctx.controlPlane().now() - this.revokedAt);
+    this.owner = ctx.self;
+    this.revokedAt = undefined;
+  }
+
+  revoked(node: NodeId, now: Instant): void {
+    if (node !== this.owner) return;
+    this.owner = undefined;
+    this.revokedAt = now;
+  }
+
+  /** A consumer that has processed all its records has fetched from this offset. */
+  fetched(offset: number, ctx: Ctx): void {
+    if (ctx.self === this.owner) this.next = offset;
+    this.skipTo(offset, ctx);
+    this.sample();
+  }
+
+  started(offset: number, { id, timestamp }: LogRecord, ctx: Ctx): void {
+    ctx.measure('redelivered', offset < this.fresh);
+    if (offset < this.fresh) return;
+    this.skipTo(offset, ctx);
+    this.fresh++;
+    this.unfinished.set(offset, this.retried.get(id) ?? timestamp);
+  }
+
+  occupied(duration: Duration): void {
+    this.meter.held(duration, '');
+  }
+
+  finished(offset: number, { id }: LogRecord, outcome: 'done' | 'moved' | 'given up', ctx: Ctx): void {
+    if (ctx.self === this.owner) this.next = offset + 1;
+    this.sample();
+    const publishedAt = this.unfinished.get(offset);
+    if (publishedAt === undefined) return;
+    this.unfinished.delete(offset);
+    this.meter.completed();
+    if (outcome === 'moved') this.retried.set(id, publishedAt);
+    else {
+      if (this.route.delay > 0) this.retried.delete(id);
+      ctx.measure('done', outcome === 'done' ? Math.max(0, ctx.wallClock() - publishedAt) : Infinity);
+    }
+  }
+
+  sample(): void {
+    const { highWatermark } = this.view;
+    if (highWatermark > this.seen) this.meter.offered(highWatermark - this.seen);
+    this.seen = highWatermark;
+    if (this.route.delay === 0) this.meter.queued(this.lag);
+  }
+
+  /** At the end of a run, a record from `pendingFrom` on counts with its age, and an earlier one as never finished. */
+  ended(pendingFrom: number, now: Instant, to: Recorder): void {
+    const { view } = this;
+    const note = (offset: number, at: Instant | undefined) =>
+      to.measure('done', offset < pendingFrom || at === undefined ? Infinity : Math.max(0, now - at));
+    for (const [offset, publishedAt] of this.unfinished) note(offset, publishedAt);
+    for (let offset = this.fresh; offset < view.highWatermark; offset++)
+      note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);
+    if (this.revokedAt !== undefined) to.measure('unassigned', now - this.revokedAt);
+  }
+
+  /** The group has passed over records, which were deleted or were committed without being processed. */
+  private skipTo(offset: number, ctx: Ctx): void {
+    if (offset <= this.fresh) return;
+    ctx.count('records never processed', offset - this.fresh);
+    this.meter.rejected(offset - this.fresh);
+    for (; this.fresh < offset; this.fresh++) ctx.measure('done', Infinity);
+  }
+}

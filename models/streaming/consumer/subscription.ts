@@ -1,0 +1,87 @@
+/** What the nodes of one consumer group share: its coordinator, and its progress in each partition. */
+import type { Instant, NodeId, NodeView } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import { Group } from '../coordinator/group.js';
+import { groupsOf } from '../coordinator/operations.js';
+import { clusterOf } from '../log/cluster.js';
+import type { Params } from './params.js';
+import { Progress } from './progress.js';
+import type { Ctx, State } from './types.js';
+
+export interface Subscription {
+  readonly params: Params;
+  readonly coordinator: Group;
+  readonly topics: readonly string[];
+  readonly partitions: readonly Progress[];
+  readonly indices: ReadonlyMap<PartitionName, number>;
+  /** The ids of the records that the group has moved to its dead-letter topic. */
+  readonly dead: number[];
+  /** A source of numbers that grow across restarts. */
+  serial: number;
+  /** The latest generation that a consumer has seen, and when the lag was last sampled. */
+  generation: number;
+  sampledAt: Instant;
+}
+
+const subscriptions = new WeakMap<readonly NodeId[], Subscription>();
+
+export const subscriptionAt = (members: readonly NodeId[]) => subscriptions.get(members);
+
+export function subscriptionOf(ctx: Ctx): Subscription {
+  if (!subscriptions.has(ctx.members)) subscriptions.set(ctx.members, subscribe(ctx));
+  return subscriptions.get(ctx.members)!;
+}
+
+const topicOf = (partition: PartitionName): string => partition.slice(0, partition.lastIndexOf('/'));
+
+function subscribe(ctx: Ctx): Subscription {
+  const { params, members } = ctx;
+  const { retryTopics = [], retryDelays, assignor, sessionTimeout, maxPollInterval } = params;
+  const control = ctx.controlPlane();
+  const all = VIEWS;
+  const main = params.subscribe ?? [topicOf(all[0]!.name)];
+  const topics = [...main, ...retryTopics];
+  const retried = new Map<number, Instant>();
+  const partitionsByTopic: Record<string, number> = {};
+  const partitions = topics.flatMap((topic) => {
+    const level = retryTopics.indexOf(topic);
+    const named = (level < 0 ? [topic] : [topic, main[0]!]).find((f) => params.operations.operations.includes(f));
+    const route = { operation: named ?? 'publish', delay: retryDelays[level] ?? 0, retryTopic: retryTopics[level + 1] };
+    const views = all.filter(({ name }) => topicOf(name) === topic);
+    partitionsByTopic[topic] = views.length;
+    return views.map(
+      (view) => new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1 }), retried),
+    );
+  });
+  const running = () => members.filter((node) => control.isUp(node)).length;
+  const coordinator = new Group({ assignor, partitionsByTopic, sessionTimeout, rebalanceTimeout: maxPollInterval, running });
+  groupsOf(control).set(ctx.groupName(ctx.self), coordinator);
+  const indices = new Map(partitions.map(({ view }, i) => [view.name, i]));
+  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, generation: 0, sampledAt: -Infinity };
+}
+
+/** The first offset of a partition that the group would still process if the run went on. */
+export function pendingFrom({ partitions, coordinator, params }: Subscription, index: number, states: readonly State[]) {
+  const { name, start, highWatermark } = partitions[index]!.view;
+  const resolve = (at: number | string) => (typeof at === 'number' ? at : at === 'earliest' ? start : highWatermark);
+  const positions = states.flatMap(({ lanes }) => {
+    const { chunks, isOwned, fetchAt } = lanes[index]!;
+    return chunks.length > 0 ? chunks[0]!.offset + chunks[0]!.done : isOwned ? resolve(fetchAt) : [];
+  });
+  const committed = coordinator.committed.get(name);
+  return Math.min(...positions, committed ?? (positions.length > 0 ? Infinity : resolve(params.autoOffsetReset)));
+}
+
+/** The ids of the records that the group would still process. */
+export function* held(subscription: Subscription, nodes: readonly NodeView<State>[]): Iterable<number> {
+  const states = nodes.flatMap(({ state }) => state ?? []);
+  for (const [index, { view }] of subscription.partitions.entries()) {
+    const from = Math.max(view.start, pendingFrom(subscription, index, states));
+    for (let offset = from; offset < view.highWatermark; offset++) {
+      const record = view.recordAt(offset);
+      if (record !== undefined) yield record.id;
+    }
+    for (const { lanes } of states)
+      for (const { records, done } of lanes[index]!.chunks) for (const { id } of records.slice(done)) yield id;
+  }
+}
