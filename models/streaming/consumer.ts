@@ -2,19 +2,16 @@
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
  * library. docs/how-to/consumer-groups.md describes its use.
  */
-import { Fifo, MILLISECOND, type Model, scalable } from '../../src/model/index.js';
+import { Fifo, type Model, scalable } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
 import { fetchFrom, findLeaders } from './consumer/fetch.js';
 import { gauges, measures, monitor } from './consumer/measures.js';
 import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
 import { appliesWhen, CLIENTS, checkParams, params } from './consumer/params.js';
-import { held, subscriptionAt, subscriptionOf } from './consumer/subscription.js';
+import { held, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
-
-/** The interval at which the poll timeout is checked and the lag is sampled. */
-const TICK = 500 * MILLISECOND;
 
 export const consumer: Model<Consumer> = {
   name: 'streaming/consumer',
@@ -41,8 +38,9 @@ export const consumer: Model<Consumer> = {
   measures,
   gauges,
   monitor,
-  init: (_durable, ctx) => start(ctx),
+  init: (_durable, ctx) => initialState(ctx),
   on: {
+    subscribe: (state, _message, ctx) => subscribe(state, ctx),
     request: (_state, request, ctx) => serve(request, ctx),
     record: (state, { lane, request }, ctx) => handle(state, state.lanes[lane]!, request, ctx),
     resume: (state, { lane }, ctx) => resume(state, state.lanes[lane]!, ctx),
@@ -78,10 +76,10 @@ export const consumer: Model<Consumer> = {
     tick(state, timer, ctx) {
       ctx.setTimer(timer, TICK);
       checkPolls(state, ctx);
-      sampleLag(state, ctx);
+      state.group.sample();
     },
     instance(state, { node, group }, ctx) {
-      if (node !== ctx.self) return;
+      if (node !== ctx.self || state.lanes.length === 0) return;
       const instances = ctx.controlPlane().deployment(group)!.instances();
       if (!instances.some((each) => each.node === node && each.phase === 'terminating')) return;
       state.due = 'leave';
@@ -90,7 +88,7 @@ export const consumer: Model<Consumer> = {
   },
 };
 
-function start(ctx: Ctx): State {
+function subscribe(state: State, ctx: Ctx): void {
   const { heartbeat, commitBy, autoCommitInterval } = ctx.params;
   const group = subscriptionOf(ctx);
   ctx.after(0, { kind: 'join' });
@@ -115,14 +113,20 @@ function start(ctx: Ctx): State {
       committed: undefined,
     }),
   );
+  Object.assign(state, { group, lanes, member: memberId(ctx, ++group.serial) });
+}
+
+/** The fields that depend on the log are set by `subscribe`, because the brokers may start after this node. */
+function initialState(ctx: Ctx): State {
+  ctx.after(0, { kind: 'subscribe' });
   return {
-    group,
-    lanes,
+    group: undefined as never,
+    lanes: [],
     ready: new Fifo(),
     busy: 0,
     leaders: {},
     isAskingForLeaders: false,
-    member: memberId(ctx, ++group.serial),
+    member: '',
     generation: 0,
     due: undefined,
     isJoining: true,
@@ -130,12 +134,4 @@ function start(ctx: Ctx): State {
     isOriginal: ctx.controlPlane().now() === 0,
     heartbeatAt: 0,
   };
-}
-
-function sampleLag({ group }: State, ctx: Ctx): void {
-  const now = ctx.controlPlane().now();
-  if (now - group.sampledAt < TICK) return;
-  group.sampledAt = now;
-  for (const each of group.partitions) each.sample();
-  ctx.measure('partition-lag', Math.max(...group.partitions.map(({ lag }) => lag)));
 }

@@ -1,8 +1,9 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
+import { consumer } from './consumer.js';
 import { log } from './log.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log],
+  models: [log, consumer],
 });

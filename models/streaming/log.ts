@@ -5,11 +5,12 @@
  */
 import { count, enqueues, type Model, type NodeView, type Router } from '../../src/model/index.js';
 import { broker } from '../messaging/api.js';
+import { coordinate, isGroupOperation, openDirectory, sampleGroups } from './coordinator/operations.js';
 import { clusterOf } from './log/cluster.js';
 import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
 import { onDiverged, onRecords, onStore } from './log/follower.js';
 import { onFollow } from './log/leader.js';
-import { COMMANDS, checkParams, params } from './log/params.js';
+import { COMMANDS, checkParams, type Params, params, topicsOf } from './log/params.js';
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
 import { learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
@@ -17,6 +18,11 @@ import { flush } from './log/storage.js';
 import type { Log, State } from './log/types.js';
 
 const ignore = () => {};
+
+function topicOf(f: string, given: Params): string {
+  const topics = topicsOf(given);
+  return (topics.find(({ name }) => name === f) ?? topics[0]!).name;
+}
 
 /** The leader of the first partition of the first topic. */
 const firstLeader = (nodes: readonly NodeView<State>[]) =>
@@ -40,7 +46,7 @@ export const log: Model<Log> = {
     'lost-records': count('acknowledged records that were lost'),
   },
   resources: () => ({ throughput: { servers: 1, queueLimit: Infinity } }),
-  traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: () => [], held: () => [] })],
+  traits: [enqueues(true), broker({ commands: COMMANDS, topicOf, subscriptions: () => [], held: () => [] })],
   selectors: {
     leader: (nodes) =>
       nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),
@@ -63,7 +69,10 @@ export const log: Model<Log> = {
     };
     return router;
   },
-  init: (_durable, ctx) => start(ctx),
+  init(_durable, ctx) {
+    openDirectory(clusterOf(ctx).partitions.values(), ctx);
+    return start(ctx);
+  },
   before(state) {
     if (state.acknowledged.length > 0) state.acknowledged.length = 0;
     state.updated = undefined;
@@ -72,6 +81,7 @@ export const log: Model<Log> = {
     request(state, request, ctx) {
       if (request.f === 'fetch') onFetch(state, request, ctx);
       else if (request.f === 'metadata') onMetadata(state, request, ctx);
+      else if (isGroupOperation(request.f)) coordinate(request, ctx);
       else onPublish(state, request, ctx);
     },
     linger(state, { partition, epoch, closed }, ctx) {
@@ -98,7 +108,10 @@ export const log: Model<Log> = {
       ctx.setTimer({ kind: 'forget' }, RETRY_WINDOW);
       forgetPublishes(state);
     },
-    tick: (state, _timer, ctx) => onTick(state, ctx),
+    tick(state, _timer, ctx) {
+      sampleGroups(ctx);
+      onTick(state, ctx);
+    },
     rebalance: (state, _timer, ctx) => onRebalance(state, ctx),
     heartbeat(state, _message, ctx) {
       state.heardAt = ctx.monotonicClock();

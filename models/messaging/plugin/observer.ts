@@ -17,7 +17,14 @@ import type {
   ObservedRun,
 } from '../../../src/plugin.js';
 import { defineObserver, put } from '../../../src/plugin.js';
-import { brokerTrait, type Dropped, delivery as deliverySlot, dropped, type Handled, handled } from '../api.js';
+import {
+  brokerTrait,
+  type Dropped,
+  delivery as deliverySlot,
+  dropped,
+  type Handled,
+  handled,
+} from '../api.js';
 import { flowsOf } from './observer/flows.js';
 import type { Entry, Seen } from './observer/types.js';
 
@@ -84,7 +91,10 @@ class Deliveries implements Observation<readonly Flow[]> {
     const broker = this.run.nodes[event.broker]!;
     if ('skipped' in event) {
       const drop = { ...this.now(), node: consumer.name, why: 'its processing failed' };
-      this.entries.get(broker.group)?.get(event.skipped)?.drops.push({ ...drop, subscription: consumer.group.name });
+      this.entries
+        .get(broker.group)
+        ?.get(event.skipped)
+        ?.drops.push({ ...drop, subscription: consumer.group.name });
       return;
     }
     const { request, result } = event;
@@ -94,7 +104,12 @@ class Deliveries implements Observation<readonly Flow[]> {
       this.requested(broker, consumer, request);
       this.received(consumer, request);
     } else if (result.ok) this.replied({ id: request.id, status: 'ok' });
-    else this.replied({ id: request.id, status: result.status === 'no' ? 'no' : 'fail', error: String(result.error) });
+    else
+      this.replied({
+        id: request.id,
+        status: result.status === 'no' ? 'no' : 'fail',
+        error: String(result.error),
+      });
   }
 
   private requested(sender: Node, receiver: Node, request: Request): void {

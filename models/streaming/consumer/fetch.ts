@@ -70,10 +70,12 @@ function receive(state: State, lane: Lane, offset: number, batches: readonly Bat
   if (lane.chunks.length === 0) lane.progress.fetched(offset, ctx);
   const records: LogRecord[] = [];
   for (const batch of batches)
-    for (let i = Math.max(0, offset - batch.offset); i < batch.records.length; i++) records.push(batch.records[i]!);
+    for (let i = Math.max(0, offset - batch.offset); i < batch.records.length; i++)
+      records.push(batch.records[i]!);
   for (let from = 0; from < records.length; from += maxPollRecords)
     lane.chunks.push({ offset: offset + from, records: records.slice(from, from + maxPollRecords), done: 0 });
   lane.fetchAt = offset + records.length;
+  lane.progress.positions.set(ctx.self, lane.fetchAt);
   if (records.length === 0) return;
   if (commitOffsets === 'on-fetch') {
     lane.stored = lane.fetchAt;

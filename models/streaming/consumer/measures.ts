@@ -24,9 +24,9 @@ export const measures = {
 export const gauges: NonNullable<Model<Consumer>['gauges']> = {
   lag: {
     kind: 'duration',
-    read: ({ group }, ctx) => Math.max(...group.partitions.map((each) => each.age(ctx.wallClock()))),
+    read: ({ lanes }, ctx) => Math.max(0, ...lanes.map(({ progress }) => progress.age(ctx.wallClock()))),
   },
-  backlog: { kind: 'count', read: ({ group }) => group.partitions.reduce((sum, { lag }) => sum + lag, 0) },
+  backlog: { kind: 'count', read: ({ lanes }) => lanes.reduce((sum, { progress }) => sum + progress.lag, 0) },
 };
 
 /** Records the work that is unfinished at the end of the run, because a stalled group would otherwise look fast. */
@@ -34,7 +34,7 @@ export function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
   const states = new Map<NodeId, State>();
   return {
     after(node, state) {
-      if (!states.has(node)) states.set(node, state);
+      if (state.lanes.length > 0 && !states.has(node)) states.set(node, state);
       return undefined;
     },
     crashed(node, now) {

@@ -22,7 +22,13 @@ export const tellLater = ({ member }: State, f: GroupOperation, offsets: Offsets
   ctx.after(0, { kind: 'tell', f, member, offsets });
 
 /** Sends a request and notes what the response demands. Returns whether the consumer is still known as a member. */
-export function* tell(state: State, f: GroupOperation, offsets: Offsets, ctx: Ctx, member = state.member): Process<boolean> {
+export function* tell(
+  state: State,
+  f: GroupOperation,
+  offsets: Offsets,
+  ctx: Ctx,
+  member = state.member,
+): Process<boolean> {
   const { generation } = state;
   if (f === 'heartbeat') state.heartbeatAt = ctx.monotonicClock();
   const status = (yield* ask(state, f, { member, offsets }, ctx))?.status;
@@ -42,13 +48,20 @@ export function* join(state: State, ctx: Ctx): Process {
   const since = ctx.monotonicClock();
   while (state.member === member && state.generation === generation && !state.hasLeft) {
     const owned = lanes.filter(({ isOwned }) => isOwned).map(({ name }) => name);
-    const response = yield* ask(state, 'join-group', { member, generation, owned, offsets: uncommitted(lanes) }, ctx);
+    const response = yield* ask(
+      state,
+      'join-group',
+      { member, generation, owned, offsets: uncommitted(lanes) },
+      ctx,
+    );
     if (response !== undefined && response.status !== 'rebalancing') {
       if (state.member === member && state.due === undefined)
         state.due = response.status === 'assigned' ? response : 'reset';
       break;
     }
-    yield* ctx.sleep(Math.min(REJOIN_MAX, Math.max(REJOIN_MIN, Math.floor((ctx.monotonicClock() - since) / 10))));
+    yield* ctx.sleep(
+      Math.min(REJOIN_MAX, Math.max(REJOIN_MIN, Math.floor((ctx.monotonicClock() - since) / 10))),
+    );
   }
   state.isJoining = false;
 }

@@ -6,14 +6,29 @@ import {
   duration,
   durations,
   flag,
+  type Given,
   type NamedGroup,
-  names,
   nodes,
   type ParamsOf,
+  structured,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { checkService, serviceParams } from '../../kit/service.js';
+import { type Params as LogParams, topicsOf } from '../log/params.js';
+
+/** Reads the name of a topic of the group in the parameter `log`. */
+function readTopic(given: Given): string {
+  const log = given.group(given.param('log').items()[0]?.text() ?? given.fail('the parameter log as well'));
+  if (log.model !== 'streaming/log') return given.text();
+  const topics = topicsOf(log.params() as LogParams).map(({ name }) => name);
+  return topics.includes(given.text())
+    ? given.text()
+    : given.failChoice(`a topic of ${log.name}`, given.text(), topics);
+}
+
+const readTopics = (given: Given): readonly string[] =>
+  given.items().length === 0 ? given.fail('at least one topic') : [...new Set(given.items().map(readTopic))];
 
 const LIBRDKAFKA = {
   autoOffsetReset: 'latest',
@@ -46,9 +61,11 @@ export const params = {
     'The presets for librdkafka are the three styles of @confluentinc/kafka-javascript: consume(1) in a loop, data events, and eachMessage',
   ),
   log: nodes('The brokers of the log that this group consumes'),
-  subscribe: names('The topics to consume. The default is the first topic of the log'),
+  subscribe: structured('The topics to consume. The default is the first topic of the log', readTopics),
   ...serviceParams,
-  handlers: count(1, 'Maximum number of partitions whose records a consumer processes concurrently', { min: 1 }),
+  handlers: count(1, 'Maximum number of partitions whose records a consumer processes concurrently', {
+    min: 1,
+  }),
 
   assignor: choice(
     ['range', 'round-robin', 'cooperative-sticky'],
@@ -59,7 +76,10 @@ export const params = {
     false,
     'Whether a consumer keeps its identity when it restarts, as with group.instance.id. It then causes no rebalance if it is back within sessionTimeout',
   ),
-  sessionTimeout: duration('45s', 'Time without a heartbeat after which a consumer is removed from its group'),
+  sessionTimeout: duration(
+    '45s',
+    'Time without a heartbeat after which a consumer is removed from its group',
+  ),
   heartbeat: shared.heartbeat('3s', 'A consumer learns of a rebalance from the response'),
   heartbeats: choice(
     ['background', 'between-records'],
@@ -78,7 +98,9 @@ export const params = {
     'batch',
     'Whether a consumer polls after each batch or after each record. It can take part in a rebalance only when it polls',
   ),
-  maxPollRecords: count(500, 'Maximum number of records in a batch, which are all of one partition', { min: 1 }),
+  maxPollRecords: count(500, 'Maximum number of records in a batch, which are all of one partition', {
+    min: 1,
+  }),
   fetchMaxWait: duration('500ms', 'Maximum time for which a broker holds a fetch that finds no records'),
 
   commitOffsets: choice(
@@ -104,9 +126,15 @@ export const params = {
     { min: 1, unlimited: true },
   ),
   backoff: shared.backoff('100ms', 'A record that has failed is processed again after this time'),
-  retryTopics: names('Topics of the same log through which a failing record moves in turn. The group also consumes them'),
+  retryTopics: structured(
+    'Topics of the same log through which a failing record moves in turn. The group also consumes them',
+    readTopics,
+  ),
   retryDelays: durations('For each retry topic, the time for which a record waits there'),
-  deadLetterTopic: names('The topic of the same log that receives the records that have failed everywhere else'),
+  deadLetterTopic: structured(
+    'The topic of the same log that receives the records that have failed everywhere else',
+    readTopic,
+  ),
 };
 
 export type Params = ParamsOf<typeof params>;
@@ -118,7 +146,8 @@ export const appliesWhen: AppliesWhen<typeof params> = {
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const logs = groupsOf('log');
-  const moves = p.retryTopics.length + p.deadLetterTopic.length > 0;
+  const { retryTopics = [], subscribe = [] } = p;
+  const moves = retryTopics.length > 0 || p.deadLetterTopic !== undefined;
   return [
     ...checkService(p),
     rule(
@@ -126,12 +155,24 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'log',
       'one node group with the model streaming/log',
     ),
-    rule(p.heartbeat <= 0 || p.heartbeat >= p.sessionTimeout, 'heartbeat', 'a time above 0 and below sessionTimeout'),
+    rule(
+      p.heartbeat <= 0 || p.heartbeat >= p.sessionTimeout,
+      'heartbeat',
+      'a time above 0 and below sessionTimeout',
+    ),
     rule(p.autoCommitInterval <= 0, 'autoCommitInterval', 'a time above 0'),
     rule(p.fetchMaxWait <= 0, 'fetchMaxWait', 'a time above 0'),
-    rule(p.backoff <= 0 && p.maxDeliveries === Infinity, 'backoff', 'a time above 0, or a limit in maxDeliveries'),
-    rule(p.retryDelays.length !== p.retryTopics.length, 'retryDelays', 'one delay for each of the retryTopics'),
-    rule(p.deadLetterTopic.length > 1, 'deadLetterTopic', 'one topic'),
+    rule(
+      p.backoff <= 0 && p.maxDeliveries === Infinity,
+      'backoff',
+      'a time above 0, or a limit in maxDeliveries',
+    ),
+    rule(p.retryDelays.length !== retryTopics.length, 'retryDelays', 'one delay for each of the retryTopics'),
+    rule(
+      retryTopics.some((topic) => subscribe.includes(topic)),
+      'retryTopics',
+      'topics that are not in subscribe',
+    ),
     rule(
       moves && p.maxDeliveries === Infinity,
       'maxDeliveries',

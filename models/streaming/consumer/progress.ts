@@ -26,6 +26,8 @@ export class Progress {
   private seen = 0;
   /** When the records were published that a handler has begun but none has finished, by offset. */
   private readonly unfinished = new Map<number, Instant>();
+  /** The offset from which each consumer fetches that believes it owns the partition. */
+  readonly positions = new Map<NodeId, number>();
   private owner: NodeId | undefined;
   private revokedAt: Instant | undefined;
 
@@ -58,6 +60,7 @@ export class Progress {
   }
 
   revoked(node: NodeId, now: Instant): void {
+    this.positions.delete(node);
     if (node !== this.owner) return;
     this.owner = undefined;
     this.revokedAt = now;

@@ -1,9 +1,8 @@
 /** What the nodes of one consumer group share: its coordinator, and its progress in each partition. */
-import type { Instant, NodeId, NodeView } from '../../../src/model/index.js';
+import { type Instant, MILLISECOND, type NodeId, type NodeView } from '../../../src/model/index.js';
 import type { PartitionName } from '../api.js';
 import { Group } from '../coordinator/group.js';
-import { groupsOf } from '../coordinator/operations.js';
-import { clusterOf } from '../log/cluster.js';
+import { directoryOf } from '../coordinator/operations.js';
 import type { Params } from './params.js';
 import { Progress } from './progress.js';
 import type { Ctx, State } from './types.js';
@@ -18,10 +17,14 @@ export interface Subscription {
   readonly dead: number[];
   /** A source of numbers that grow across restarts. */
   serial: number;
-  /** The latest generation that a consumer has seen, and when the lag was last sampled. */
+  /** The latest generation that a consumer has seen. */
   generation: number;
-  sampledAt: Instant;
+  /** Updates the metrics of lag, at most once per {@link TICK}, and lets the log free what the group has finished. */
+  sample(): void;
 }
+
+/** The interval at which the lag is sampled and the poll timeout is checked. */
+export const TICK = 500 * MILLISECOND;
 
 const subscriptions = new WeakMap<readonly NodeId[], Subscription>();
 
@@ -32,49 +35,83 @@ export function subscriptionOf(ctx: Ctx): Subscription {
   return subscriptions.get(ctx.members)!;
 }
 
-const topicOf = (partition: PartitionName): string => partition.slice(0, partition.lastIndexOf('/'));
-
 function subscribe(ctx: Ctx): Subscription {
   const { params, members } = ctx;
   const { retryTopics = [], retryDelays, assignor, sessionTimeout, maxPollInterval } = params;
   const control = ctx.controlPlane();
-  const all = VIEWS;
-  const main = params.subscribe ?? [topicOf(all[0]!.name)];
+  const { partitions: all, groups } = directoryOf(params.log[0]!, ctx);
+  const main = params.subscribe ?? [all[0]!.topic];
   const topics = [...main, ...retryTopics];
   const retried = new Map<number, Instant>();
   const partitionsByTopic: Record<string, number> = {};
   const partitions = topics.flatMap((topic) => {
     const level = retryTopics.indexOf(topic);
-    const named = (level < 0 ? [topic] : [topic, main[0]!]).find((f) => params.operations.operations.includes(f));
-    const route = { operation: named ?? 'publish', delay: retryDelays[level] ?? 0, retryTopic: retryTopics[level + 1] };
-    const views = all.filter(({ name }) => topicOf(name) === topic);
+    const named = (level < 0 ? [topic] : [topic, main[0]!]).find((f) =>
+      params.operations.operations.includes(f),
+    );
+    const route = {
+      operation: named ?? 'publish',
+      delay: retryDelays[level] ?? 0,
+      retryTopic: retryTopics[level + 1],
+    };
+    const views = all.filter((view) => view.topic === topic);
     partitionsByTopic[topic] = views.length;
     return views.map(
-      (view) => new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1 }), retried),
+      (view) =>
+        new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1 }), retried),
     );
   });
   const running = () => members.filter((node) => control.isUp(node)).length;
-  const coordinator = new Group({ assignor, partitionsByTopic, sessionTimeout, rebalanceTimeout: maxPollInterval, running });
-  groupsOf(control).set(ctx.groupName(ctx.self), coordinator);
+  const coordinator = new Group({
+    assignor,
+    partitionsByTopic,
+    sessionTimeout,
+    rebalanceTimeout: maxPollInterval,
+    running,
+  });
+  const name = ctx.groupName(ctx.self);
+  let sampledAt = -Infinity;
+  function sample(): void {
+    if (control.now() - sampledAt < TICK) return;
+    sampledAt = control.now();
+    for (const each of partitions) {
+      each.sample();
+      each.view.retain(
+        name,
+        Math.min(coordinator.committed.get(each.view.name) ?? 0, ...each.positions.values()),
+      );
+    }
+    ctx.measure('partition-lag', Math.max(...partitions.map(({ lag }) => lag)));
+  }
+  sample();
+  groups.set(name, { coordinator, sample });
   const indices = new Map(partitions.map(({ view }, i) => [view.name, i]));
-  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, generation: 0, sampledAt: -Infinity };
+  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, generation: 0, sample };
 }
 
 /** The first offset of a partition that the group would still process if the run went on. */
-export function pendingFrom({ partitions, coordinator, params }: Subscription, index: number, states: readonly State[]) {
+export function pendingFrom(
+  { partitions, coordinator, params }: Subscription,
+  index: number,
+  states: readonly State[],
+) {
   const { name, start, highWatermark } = partitions[index]!.view;
-  const resolve = (at: number | string) => (typeof at === 'number' ? at : at === 'earliest' ? start : highWatermark);
+  const resolve = (at: number | string) =>
+    typeof at === 'number' ? at : at === 'earliest' ? start : highWatermark;
   const positions = states.flatMap(({ lanes }) => {
     const { chunks, isOwned, fetchAt } = lanes[index]!;
     return chunks.length > 0 ? chunks[0]!.offset + chunks[0]!.done : isOwned ? resolve(fetchAt) : [];
   });
   const committed = coordinator.committed.get(name);
-  return Math.min(...positions, committed ?? (positions.length > 0 ? Infinity : resolve(params.autoOffsetReset)));
+  return Math.min(
+    ...positions,
+    committed ?? (positions.length > 0 ? Infinity : resolve(params.autoOffsetReset)),
+  );
 }
 
 /** The ids of the records that the group would still process. */
 export function* held(subscription: Subscription, nodes: readonly NodeView<State>[]): Iterable<number> {
-  const states = nodes.flatMap(({ state }) => state ?? []);
+  const states = nodes.flatMap(({ state }) => (state?.lanes.length ? state : []));
   for (const [index, { view }] of subscription.partitions.entries()) {
     const from = Math.max(view.start, pendingFrom(subscription, index, states));
     for (let offset = from; offset < view.highWatermark; offset++) {
@@ -82,6 +119,7 @@ export function* held(subscription: Subscription, nodes: readonly NodeView<State
       if (record !== undefined) yield record.id;
     }
     for (const { lanes } of states)
-      for (const { records, done } of lanes[index]!.chunks) for (const { id } of records.slice(done)) yield id;
+      for (const { records, done } of lanes[index]!.chunks)
+        for (const { id } of records.slice(done)) yield id;
   }
 }

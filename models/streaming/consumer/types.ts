@@ -1,5 +1,5 @@
 /** The state and the messages of a consumer. */
-import type { Context, Fifo, InstanceChanged, Instant, NodeId, Request } from '../../../src/model/index.js';
+import type { Context, Duration, Fifo, InstanceChanged, NodeId, Request } from '../../../src/model/index.js';
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
 import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
 import type { params } from './params.js';
@@ -26,7 +26,7 @@ export interface Lane {
   chunks: Chunk[];
   /** A `delayed` lane waits until its first record, which is in a retry topic, is due. */
   phase: 'idle' | 'ready' | 'busy' | 'delayed';
-  polledAt: Instant;
+  polledAt: Duration;
   /** The failed deliveries of the first record. */
   failures: number;
   /** The offset to commit next, and the last one that the coordinator has accepted. */
@@ -51,7 +51,7 @@ export interface State {
   hasLeft: boolean;
   /** Until its first assignment, whether it has run since the beginning, when the log was empty. */
   isOriginal: boolean;
-  heartbeatAt: Instant;
+  heartbeatAt: Duration;
 }
 
 export interface Consumer {
@@ -63,7 +63,13 @@ export interface Consumer {
     | { readonly kind: 'record'; readonly lane: number; readonly request: Request }
     | { readonly kind: 'resume'; readonly lane: number }
     | { readonly kind: 'fetch'; readonly leader: NodeId; readonly lanes: readonly number[] }
-    | { readonly kind: 'tell'; readonly f: GroupOperation; readonly member: string; readonly offsets: Offsets }
+    | {
+        readonly kind: 'tell';
+        readonly f: GroupOperation;
+        readonly member: string;
+        readonly offsets: Offsets;
+      }
+    | { readonly kind: 'subscribe' }
     | { readonly kind: 'join' }
     | { readonly kind: 'find-leaders' }
     | { readonly kind: 'heartbeat' }

@@ -68,7 +68,11 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
     if (commitBy === 'record') yield* tell(state, 'commit-offsets', uncommitted([lane]), ctx);
     else if (commitBy === 'batch' && isLast) tellLater(state, 'commit-offsets', uncommitted([lane]), ctx);
   }
-  if (heartbeats === 'between-records' && isMember(state) && ctx.monotonicClock() - state.heartbeatAt >= heartbeat)
+  if (
+    heartbeats === 'between-records' &&
+    isMember(state) &&
+    ctx.monotonicClock() - state.heartbeatAt >= heartbeat
+  )
     yield* tell(state, 'heartbeat', {}, ctx);
   if (pollEvery === 'record') lane.polledAt = ctx.monotonicClock();
   if (isLast || (pollEvery === 'record' && state.due !== undefined) || lane.progress.route.delay > 0)
@@ -132,7 +136,7 @@ function* afterFailure(
   const isFinal = !result.ok && result.status === 'no';
   if (isFinal || ++lane.failures >= maxDeliveries) {
     const retryTopic = isFinal ? undefined : lane.progress.route.retryTopic;
-    const topic = retryTopic ?? deadLetterTopic[0];
+    const topic = retryTopic ?? deadLetterTopic;
     if (topic === undefined) {
       ctx.emit(handled, { broker: log[0]!, skipped: id });
       ctx.count('records skipped');

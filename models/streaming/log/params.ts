@@ -11,6 +11,7 @@ import {
   structured,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
+import { GROUP_OPERATIONS } from '../coordinator/operations.js';
 
 const PARTITIONS_MAX = 10_000;
 
@@ -18,7 +19,7 @@ const PARTITIONS_MAX = 10_000;
 const DEFAULT_TOPIC = 'events';
 
 /** The operations of consumers and administrators. All other operations publish. */
-export const COMMANDS: readonly string[] = ['metadata', 'fetch'];
+export const COMMANDS: readonly string[] = ['metadata', 'fetch', ...GROUP_OPERATIONS];
 
 export const params = {
   partitions: count(1, `Number of partitions. The log then has one topic, named ${DEFAULT_TOPIC}`, {

@@ -53,7 +53,9 @@ function subscriptionsOf({ nodes, groups }: ObservedRun, { model, members }: Gro
   const pulled = [...groups.values()].flatMap((group) => {
     const views = group.members.map((id) => nodes[id] as never);
     const found = pullerTrait.of(group.model)?.(group.members, views);
-    return found !== undefined && members.includes(found.broker) ? { ...found, id: group.name, nodes: group.members } : [];
+    return found !== undefined && members.includes(found.broker)
+      ? { ...found, id: group.name, nodes: group.members }
+      : [];
   });
   return [...pushed, ...pulled];
 }
