@@ -1,9 +1,10 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
+import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { projection } from './projection.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log, projection],
+  models: [log, consumer, projection],
 });
