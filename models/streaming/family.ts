@@ -1,12 +1,14 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
+import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
 import { processor } from './processor.js';
+import { projection } from './projection.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log, processor],
+  models: [log, consumer, projection, processor],
   expectations: [exactWindows],
   observers: [windowResults],
 });
