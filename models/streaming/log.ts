@@ -3,12 +3,20 @@
  *
  * Followers fetch from leaders over the network. The controller (`log/cluster.ts`) is abstract.
  */
-import { count, enqueues, type Model, type NodeView, type Router } from '../../src/model/index.js';
+import {
+  count,
+  dataLossMeasures,
+  enqueues,
+  type Model,
+  type NodeView,
+  type Router,
+} from '../../src/model/index.js';
 import { broker } from '../messaging/api.js';
 import { clusterOf } from './log/cluster.js';
 import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
 import { onDiverged, onRecords, onStore } from './log/follower.js';
 import { onFollow } from './log/leader.js';
+import { monitor } from './log/monitor.js';
 import { COMMANDS, checkParams, params } from './log/params.js';
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
@@ -20,7 +28,7 @@ const ignore = () => {};
 
 /** The leader of the first partition of the first topic. */
 const firstLeader = (nodes: readonly NodeView<State>[]) =>
-  nodes.find(({ state }) => state !== undefined)?.state?.cluster.firstTopic[0]!.leader;
+  nodes.find(({ state }) => state !== undefined)?.state?.cluster.firstTopic[0]?.leader;
 
 export const log: Model<Log> = {
   name: 'streaming/log',
@@ -37,10 +45,25 @@ export const log: Model<Log> = {
   callees: [],
   measures: {
     'batch-size': count('records in a batch'),
-    'lost-records': count('acknowledged records that were lost'),
+    ...dataLossMeasures,
   },
   resources: () => ({ throughput: { servers: 1, queueLimit: Infinity } }),
   traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: () => [], held: () => [] })],
+  rules: ['acknowledged-records-kept', 'replicas-agree'],
+  monitor,
+  sometimes: ({ replicas }, nodes) =>
+    Math.min(replicas, nodes) > 1
+      ? [
+          'a follower becomes the leader',
+          'a follower truncates its log',
+          'a replica rejoins the in-sync replicas',
+        ]
+      : [],
+  // A crash loses unflushed records, so one of the replicas that had a record must stay up (KIP-966).
+  assumes: ({ flushInterval, minInsyncReplicas }) =>
+    flushInterval > 0 ? { downMax: Math.max(1, minInsyncReplicas - 1) } : {},
+  isRecovering: ({ replicas, self }) =>
+    [...replicas.values()].some(({ partition }) => !partition.inSync.includes(self)),
   selectors: {
     leader: (nodes) =>
       nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),

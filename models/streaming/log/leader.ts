@@ -72,7 +72,7 @@ export function acknowledge(
   { requests, offsets, end }: Unacknowledged,
   ctx: Ctx,
 ): void {
-  state.acknowledged.push({ replica, offset: end - requests.length, end });
+  state.acknowledged.push({ partition: replica.partition, requests, offsets, end });
   if (ctx.params.acks === '0') return;
   const partition = replica.partition.name;
   for (let i = 0; i < requests.length; i++)

@@ -110,7 +110,16 @@ export const topicsOf = ({ topics, partitions }: Pick<Params, 'topics' | 'partit
 
 export const checkParams: NonNullable<Model<{ params: typeof params; state: unknown }>['checkParams']> = (
   given,
+  _groupsOf,
+  _changesSize,
+  _duration,
+  nodes = Infinity,
 ) => [
+  given.minInsyncReplicas <= given.replicas &&
+    given.minInsyncReplicas > nodes && {
+      param: 'minInsyncReplicas',
+      problem: `at most the number of brokers (${nodes}), because no record could be committed otherwise`,
+    },
   given.minInsyncReplicas > given.replicas && {
     param: 'minInsyncReplicas',
     problem: `at most replicas (${given.replicas}), because no record could be committed otherwise`,

@@ -27,6 +27,7 @@ export function start(ctx: Ctx): State {
     });
   }
   const state: State = {
+    self: ctx.self,
     cluster,
     replicas,
     version: -1,
@@ -122,7 +123,7 @@ function changeRole(state: State, replica: Replica, ctx: Ctx): void {
   if (leader === ctx.self) {
     replica.leading = lead(replica, ctx);
     if (storedEnd(replica, ctx) < log.end) flush([replica], ctx);
-    if (epoch > 0) ctx.sometimes('a follower becomes the leader');
+    if (epoch > 0 && partition.replicas.length > 1) ctx.sometimes('a follower becomes the leader');
   } else if (leader !== null) {
     if (ctx.params.flaw === 'kip-101') log.truncate(log.highWatermark);
     follow(state, replica, ctx);

@@ -52,6 +52,7 @@ export class StoredLog {
 
   /** Removes the batch that contains `offset`, and all later ones. */
   truncate(offset: number): void {
+    if (offset < this.start) this.restartAt(offset);
     if (offset >= this.end) return;
     this.end = this.batches.splice(this.indexOf(offset))[0]?.offset ?? this.start;
     this.flushed = Math.min(this.flushed, this.end);

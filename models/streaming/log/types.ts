@@ -66,6 +66,7 @@ export interface Replica {
 }
 
 export interface State {
+  readonly self: NodeId;
   readonly cluster: Cluster;
   readonly replicas: ReadonlyMap<PartitionName, Replica>;
   /** The controller's version that the roles reflect. */
@@ -75,7 +76,7 @@ export interface State {
   heardAt: Duration;
   readonly fetches: Map<number, WaitingFetch>;
   /** For the monitor: what the current handler has acknowledged, and the replica that it has brought up to date. */
-  readonly acknowledged: { readonly replica: Replica; readonly offset: number; readonly end: number }[];
+  readonly acknowledged: (Unacknowledged & { readonly partition: Partition })[];
   updated: Replica | undefined;
 }
 
@@ -144,7 +145,7 @@ export interface Log {
     | { readonly kind: 'heartbeat' }
     | { readonly kind: 'roles-changed' };
   resources: 'throughput';
-  measures: 'batch-size' | 'lost-records';
+  measures: 'batch-size' | 'lost-writes' | 'data-loss';
   rules: 'acknowledged-records-kept' | 'replicas-agree';
   conditions:
     | 'a follower becomes the leader'

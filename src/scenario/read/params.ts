@@ -174,7 +174,8 @@ export function settingProblems(
     return changing === undefined ? [] : { param, problem };
   });
   const changesSize = groups.some((group) => group.name === own && group.changesSize);
-  const found = model.checkParams?.(visible(settings), groupsOf, changesSize, duration) ?? [];
+  const nodes = groups.find(({ name }) => name === own)?.count;
+  const found = model.checkParams?.(visible(settings), groupsOf, changesSize, duration, nodes) ?? [];
   return [...unfollowed, ...found.filter((each) => each !== false)];
 }
 
