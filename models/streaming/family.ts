@@ -2,8 +2,9 @@
 import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
+import { projection } from './projection.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log, consumer],
+  models: [log, consumer, projection],
 });
