@@ -67,7 +67,13 @@ const FEWER: Readonly<Record<string, Settings>> = {
 /** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
 const OVERLOADED = ['queueing/priority.yaml'];
 /** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
-const BEGIN_BADLY = ['regions/cells.yaml', 'regions/slow-zone.yaml'];
+const BEGIN_BADLY = [
+  'regions/cells.yaml',
+  'regions/slow-zone.yaml',
+  'streaming/catch-up.yaml',
+  'streaming/rolling-restart.yaml',
+  'streaming/watermark-delay.yaml',
+];
 /** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
 

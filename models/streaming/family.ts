@@ -2,6 +2,7 @@
 import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
+import { consumerCause } from './plugin/causes.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
@@ -10,5 +11,6 @@ export const streaming = defineFamily({
   name: 'streaming',
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
+  causes: [consumerCause],
   observers: [windowResults],
 });

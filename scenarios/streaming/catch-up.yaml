@@ -23,7 +23,7 @@ faults:
   - { at: 10s, for: 40s, crash: billing }
 expect:
   - at-least-once(billing)
-  - lag(billing) < 5s within 1min
+  - lag(billing) < 5s within 1min unless dropped
 report: [ backlog ]
 sweep:
-  nodes.kafka.params.retention: [ 30s, 35s, 40s, 45s, 60s ]
+  nodes.kafka.params.retention: [ 20s, 30s, 45s, 60s ]

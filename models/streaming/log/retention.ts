@@ -1,5 +1,6 @@
 /** Deletes records that are too old or too many, and frees the memory of records that every reader has finished with. */
 import { SECOND } from '../../../src/model/index.js';
+import { dropped } from '../../messaging/api.js';
 import type { Partition } from './partition.js';
 import { isIdempotent, publishOf } from './produce.js';
 import { endOf } from './stored-log.js';
@@ -10,8 +11,13 @@ export const RETRY_WINDOW = 15 * SECOND;
 
 export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): void {
   const isLeader = leading !== undefined && epoch === partition.epoch;
-  if (isLeader)
-    partition.start = Math.max(partition.start, retainedFrom(partition, ctx), neededFrom(partition));
+  if (isLeader) {
+    const needed = Math.max(partition.start, neededFrom(partition));
+    const retained = retainedFrom(partition, ctx);
+    for (let offset = needed; offset < retained; offset++)
+      ctx.emit(dropped, { id: log.recordAt(offset)!.id, why: 'retention deleted it' });
+    partition.start = Math.max(needed, retained);
+  }
   const freed = log.discard(Math.min(partition.start, log.highWatermark));
   log.flushed = Math.max(log.flushed, log.start);
   if (!isIdempotent(ctx) || leading === undefined) return;

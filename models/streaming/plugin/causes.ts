@@ -1,0 +1,57 @@
+/** Tests whether a bound failed because a consumer group has too few partitions, or because its rebalances are eager. */
+import type { CauseFinder, NodeGroup } from '../../../src/plugin.js';
+import { consumer } from '../consumer.js';
+import { type Params as LogParams, topicsOf } from '../log/params.js';
+
+type Failed = Parameters<CauseFinder>[0];
+
+export const consumerCause: CauseFinder = (failed) => {
+  for (const group of failed.scenario.nodes) {
+    if (group.model !== consumer.name) continue;
+    const cause = tooFewPartitions(group, failed) ?? eagerRebalances(group, failed);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+};
+
+function tooFewPartitions({ name, count, params }: NodeGroup, failed: Failed) {
+  const { scenario, record, expectation } = failed;
+  const log = scenario.nodes.find(
+    (each) => each.name === (params.log as { nodes: readonly string[] }).nodes[0],
+  )!;
+  const given = valueIn<LogParams['topics']>(log.params.topics);
+  const topics = topicsOf({ topics: given, partitions: Number(log.params.partitions ?? 1) });
+  const subscribed = valueIn<readonly string[]>(params.subscribe) ?? [topics[0]!.name];
+  const topic = topics.find((each) => each.name === subscribed[0]);
+  const consumers = record.deployments?.find(({ group }) => group === name)?.readyMax ?? count;
+  if (topic === undefined || subscribed.length > 1 || consumers <= topic.partitions) return undefined;
+  const value = topics.map((each) => (each === topic ? { ...each, partitions: consumers } : each));
+  const written = Object.fromEntries(value.map((each) => [each.name, each.partitions]));
+  const more = given === undefined ? { partitions: consumers } : { topics: { written, value, groups: [] } };
+  if (!isPreventedBy(log.name, more, failed)) return undefined;
+  return {
+    text: `${name} has up to ${consumers} consumers, but only ${topic.partitions} can have a partition of ${topic.name}. With ${consumers} partitions, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Add partitions or process each record faster. More consumers do not help',
+  };
+}
+
+function eagerRebalances({ name, params }: NodeGroup, failed: Failed) {
+  const { record, expectation } = failed;
+  const unassigned = record.measures.find(({ group, key }) => group === name && key === 'unassigned');
+  const assignor = 'cooperative-sticky';
+  if (params.assignor === assignor || !unassigned?.values.length) return undefined;
+  if (!isPreventedBy(name, { assignor }, failed)) return undefined;
+  return {
+    text: `Each rebalance of ${name} stops all its partitions. With assignor: ${assignor}, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Use an incremental rebalance protocol if the client library has one. Test the change with foretell compare',
+  };
+}
+
+const valueIn = <Value>(setting: unknown) => (setting as { value?: Value } | undefined)?.value;
+
+const isPreventedBy = (name: string, params: NodeGroup['params'], failed: Failed): boolean =>
+  failed.isPreventedBy(
+    failed.scenario.nodes.map((group) =>
+      group.name === name ? { ...group, params: { ...group.params, ...params } } : group,
+    ),
+  );
