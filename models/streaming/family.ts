@@ -3,6 +3,7 @@ import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
+import { products } from './plugin/products.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
 
@@ -11,4 +12,5 @@ export const streaming = defineFamily({
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
   observers: [windowResults],
+  products,
 });

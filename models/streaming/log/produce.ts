@@ -6,10 +6,14 @@ import type { Partition } from './partition.js';
 import { costOf, flush, storedEnd } from './storage.js';
 import type { Append, Ctx, Publish, Replica, State } from './types.js';
 
+/** The ids of a client's operations are consecutive, so producers are set far apart. The sum stays below 2^53. */
+const [ID_RANGE, PRODUCER_STEP] = [4_503_599_627_370_496, 1_099_511_627_689];
+
 export const isIdempotent = ({ params }: Ctx): boolean => params.idempotence && params.acks === 'all';
 
 /** Equal for all attempts of one publish by one producer. */
-export const publishOf = ({ id, producer }: LogRecord): number => id - producer;
+export const publishOf = ({ id, producer }: LogRecord): number =>
+  (id % ID_RANGE) + (producer % 4096) * PRODUCER_STEP;
 
 export function onPublish(state: State, request: Request, ctx: Ctx): void {
   const { cluster } = state;

@@ -37,6 +37,8 @@ export function start(ctx: Ctx): State {
     acknowledged: [],
     updated: undefined,
   };
+  hide(state, 'cluster', 'acknowledged', 'updated');
+  for (const replica of replicas.values()) hide(replica, 'partition');
   for (const peer of ctx.members) if (peer !== ctx.self) ctx.connect(peer);
   cluster.register(ctx.self);
   announce(state, ctx);
@@ -149,4 +151,9 @@ function lead({ partition, log }: Replica, ctx: Ctx): Leadership {
     appended,
     fetches: new Set(),
   };
+}
+
+/** Keeps fields that are not the broker's own state out of traces, which would show other brokers' changes as its own. */
+function hide<T>(owner: T, ...fields: (keyof T)[]): void {
+  for (const field of fields) Object.defineProperty(owner, field, { enumerable: false });
 }

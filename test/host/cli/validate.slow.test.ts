@@ -64,7 +64,7 @@ test('models finds a product, and lists the known products for an unknown one', 
   const found = modelsResult.parse(JSON.parse(foretell('models', 'SQS', '--json').stdout));
   expect(found).toMatchObject({ uses: [{ model: 'messaging/queue', approximation: expect.any(String) }] });
   expect(foretell('models', 'redis').stdout).toContain('\n  cache:\n    model: caching/cache\n');
-  expect(foretell('models', 'kafka')).toMatchObject({
+  expect(foretell('models', 'pubsub')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('rabbitmq'),
   });

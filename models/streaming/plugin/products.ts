@@ -1,0 +1,19 @@
+/** Products that this family can model, for `foretell models PRODUCT`. */
+import type { Product } from '../../../src/plugin.js';
+
+export const products: readonly Product[] = [
+  {
+    names: ['kafka'],
+    model: 'streaming/log',
+    about: 'A Kafka cluster with one topic. Read it with streaming/consumer or streaming/processor.',
+    approximation:
+      'The brokers were not measured, so set throughput from your own benchmark. The controller never fails.',
+    snippet: `kafka:
+  model: streaming/log
+  count: 3
+  params:
+    partitions: 12
+    acks: all
+    minInsyncReplicas: 2`,
+  },
+];

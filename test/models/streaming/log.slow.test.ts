@@ -1,0 +1,108 @@
+/** The brokers of a log: durability, duplicates, batching, retention and memory. */
+import { expect, test } from 'vitest';
+import type { Cluster } from '../../../models/streaming/log/cluster.js';
+import { log } from '../../../models/streaming/log.js';
+import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { simulate } from '../../../src/experiment/simulate.js';
+import { summarise } from '../../../src/experiment/summary.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
+import { hunted } from '../../support/hunted.js';
+import { models } from '../../support/small-scenario.js';
+
+const text = (params: string, more = '', client = '') => `duration: 4s
+nodes:
+  kafka: { model: streaming/log, count: 3, params: { heartbeat: 100ms, nodeTimeout: 300ms, ${params} } }
+network: { latency: 2ms }
+clients:
+  app: { target: kafka, arrivals: constant(250/s), operations: { publish: 100% }, ${client} }
+${more}`;
+
+/** Runs a scenario, and returns its verdicts and the first partition. `started` runs when a broker starts. */
+function run(scenario: string, started?: (cluster: Cluster) => void) {
+  let cluster!: Cluster;
+  const init: typeof log.init = (durable, ctx) => {
+    const state = log.init(durable, ctx);
+    ({ cluster } = state);
+    started?.(cluster);
+    return state;
+  };
+  const { verdicts } = evaluated(scenario, {}, new Map([...models, [log.name, { ...log, init }]]));
+  const partition = cluster.firstTopic[0]!;
+  return { verdicts, cluster, partition, records: partition.log.batches.flatMap(({ records }) => records) };
+}
+
+const NO_LOSS = 'expect: [max(kafka.lost-writes) <= 0]';
+
+test.each([
+  ["acks: '1'", 'fail'],
+  ['acks: all', 'pass'],
+])('with %s, the check for records lost in a crash of the leader is a %s', (acks, verdict) => {
+  const faults = 'faults: [{ at: 1s, for: 1s, crash: leader(kafka) }]';
+  const scenario = text(`${acks}, linger: 0ms, minInsyncReplicas: 2`, `${faults}\n${NO_LOSS}`);
+  expect(verdictsOf(scenario)).toEqual([verdict]);
+});
+
+test('an unclean election loses committed records, and a clean one waits for the leader', () => {
+  const faults = `faults: [{ at: 0.5s, for: 1.5s, crash: kafka/2 }, { at: 0.5s, for: 1.5s, crash: kafka/3 }, { at: 1.9s, for: 1s, crash: kafka/1 }]`;
+  const verdicts = (isUnclean: boolean) =>
+    verdictsOf(text(`flushInterval: 0s, uncleanElection: ${isUnclean}`, `${faults}\n${NO_LOSS}`));
+  expect([verdicts(true), verdicts(false)]).toEqual([['fail'], ['pass']]);
+});
+
+test('a retried publish is appended once only with idempotence', () => {
+  const duplicates = (idempotence: boolean) => {
+    const { records } = run(text(`idempotence: ${idempotence}`, '', 'count: 3, timeout: 8ms, attempts: 2'));
+    expect(new Set(records.map(({ id }) => id)).size).toBeGreaterThan(990);
+    return records.length - new Set(records.map(({ id }) => id)).size;
+  };
+  expect(duplicates(true)).toBe(0);
+  expect(duplicates(false)).toBeGreaterThan(100);
+});
+
+test('a batch closes when it is full, or after linger', () => {
+  const size = (params: string) => run(text(params)).partition.log.batches[5]!.records.length;
+  expect([size('linger: 1s, batchSize: 10KB'), size('linger: 18ms')]).toEqual([10, 5]);
+});
+
+test.each(['retention: 1s', 'retentionSize: 250KB'])('%s keeps the records of the last second', (params) => {
+  const { partition, records } = run(text(params));
+  // Retention is applied at each heartbeat, and 25 records arrive between two of them.
+  expect(partition.highWatermark - partition.start).toBeGreaterThan(240);
+  expect(records.length).toBeLessThan(285);
+});
+
+test('records are freed once every reader has passed them', () => {
+  const { partition, records } = run(text('flushInterval: 100ms'), ({ firstTopic: [first] }) => {
+    first!.retain('fast', 900);
+    first!.retain('slow', 800);
+  });
+  expect(partition.start).toBe(800);
+  expect(records.length).toBeLessThan(205);
+});
+
+test('a restarted broker catches up and leads its partitions again', () => {
+  const faults = 'faults: [{ at: 1s, for: 1s, crash: kafka/1 }]';
+  const { partition } = run(text('minInsyncReplicas: 2, leaderRebalance: 1s', faults));
+  expect(partition).toMatchObject({ leader: partition.replicas[0], inSync: { length: 3 }, epoch: 3 });
+});
+
+test.each([
+  ['minInsyncReplicas: 4', 'at most replicas (3)'],
+  ['replicas: 5, minInsyncReplicas: 4', 'at most the number of brokers (3)'],
+  ['retentionSize: 1B', 'at least recordSize'],
+])('%s is an error with a position', (params, expected) => {
+  expect(parsed(text(params))).toMatchObject({
+    problems: [{ line: 3, expected: expect.stringContaining(expected) }],
+  });
+});
+
+test('a hunt finds no violation with safe settings', () => {
+  expect(hunted('streaming/log-hunt.yaml', {}, 40)).toMatchObject({ failures: {}, missed: [] });
+});
+
+function verdictsOf(scenario: string) {
+  const read = parsed(scenario);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { record } = simulate(read.scenario, models, { seed: '1', freeze: true });
+  return summarise(read.scenario, record, linearizableObject).evaluations.map(({ verdict }) => verdict);
+}
