@@ -4,6 +4,7 @@ import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { consumerCause } from './plugin/causes.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
+import { products } from './plugin/products.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
 
@@ -13,4 +14,5 @@ export const streaming = defineFamily({
   expectations: [exactWindows],
   causes: [consumerCause],
   observers: [windowResults],
+  products,
 });
