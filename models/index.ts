@@ -28,12 +28,13 @@ export const builtinFamilies: readonly Family[] = [
   traffic,
   regions,
   scaling,
+  // Causes are tested in this order, and a rebalance explains more than the rollout that triggered it.
+  streaming,
   releases,
   caching,
   databases,
   transactions,
   messaging,
-  streaming,
   queueing,
   examples,
 ];

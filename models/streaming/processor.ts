@@ -4,27 +4,15 @@
  *
  * Each node is one task. As in Flink, partitions are assigned to tasks statically, without a consumer group.
  */
-import { type Context, duration, elapsed, type Model, type Request, share } from '../../src/model/index.js';
+import { type Context, duration, elapsed, type Model, share } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { clusterAt } from './log/cluster.js';
 import { ledgerOf } from './processor/ledger.js';
 import { monitor } from './processor/monitor.js';
 import { params } from './processor/params.js';
 import { read } from './processor/read.js';
+import type { Processor } from './processor/types.js';
 import { newTask, type Task } from './processor/windows.js';
-
-export interface Processor {
-  params: typeof params;
-  state: { task: Task; backlog: number };
-  messages:
-    | Request
-    | { readonly kind: 'read'; readonly source: number }
-    | { readonly kind: 'start' }
-    | { readonly kind: 'checkpoint' };
-  measures: 'result-delay' | 'completeness';
-  resources: 'task';
-  conditions: 'a late event is dropped' | 'a checkpoint is restored';
-}
 
 export const processor: Model<Processor> = {
   name: 'streaming/processor',

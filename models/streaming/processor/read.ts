@@ -1,8 +1,8 @@
 /** Reads one partition, and passes its events to the task's windows. */
 import { type Context, MILLISECOND, type NodeId, type Process, SECOND } from '../../../src/model/index.js';
 import type { Fetch, Fetched, LogRecord, Metadata } from '../api.js';
-import type { Processor } from '../processor.js';
 import { ledgerOf } from './ledger.js';
+import type { Processor } from './types.js';
 import { add, advance, type Emit, rowOf, type Source, type Task, windowEndOf } from './windows.js';
 
 type Ctx = Context<Processor>;
