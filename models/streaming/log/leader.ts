@@ -58,6 +58,8 @@ export function advance(state: State, replica: Replica, ctx: Ctx): void {
     if (node !== ctx.self) end = Math.min(end, leading.followers.get(node)!.end);
   if (end > log.highWatermark) {
     log.highWatermark = end;
+    for (const listener of partition.onCommit)
+      for (let offset = partition.highWatermark; offset < end; offset++) listener(log.recordAt(offset)!);
     partition.highWatermark = Math.max(partition.highWatermark, end);
     wakeFetches(state, leading, ctx);
   }
@@ -72,7 +74,7 @@ export function acknowledge(
   { requests, offsets, end }: Unacknowledged,
   ctx: Ctx,
 ): void {
-  state.acknowledged.push({ replica, offset: end - requests.length, end });
+  state.acknowledged.push({ partition: replica.partition, requests, offsets, end });
   if (ctx.params.acks === '0') return;
   const partition = replica.partition.name;
   for (let i = 0; i < requests.length; i++)

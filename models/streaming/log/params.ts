@@ -4,6 +4,7 @@ import {
   bandwidth,
   choice,
   count,
+  delay,
   duration,
   flag,
   orNone,
@@ -62,6 +63,10 @@ export const params = {
   ),
   linger: duration('5ms', 'Maximum time that a record waits for its batch to fill'),
   batchSize: size('16KiB', 'Size at which a batch is full'),
+  eventAge: delay(
+    '0s',
+    'Time from an event to its publication. It is subtracted from the record’s timestamp, so records can be out of order in event time',
+  ),
   recordSize: size('1KB', 'Size of a record'),
   throughput: bandwidth(
     '200MB/s',
@@ -111,7 +116,16 @@ export const topicsOf = ({ topics, partitions }: Pick<Params, 'topics' | 'partit
 
 export const checkParams: NonNullable<Model<{ params: typeof params; state: unknown }>['checkParams']> = (
   given,
+  _groupsOf,
+  _changesSize,
+  _duration,
+  nodes = Infinity,
 ) => [
+  given.minInsyncReplicas <= given.replicas &&
+    given.minInsyncReplicas > nodes && {
+      param: 'minInsyncReplicas',
+      problem: `at most the number of brokers (${nodes}), because no record could be committed otherwise`,
+    },
   given.minInsyncReplicas > given.replicas && {
     param: 'minInsyncReplicas',
     problem: `at most replicas (${given.replicas}), because no record could be committed otherwise`,
