@@ -5,13 +5,14 @@
  * service, which shows the cost that no broker model can avoid. Run with `node dist/bench/streaming.js [row]`.
  */
 import { builtinModels } from '../models/index.js';
+import { runOne } from '../src/experiment/run-one.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
 import { median, usedMs } from './measure.js';
 
 const MESSAGES = 20_000;
-const ROUNDS = 5;
+const ROUNDS = 7;
 const STEPS = 'operations: [ compute 10us ]';
 
 const queue = (count: number) => `
@@ -31,12 +32,13 @@ const SYSTEMS: Record<string, string> = {
 
 const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
-function scenarioOf(nodes: string) {
+function scenarioOf(nodes: string, expectations: readonly string[] = []) {
   const text = `
 duration: 8s
 nodes:${nodes}
 clients:
-  producers: { target: broker, from: 4s, arrivals: constant(10000/s), maxOperations: ${MESSAGES}, operations: { publish: 100% }, keys: uniform(1000) }`;
+  producers: { target: broker, from: 4s, arrivals: constant(10000/s), maxOperations: ${MESSAGES}, operations: { publish: 100% }, keys: uniform(1000) }
+expect: ${JSON.stringify(expectations)}`;
   const parsed = parseScenario(text, { file: 'streaming', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
@@ -53,6 +55,23 @@ for (let round = 0; round <= ROUNDS; round++)
     row.events = simulate(row.scenario, models, { seed: '1' }).record.events;
     if (round > 0) row.us.push(((usedMs() - before) * 1000) / MESSAGES);
   }
+
+// A system that leaves work undone would look cheap.
+for (const { name } of rows.filter((row) => row.name !== 'no broker')) {
+  const batches = name.startsWith('log')
+    ? ['mean(broker.batch-size) > 99', 'max(broker.batch-size) <= 100']
+    : [];
+  const scenario = scenarioOf(SYSTEMS[name]!, [
+    'availability(producers) > 99.9%',
+    'lag(workers) < 100ms',
+    ...batches,
+  ]);
+  const missed = runOne(scenario, models, '1').summary.evaluations.filter(
+    ({ verdict }, i) => verdict === 'fail' || (verdict !== 'pass' && i < scenario.expect.length),
+  );
+  if (missed.length > 0)
+    throw new Error(`${name}: ${JSON.stringify(missed.map(({ reason, observed }) => reason ?? observed))}`);
+}
 
 for (const [i, { name, us, events }] of rows.entries()) {
   const ratio =
