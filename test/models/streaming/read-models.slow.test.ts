@@ -64,6 +64,17 @@ describe('a projection', () => {
     ).toEqual(['pass']);
   });
 
+  test('can replay records that a consumer group has already committed', () => {
+    const nodes = `{
+      events: { model: streaming/log, params: { flushInterval: 0s, heartbeat: 200ms } },
+      audit: { model: streaming/consumer, params: { log: events, operations: [ compute 1ms ] } },
+      view: { model: streaming/projection, params: { upstream: events } } }`;
+    expect(rebuilt({ nodes }, 'max(view.rebuild-time) < 1s', 'max(view.replayed) > 485')).toEqual([
+      'pass',
+      'pass',
+    ]);
+  });
+
   test('whose rebuild outlasts the run is inconclusive', () => {
     expect(rebuilt({ [`${VIEW}.apply`]: '20ms' }, 'max(view.rebuild-time) < 5s')).toEqual(['inconclusive']);
   });
