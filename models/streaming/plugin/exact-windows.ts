@@ -26,7 +26,7 @@ export const windowResults = defineObserver<Readonly<Record<string, readonly Res
 export const exactWindows: ExpectationKeyword<ExactWindows> = {
   name: 'exact-windows',
   about:
-    'For each key and window, the sink of a stream processor holds the number of events that the log has for them. The last windows of a run, whose results are not yet due, are not checked.',
+    'For each key and window, the sink of a stream processor holds the number of events that the log has for them. Windows that the processor has yet to reach at the end of the run are not checked, unless a partition without events holds them back.',
   example: 'exact-windows(counts)',
   groups: 'nodes',
   read: (subject) =>

@@ -23,22 +23,21 @@ export interface Result {
 
 export class Ledger {
   readonly windows = new Map<Instant, Map<string, Result>>();
-  /** The latest event time in the log. */
-  latest: Instant = 0;
-  private isWatching = false;
-  /** The results that are judged, in order of time. The monitor sets them when the run ends. */
+  /** The latest event time in each partition of the log. */
+  readonly latest = new Map<PartitionName, Instant>();
+  /** The results that waiting would not change, in order of time. The monitor sets them when the run ends. */
   due: readonly Result[] = [];
 
   /** Counts the events that the log commits from now on, including those that retention will delete unread. */
   watch(partitions: readonly Partition[], windowSize: Duration): void {
-    if (this.isWatching) return;
-    this.isWatching = true;
+    if (this.latest.size > 0) return;
+    for (const { name } of partitions) this.latest.set(name, 0);
     for (const { name, onCommit } of partitions)
       onCommit.push((record) => {
         const result = this.resultOf(windowEndOf(record.timestamp, windowSize), rowOf(name, record));
         result.partition = name;
         result.events++;
-        this.latest = Math.max(this.latest, record.timestamp);
+        if (record.timestamp > this.latest.get(name)!) this.latest.set(name, record.timestamp);
       });
   }
 

@@ -15,10 +15,17 @@ export function monitor({ members, params, measure }: MonitoredGroup<Processor>)
    * A result is due if its window has expired, or if the log has been ahead of its expiry for another whole window. A
    * window that begins before the run lacks its punctual events, so it is left out.
    */
-  function isDue({ end, partition }: Result): boolean {
+  function isDue({ end, partition }: Result, latest: Instant): boolean {
     const { windowSize, watermarkDelay, allowedLateness, idleness } = params();
-    const overdue = ledger.latest - watermarkDelay - windowSize - (idleness === Infinity ? 0 : idleness);
+    const overdue = latest - watermarkDelay - windowSize - (idleness === Infinity ? 0 : idleness);
     return end > 0 && end + allowedLateness <= Math.max(watermarkOf(partition), overdue);
+  }
+
+  /** Whether the window has expired, or a partition lacks the event that would end it. Otherwise its task is only behind. */
+  function isFinal({ end, partition }: Result, slowest: Instant): boolean {
+    const { watermarkDelay, allowedLateness, idleness } = params();
+    const isStarved = idleness === Infinity && slowest - watermarkDelay < end;
+    return isStarved || end + allowedLateness <= watermarkOf(partition);
   }
 
   return {
@@ -29,8 +36,10 @@ export function monitor({ members, params, measure }: MonitoredGroup<Processor>)
     },
     ended(now) {
       const all = [...ledger.windows.values()].flatMap((rows) => [...rows.values()]);
-      ledger.due = all.filter(isDue).sort((a, b) => a.end - b.end);
-      for (const result of ledger.due) {
+      const [slowest, latest] = [Math.min(...ledger.latest.values()), Math.max(...ledger.latest.values())];
+      const due = all.filter((result) => isDue(result, latest)).sort((a, b) => a.end - b.end);
+      ledger.due = due.filter((result) => isFinal(result, slowest));
+      for (const result of due) {
         const { end, events, counted, partition } = result;
         result.isPassed = end <= watermarkOf(partition);
         if (!result.isPassed) measure('result-delay', Math.max(0, now - end), { isUndecided: true });

@@ -73,7 +73,10 @@ test('events that retention deletes during an outage are missing', () => {
 
 test('a task that is slower than its input delays the results', () => {
   expect(run(own({ perEvent: '5ms' })).delay).toBeLessThan(0.4 * S);
-  expect(run(own({ perEvent: '40ms' })).delay).toBeGreaterThan(S);
+  const slow = run(own({ perEvent: '40ms' }));
+  expect(slow.delay).toBeGreaterThan(S);
+  expect(slow.completeness).toBeLessThan(1);
+  expect(slow.verdict).toBe('pass');
 });
 
 test('the upstream group must be a log', () => {
