@@ -2,8 +2,13 @@
 import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
+import { exactWindows, windowResults } from './plugin/exact-windows.js';
+import { processor } from './processor.js';
+import { projection } from './projection.js';
 
 export const streaming = defineFamily({
   name: 'streaming',
-  models: [log, consumer],
+  models: [log, consumer, projection, processor],
+  expectations: [exactWindows],
+  observers: [windowResults],
 });
