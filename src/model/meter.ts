@@ -13,6 +13,8 @@ export interface MeterSpec {
   readonly capacity?: number;
   /** For a rate limit, instead of `capacity`: the allowed completions per second for each key. */
   readonly rate?: number;
+  /** Set if the group takes its work from this queue, instead of receiving requests. */
+  readonly isInput?: true;
 }
 
 /** The meter of one resource at one node. A crash sets its queue length and its units in use to 0. */

@@ -17,6 +17,7 @@ export const measures = {
   done: elapsed(duration('time from publishing until the record is processed')),
   'partition-lag': overTime(count('unprocessed records in the partition with the most')),
   redelivered: share('deliveries of a record that was delivered before'),
+  rebalances: count('rebalances in a run, after the first assignment'),
   unassigned: duration('time for which a partition had no consumer'),
 };
 
@@ -43,6 +44,7 @@ export function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
     },
     ended(now) {
       const subscription = subscriptionAt(group.members);
+      group.measure('rebalances', Math.max(0, (subscription?.coordinator.generation ?? 0) - 1));
       for (const [index, progress] of subscription?.partitions.entries() ?? [])
         progress.ended(pendingFrom(subscription!, index, [...states.values()]), now, group);
     },

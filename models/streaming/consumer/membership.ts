@@ -4,7 +4,7 @@ import type { GroupOperation, GroupRequest, GroupResponse, Offsets } from '../co
 import type { Ctx, Lane, State } from './types.js';
 
 /** While a rebalance lasts, a consumer asks again after a tenth of the time so far, within these limits. */
-const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 500 * MILLISECOND];
+const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 100 * MILLISECOND];
 
 export const memberId = (ctx: Ctx, serial: number): string =>
   ctx.params.staticMembership ? ctx.name(ctx.self) : `${ctx.name(ctx.self)}-${serial}`;
@@ -111,12 +111,11 @@ function startJoining(state: State, ctx: Ctx): void {
   ctx.after(0, { kind: 'join' });
 }
 
-function accept(state: State, { generation, partitions }: Extract<State['due'], object>, ctx: Ctx): void {
+function accept(state: State, { generation, partitions, isOutdated }: Extract<State['due'], object>, ctx: Ctx): void {
   const reset = state.isOriginal && generation === 1 ? 'earliest' : ctx.params.autoOffsetReset;
   state.generation = generation;
   state.isOriginal = false;
-  if (generation > Math.max(1, state.group.generation)) ctx.count('rebalances');
-  state.group.generation = Math.max(generation, state.group.generation);
+  if (isOutdated) state.due = 'join';
   for (const lane of state.lanes) {
     const committed = partitions[lane.name];
     if (committed === undefined && lane.isOwned) {

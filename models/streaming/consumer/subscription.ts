@@ -17,8 +17,6 @@ export interface Subscription {
   readonly dead: number[];
   /** A source of numbers that grow across restarts. */
   serial: number;
-  /** The latest generation that a consumer has seen. */
-  generation: number;
   /** Updates the metrics of lag, at most once per {@link TICK}, and lets the log free what the group has finished. */
   sample(): void;
 }
@@ -58,7 +56,7 @@ function subscribe(ctx: Ctx): Subscription {
     partitionsByTopic[topic] = views.length;
     return views.map(
       (view) =>
-        new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1 }), retried),
+        new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }), retried),
     );
   });
   const running = () => members.filter((node) => control.isUp(node)).length;
@@ -86,7 +84,7 @@ function subscribe(ctx: Ctx): Subscription {
   sample();
   groups.set(name, { coordinator, sample });
   const indices = new Map(partitions.map(({ view }, i) => [view.name, i]));
-  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, generation: 0, sample };
+  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, sample };
 }
 
 /** The first offset of a partition that the group would still process if the run went on. */

@@ -75,7 +75,7 @@ export interface Consumer {
     | { readonly kind: 'heartbeat' }
     | { readonly kind: 'auto-commit' }
     | { readonly kind: 'tick' };
-  measures: 'done' | 'partition-lag' | 'redelivered' | 'unassigned';
+  measures: 'done' | 'partition-lag' | 'redelivered' | 'rebalances' | 'unassigned';
   resources: 'handlers' | 'threads' | 'cores' | 'waits';
 }
 

@@ -27,6 +27,8 @@ export type GroupResponse =
   | {
       readonly status: 'assigned';
       readonly generation: number;
+      /** Whether the next rebalance has begun already. */
+      readonly isOutdated: boolean;
       /** The member's partitions with their committed offsets. */
       readonly partitions: Readonly<Record<PartitionName, number | null>>;
     };
@@ -42,6 +44,8 @@ export interface GroupSettings {
 
 interface Member {
   readonly rank: number;
+  /** Whether it has not been part of a generation yet. */
+  isNew: boolean;
   seenAt: Instant;
   sequence: number;
   /** Set when it has joined the rebalance that is in progress. */
@@ -69,15 +73,16 @@ export class Group {
     if (member === undefined) {
       if (generation > 0) return { status: 'unknown-member' };
       this.begin(now);
-      member = { rank, seenAt: now, sequence, owned };
+      member = { rank, isNew: true, seenAt: now, sequence, owned };
       this.members.set(id, member);
     } else if (generation === this.generation) this.begin(now);
-    if (this.rebalance !== undefined && sequence === member.sequence) member.owned = owned;
+    const isWaiting = () => member.isNew || generation === this.generation;
+    if (isWaiting() && sequence === member.sequence) member.owned = owned;
     this.advance(now);
-    if (this.rebalance !== undefined) return { status: 'rebalancing' };
+    if (isWaiting()) return { status: 'rebalancing' };
     const own = [...this.owners].filter(([name, owner]) => owner === id && !this.moving.has(name));
     const partitions = Object.fromEntries(own.map(([name]) => [name, this.committed.get(name) ?? null]));
-    return { status: 'assigned', generation: this.generation, partitions };
+    return { status: 'assigned', generation: this.generation, isOutdated: this.rebalance !== undefined, partitions };
   }
 
   /** A heartbeat or a commit. */
@@ -142,6 +147,7 @@ export class Group {
         this.moving.add(name);
       }
       member.owned = undefined;
+      member.isNew = false;
     }
     this.generation++;
     this.rebalance = undefined;

@@ -115,8 +115,9 @@ function trafficOf(latencies: readonly Series[], end: Instant) {
 const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
   greatest(
     meters.filter(
-      ({ group, capacity, waiting }) =>
-        capacity === Infinity && waiting > 0 && edges.some(({ from, to }) => from === group && to === name),
+      ({ group, capacity, waiting, isInput }) =>
+        waiting > 0 &&
+        (isInput ? group === name : capacity === Infinity && edges.some(({ from, to }) => from === group && to === name)),
     ),
     ({ waiting }) => waiting,
   );

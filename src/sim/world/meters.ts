@@ -77,7 +77,7 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    { name, capacity = Infinity, rate }: MeterSpec,
+    { name, capacity = Infinity, rate, isInput }: MeterSpec,
     readonly timing: Timing,
   ) {
     this.metrics = emptyResource({
@@ -85,6 +85,7 @@ class Total {
       name,
       capacity: rate ?? capacity,
       isRate: rate !== undefined,
+      isInput,
     });
     for (let i = 0; i < windowCount(timing); i++)
       this.metrics.windows.push({ waiting: 0, busy: 0, offered: 0, completed: 0 });

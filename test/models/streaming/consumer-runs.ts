@@ -22,7 +22,9 @@ clients:
 expect: [ at-least-once(billing), no-duplicates(billing), in-order(billing) ]
 `;
 
-export function consumed(settings: Settings, text = GROUP) {
+/** `node` is a further node group, as in `db: { model: service }`. */
+export function consumed(settings: Settings, node = '') {
+  const text = GROUP.replace('network:', `  ${node}\nnetwork:`);
   const { record, verdicts, evaluations } = evaluated(text, settings);
   const { messages } = resultOf(record, deliveries).find(({ consumers }) => consumers.includes('billing'))!;
   const times = messages.map(({ deliveries }) => deliveries.filter(({ status }) => status === 'ok').length);

@@ -5,8 +5,12 @@ import type { Settings } from '../../support/small-scenario.js';
 import { consumed, GROUP, P } from './consumer-runs.js';
 
 const S = 1e9;
+const DB = 'db: { model: service }';
+const AUDIT = 'audit: { model: streaming/consumer, params: { log: kafka, subscribe: dead } }';
+const SCALER =
+  'scaler: { model: scaling/autoscaler, params: { group: billing, metric: lag(billing), target: 2s, min: 1, max: 4, scaleDownWindow: 10s } }';
 const BUSY = { [`${P}.operations`]: '[ wait 200ms ]', duration: '70s' };
-const CRASH = { ...BUSY, faults: '[ { at: 10.1s, crash: billing/1 } ]' };
+const CRASH = { ...BUSY, faults: '[ { at: 10.7s, crash: billing/1 } ]' };
 const RESTART = { 'nodes.billing.count': '3', faults: '[ { at: 5s, for: 1s, crash: billing/3 } ]' };
 const FAILING = { [`${P}.operations`]: '[ by chance: { 10%: [ fail ] } ]', [`${P}.maxDeliveries`]: '2' };
 
@@ -25,17 +29,16 @@ test.each<[string, string, Settings]>([
 
 test('a retry topic keeps a partition moving during an outage, but changes the order', () => {
   const outage = {
-    'nodes.db': '{ model: service }',
     [`${P}.operations`]: '[ call db.write ]',
     faults: '[ { at: 5s, for: 1s, crash: db } ]',
   };
-  expect(consumed(outage).verdicts).toEqual(['pass', 'pass', 'pass']);
+  expect(consumed(outage, DB).verdicts).toEqual(['pass', 'pass', 'pass']);
   const retried = consumed({
     ...outage,
     [`${P}.maxDeliveries`]: '1',
     [`${P}.retryTopics`]: '[ retries ]',
     [`${P}.retryDelays`]: '[ 4s ]',
-  });
+  }, DB);
   expect(retried.verdicts).toEqual(['pass', 'pass', 'fail']);
   expect(retried.never).toBe(0);
   expect(retried.values('done').filter((each) => each > 4 * S)).toHaveLength(retried.count('records retried later'));
@@ -45,9 +48,8 @@ test('a second group reads the dead letters, and nothing else', () => {
   const { count, evaluations } = consumed({
     ...FAILING,
     [`${P}.deadLetterTopic`]: 'dead',
-    'nodes.audit': '{ model: streaming/consumer, params: { log: kafka, subscribe: dead } }',
     expect: '[ at-least-once(audit), at-least-once(billing) ]',
-  });
+  }, AUDIT);
   expect(count('dead letters')).toBeGreaterThan(10);
   expect(evaluations[0]).toMatchObject({ verdict: 'pass', checked: count('dead letters') });
 });
@@ -57,14 +59,14 @@ test('an eager rebalance revokes every partition, and an incremental one only th
   const run = (assignor: string) =>
     consumed({ ...join, [`${P}.assignor`]: assignor, faults: '[ { at: 0s, for: 5s, crash: billing/3 } ]' });
   const [eager, incremental] = [run('range'), run('cooperative-sticky')];
-  expect([eager.values('unassigned').length, eager.count('rebalances')]).toEqual([12, 1]);
-  expect([incremental.values('unassigned').length, incremental.count('rebalances')]).toEqual([4, 2]);
+  expect([eager.values('unassigned').length, eager.values('rebalances')[0]]).toEqual([12, 1]);
+  expect([incremental.values('unassigned').length, incremental.values('rebalances')[0]]).toEqual([4, 2]);
   expect([...eager.verdicts, ...incremental.verdicts]).not.toContain('fail');
 });
 
 test('a static member restarts without a rebalance, while a dynamic one stops the group until its session expires', () => {
   const [dynamic, fixed] = [consumed(RESTART), consumed({ ...RESTART, [`${P}.staticMembership`]: 'true' })];
-  expect([dynamic.count('rebalances'), fixed.count('rebalances')]).toEqual([1, 0]);
+  expect([dynamic.values('rebalances')[0], fixed.values('rebalances')[0]]).toEqual([1, 0]);
   expect(Math.max(...dynamic.values('unassigned'))).toBeGreaterThan(3 * S);
   expect(Math.max(...fixed.values('unassigned'))).toBeLessThan(1.1 * S);
 });
@@ -76,15 +78,13 @@ test('lag includes the time until a crashed consumer is removed', () => {
 });
 
 test('an autoscaler adds consumers on lag, and those that it removes leave without duplicates', () => {
-  const { verdicts, messages, count } = consumed({
+  const { verdicts, messages, values } = consumed({
     ...BUSY,
     duration: '200s',
     'nodes.billing.count': '1',
-    'nodes.scaler':
-      '{ model: scaling/autoscaler, params: { scales: billing, metric: lag(billing), target: 2s, min: 1, max: 4, scaleDownWindow: 10s } }',
-  });
+  }, SCALER);
   expect(new Set(messages.flatMap(({ deliveries }) => deliveries.map(({ to }) => to))).size).toBe(4);
-  expect(count('rebalances')).toBeGreaterThan(1);
+  expect(values('rebalances')[0]).toBeGreaterThan(1);
   expect(verdicts).toEqual(['pass', 'pass', 'pass']);
 });
 
