@@ -13,6 +13,8 @@ import { held, subscriptionAt, subscriptionOf, TICK } from './consumer/subscript
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
 
+const ignore = () => {};
+
 export const consumer: Model<Consumer> = {
   name: 'streaming/consumer',
   about:
@@ -78,6 +80,9 @@ export const consumer: Model<Consumer> = {
       checkPolls(state, ctx);
       state.group.sample();
     },
+    connected: ignore,
+    disconnected: ignore,
+    pong: ignore,
     instance(state, { node, group }, ctx) {
       if (node !== ctx.self || state.lanes.length === 0) return;
       const instances = ctx.controlPlane().deployment(group)!.instances();
@@ -91,6 +96,7 @@ export const consumer: Model<Consumer> = {
 function subscribe(state: State, ctx: Ctx): void {
   const { heartbeat, commitBy, autoCommitInterval } = ctx.params;
   const group = subscriptionOf(ctx);
+  for (const broker of ctx.params.log) ctx.connect(broker);
   ctx.after(0, { kind: 'join' });
   ctx.setTimer({ kind: 'tick' }, TICK);
   // Consumers that start together would otherwise send their heartbeats in step.

@@ -6,6 +6,9 @@ import type { Ctx, Lane, State } from './types.js';
 /** While a rebalance lasts, a consumer asks again after a tenth of the time so far, within these limits. */
 const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 100 * MILLISECOND];
 
+/** The counter of the times that a consumer lost its membership while it was processing a record. */
+export const REMOVED_WHILE_BUSY = 'removed while busy';
+
 export const memberId = (ctx: Ctx, serial: number): string =>
   ctx.params.staticMembership ? ctx.name(ctx.self) : `${ctx.name(ctx.self)}-${serial}`;
 
@@ -34,7 +37,9 @@ export function* tell(
   const status = (yield* ask(state, f, { member, offsets }, ctx))?.status;
   if (status === undefined || member !== state.member || generation !== state.generation) return false;
   if (status === 'unknown-member') {
-    if (state.due !== 'leave' && generation > 0) state.due = 'reset';
+    if (state.due === 'leave' || state.due === 'reset' || generation === 0) return false;
+    if (state.busy > 0) ctx.count(REMOVED_WHILE_BUSY);
+    state.due = 'reset';
     return false;
   }
   for (const name in offsets) state.lanes[state.group.indices.get(name)!]!.committed = offsets[name];
@@ -98,7 +103,7 @@ export function checkPolls(state: State, ctx: Ctx): void {
   if (state.due === 'reset' || state.due === 'leave') return;
   const limit = ctx.monotonicClock() - pollTimeoutFactor * maxPollInterval;
   if (!state.lanes.some(({ phase, polledAt }) => phase === 'busy' && polledAt < limit)) return;
-  ctx.count('poll timeouts');
+  ctx.count(REMOVED_WHILE_BUSY);
   state.due = 'reset';
   if (!staticMembership) tellLater(state, 'leave-group', {}, ctx);
 }
@@ -111,7 +116,11 @@ function startJoining(state: State, ctx: Ctx): void {
   ctx.after(0, { kind: 'join' });
 }
 
-function accept(state: State, { generation, partitions, isOutdated }: Extract<State['due'], object>, ctx: Ctx): void {
+function accept(
+  state: State,
+  { generation, partitions, isOutdated }: Extract<State['due'], object>,
+  ctx: Ctx,
+): void {
   const reset = state.isOriginal && generation === 1 ? 'earliest' : ctx.params.autoOffsetReset;
   state.generation = generation;
   state.isOriginal = false;

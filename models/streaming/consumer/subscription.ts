@@ -56,7 +56,12 @@ function subscribe(ctx: Ctx): Subscription {
     partitionsByTopic[topic] = views.length;
     return views.map(
       (view) =>
-        new Progress(view, route, ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }), retried),
+        new Progress(
+          view,
+          route,
+          ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }),
+          retried,
+        ),
     );
   });
   const running = () => members.filter((node) => control.isUp(node)).length;

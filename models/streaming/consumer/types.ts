@@ -1,5 +1,5 @@
 /** The state and the messages of a consumer. */
-import type { Context, Duration, Fifo, InstanceChanged, NodeId, Request } from '../../../src/model/index.js';
+import type { ConnectionEvent, Context, Duration, Fifo, InstanceChanged, NodeId, Request } from '../../../src/model/index.js';
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
 import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
 import type { params } from './params.js';
@@ -60,6 +60,7 @@ export interface Consumer {
   messages:
     | Request
     | InstanceChanged
+    | ConnectionEvent
     | { readonly kind: 'record'; readonly lane: number; readonly request: Request }
     | { readonly kind: 'resume'; readonly lane: number }
     | { readonly kind: 'fetch'; readonly leader: NodeId; readonly lanes: readonly number[] }

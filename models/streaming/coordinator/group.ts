@@ -82,7 +82,12 @@ export class Group {
     if (isWaiting()) return { status: 'rebalancing' };
     const own = [...this.owners].filter(([name, owner]) => owner === id && !this.moving.has(name));
     const partitions = Object.fromEntries(own.map(([name]) => [name, this.committed.get(name) ?? null]));
-    return { status: 'assigned', generation: this.generation, isOutdated: this.rebalance !== undefined, partitions };
+    return {
+      status: 'assigned',
+      generation: this.generation,
+      isOutdated: this.rebalance !== undefined,
+      partitions,
+    };
   }
 
   /** A heartbeat or a commit. */

@@ -1,14 +1,22 @@
-/** Tests whether a bound failed because a consumer group has too few partitions, or because its rebalances are eager. */
-import type { CauseFinder, NodeGroup } from '../../../src/plugin.js';
+/** Tests whether a bound failed because of the partitions of a consumer group, or because of its rebalances. */
+import { type CauseFinder, greatest, type NodeGroup, sumOf } from '../../../src/plugin.js';
+import { REMOVED_WHILE_BUSY } from '../consumer/membership.js';
 import { consumer } from '../consumer.js';
 import { type Params as LogParams, topicsOf } from '../log/params.js';
 
 type Failed = Parameters<CauseFinder>[0];
 
+/** A partition is hot if it is busy for this share of the time, and gets this multiple of the mean load. */
+const [BUSY_MIN, SKEW_MIN] = [0.95, 1.5];
+
 export const consumerCause: CauseFinder = (failed) => {
   for (const group of failed.scenario.nodes) {
     if (group.model !== consumer.name) continue;
-    const cause = tooFewPartitions(group, failed) ?? eagerRebalances(group, failed);
+    const cause =
+      slowHandler(group, failed) ??
+      tooFewPartitions(group, failed) ??
+      eagerRebalances(group, failed) ??
+      hotPartition(group, failed);
     if (cause !== undefined) return cause;
   }
   return undefined;
@@ -32,6 +40,36 @@ function tooFewPartitions({ name, count, params }: NodeGroup, failed: Failed) {
   return {
     text: `${name} has up to ${consumers} consumers, but only ${topic.partitions} can have a partition of ${topic.name}. With ${consumers} partitions, ${expectation.text} does not fail (seed ${record.seed}).`,
     next: 'Add partitions or process each record faster. More consumers do not help',
+  };
+}
+
+function slowHandler({ name }: NodeGroup, failed: Failed) {
+  const { record, expectation } = failed;
+  const removals = sumOf(record.counters, (each) =>
+    each.name === REMOVED_WHILE_BUSY && each.node.startsWith(`${name}/`) ? each.value : 0,
+  );
+  const patient = { maxPollInterval: record.endedAt, heartbeats: 'background' };
+  if (removals === 0 || !isPreventedBy(name, patient, failed)) return undefined;
+  return {
+    text: `Consumers of ${name} take too long between polls, and are removed from their group (${removals} in all). Without that limit, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Lower maxPollRecords, or raise maxPollInterval (with heartbeats between records, sessionTimeout)',
+  };
+}
+
+function hotPartition({ name, count }: NodeGroup, failed: Failed) {
+  const { scenario, record, expectation } = failed;
+  const partitions = record.meters.filter(({ group, isInput }) => group === name && isInput);
+  const hot = greatest(partitions, ({ offered }) => offered);
+  if (hot === undefined || hot.busiest < BUSY_MIN * hot.time) return undefined;
+  const share = hot.offered / sumOf(partitions, ({ offered }) => offered);
+  if (share * partitions.length < SKEW_MIN) return undefined;
+  const doubled = scenario.nodes.map((group) =>
+    group.name === name ? { ...group, count: 2 * count } : group,
+  );
+  if (count < partitions.length && failed.isPreventedBy(doubled)) return undefined;
+  return {
+    text: `The ${hot.name} gets ${Math.round(100 * share)} % of the records of ${name}, which processes each partition in order. It is busy all the time, so ${expectation.text} fails (seed ${record.seed}).`,
+    next: 'Choose a key that spreads more evenly, or process each record faster. More consumers do not help',
   };
 }
 

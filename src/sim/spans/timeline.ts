@@ -117,7 +117,9 @@ const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
     meters.filter(
       ({ group, capacity, waiting, isInput }) =>
         waiting > 0 &&
-        (isInput ? group === name : capacity === Infinity && edges.some(({ from, to }) => from === group && to === name)),
+        (isInput
+          ? group === name
+          : capacity === Infinity && edges.some(({ from, to }) => from === group && to === name)),
     ),
     ({ waiting }) => waiting,
   );

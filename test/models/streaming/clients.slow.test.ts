@@ -31,7 +31,8 @@ const backlog = (like: string, records: number, fault: string, duration: string)
 });
 
 /** With 25 ms for each record, the 20th is processed from 1.48 s to 1.51 s. */
-const hang = (by: number) => `{ at: 1495ms, for: ${Math.ceil(by * 0.01 * 1000)}ms, slow: billing/1, by: ${by} }`;
+const hang = (by: number) =>
+  `{ at: 1495ms, for: ${Math.ceil(by * 0.01 * 1000)}ms, slow: billing/1, by: ${by} }`;
 
 test.each([
   [POLL, 1, 50],
@@ -85,7 +86,9 @@ test.each([
     [`${P}.heartbeat`]: '500ms',
   });
   expect(result).toMatchObject({ twice, never: 0 });
-  const second = result.messages.flatMap(({ deliveries }) => deliveries.filter(({ to }) => to === 'billing/2'));
+  const second = result.messages.flatMap(({ deliveries }) =>
+    deliveries.filter(({ to }) => to === 'billing/2'),
+  );
   const takeover = Math.min(...second.map(({ sent }) => sent.at)) / 1e9 - 1.49;
   expect(Math.abs(takeover - (measured - 5))).toBeLessThan(1);
 });
@@ -94,20 +97,23 @@ test.each([
   [POLL, 10],
   [PROMISE, 10],
   [KAFKAJS, 0],
-])('%s, starting at the latest offset, loses what a quiet partition gets between two owners', (like, most) => {
-  const busy = Array.from({ length: 28 }, (_, i) => [`${200 + 500 * i}ms`, 'orders'] as const);
-  const between = ['orders', 'quiet'].flatMap((f) => Array.from({ length: 10 }, () => ['15s', f] as const));
-  const settings = {
-    ...base(like),
-    [`${P}.autoOffsetReset`]: 'latest',
-    [`${P}.subscribe`]: '[ orders, quiet ]',
-    'nodes.billing.count': '1',
-    'nodes.kafka.params.topics': '{ orders: 1, quiet: 1 }',
-    'clients.shop': publishes([...busy, ...between]),
-    faults: '[ { at: 14s, for: 2s, crash: billing } ]',
-  };
-  const { twice, never } = consumed(settings);
-  expect(never).toBe(10);
-  expect(twice).toBeLessThanOrEqual(most);
-  expect(consumed({ ...settings, [`${P}.autoOffsetReset`]: 'earliest' }).never).toBe(0);
-});
+])(
+  '%s, starting at the latest offset, loses what a quiet partition gets between two owners',
+  (like, most) => {
+    const busy = Array.from({ length: 28 }, (_, i) => [`${200 + 500 * i}ms`, 'orders'] as const);
+    const between = ['orders', 'quiet'].flatMap((f) => Array.from({ length: 10 }, () => ['15s', f] as const));
+    const settings = {
+      ...base(like),
+      [`${P}.autoOffsetReset`]: 'latest',
+      [`${P}.subscribe`]: '[ orders, quiet ]',
+      'nodes.billing.count': '1',
+      'nodes.kafka.params.topics': '{ orders: 1, quiet: 1 }',
+      'clients.shop': publishes([...busy, ...between]),
+      faults: '[ { at: 14s, for: 2s, crash: billing } ]',
+    };
+    const { twice, never } = consumed(settings);
+    expect(never).toBe(10);
+    expect(twice).toBeLessThanOrEqual(most);
+    expect(consumed({ ...settings, [`${P}.autoOffsetReset`]: 'earliest' }).never).toBe(0);
+  },
+);

@@ -35,7 +35,9 @@ export function consumed(settings: Settings, node = '') {
     messages,
     twice: times.filter((each) => each > 1).length,
     never: times.filter((each) => each === 0).length,
-    count: (name: string) => record.counters.reduce((sum, each) => sum + (each.name === name ? each.value : 0), 0),
-    values: (key: string) => record.measures.find((each) => each.group === 'billing' && each.key === key)!.values,
+    count: (name: string) =>
+      record.counters.reduce((sum, each) => sum + (each.name === name ? each.value : 0), 0),
+    values: (key: string) =>
+      record.measures.find((each) => each.group === 'billing' && each.key === key)!.values,
   };
 }

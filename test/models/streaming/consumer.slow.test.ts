@@ -17,12 +17,24 @@ const FAILING = { [`${P}.operations`]: '[ by chance: { 10%: [ fail ] } ]', [`${P
 test.each<[string, string, Settings]>([
   ['no fault', 'pass pass pass', {}],
   ['a crash, with commits after the work', 'pass fail pass', CRASH],
-  ['a crash, with commits before the work', 'fail pass pass', { ...CRASH, [`${P}.commitOffsets`]: 'before-work' }],
+  [
+    'a crash, with commits before the work',
+    'fail pass pass',
+    { ...CRASH, [`${P}.commitOffsets`]: 'before-work' },
+  ],
   ['a crash, with a commit for each record', 'pass pass pass', { ...CRASH, [`${P}.commitBy`]: 'record' }],
   ['consumers that never return', 'pass pass pass', { faults: '[ { at: 5.04s, crash: billing } ]' }],
-  ['a broker that fails', 'pass pass pass', { 'nodes.kafka.count': '3', faults: '[ { at: 5s, crash: kafka/1 } ]' }],
+  [
+    'a broker that fails',
+    'pass pass pass',
+    { 'nodes.kafka.count': '3', faults: '[ { at: 5s, crash: kafka/1 } ]' },
+  ],
   ['failing records that are skipped', 'fail pass pass', FAILING],
-  ['failing records with a dead-letter topic', 'pass pass pass', { ...FAILING, [`${P}.deadLetterTopic`]: 'dead' }],
+  [
+    'failing records with a dead-letter topic',
+    'pass pass pass',
+    { ...FAILING, [`${P}.deadLetterTopic`]: 'dead' },
+  ],
 ])('%s: at-least-once, no-duplicates and in-order %s', (_, verdicts, settings) => {
   expect(consumed(settings).verdicts.join(' ')).toBe(verdicts);
 });
@@ -33,23 +45,31 @@ test('a retry topic keeps a partition moving during an outage, but changes the o
     faults: '[ { at: 5s, for: 1s, crash: db } ]',
   };
   expect(consumed(outage, DB).verdicts).toEqual(['pass', 'pass', 'pass']);
-  const retried = consumed({
-    ...outage,
-    [`${P}.maxDeliveries`]: '1',
-    [`${P}.retryTopics`]: '[ retries ]',
-    [`${P}.retryDelays`]: '[ 4s ]',
-  }, DB);
+  const retried = consumed(
+    {
+      ...outage,
+      [`${P}.maxDeliveries`]: '1',
+      [`${P}.retryTopics`]: '[ retries ]',
+      [`${P}.retryDelays`]: '[ 4s ]',
+    },
+    DB,
+  );
   expect(retried.verdicts).toEqual(['pass', 'pass', 'fail']);
   expect(retried.never).toBe(0);
-  expect(retried.values('done').filter((each) => each > 4 * S)).toHaveLength(retried.count('records retried later'));
+  expect(retried.values('done').filter((each) => each > 4 * S)).toHaveLength(
+    retried.count('records retried later'),
+  );
 });
 
 test('a second group reads the dead letters, and nothing else', () => {
-  const { count, evaluations } = consumed({
-    ...FAILING,
-    [`${P}.deadLetterTopic`]: 'dead',
-    expect: '[ at-least-once(audit), at-least-once(billing) ]',
-  }, AUDIT);
+  const { count, evaluations } = consumed(
+    {
+      ...FAILING,
+      [`${P}.deadLetterTopic`]: 'dead',
+      expect: '[ at-least-once(audit), at-least-once(billing) ]',
+    },
+    AUDIT,
+  );
   expect(count('dead letters')).toBeGreaterThan(10);
   expect(evaluations[0]).toMatchObject({ verdict: 'pass', checked: count('dead letters') });
 });
@@ -72,17 +92,23 @@ test('a static member restarts without a rebalance, while a dynamic one stops th
 });
 
 test('lag includes the time until a crashed consumer is removed', () => {
-  const settings = { faults: '[ { at: 5s, crash: billing/1 } ]', expect: '[ lag(billing) < 2s, lag(billing) < 10s ]' };
+  const settings = {
+    faults: '[ { at: 5s, crash: billing/1 } ]',
+    expect: '[ lag(billing) < 2s, lag(billing) < 10s ]',
+  };
   expect(consumed(settings).verdicts).toEqual(['fail', 'pass']);
   expect(consumed({ ...settings, faults: '[]' }).verdicts).toEqual(['pass', 'pass']);
 });
 
 test('an autoscaler adds consumers on lag, and those that it removes leave without duplicates', () => {
-  const { verdicts, messages, values } = consumed({
-    ...BUSY,
-    duration: '200s',
-    'nodes.billing.count': '1',
-  }, SCALER);
+  const { verdicts, messages, values } = consumed(
+    {
+      ...BUSY,
+      duration: '200s',
+      'nodes.billing.count': '1',
+    },
+    SCALER,
+  );
   expect(new Set(messages.flatMap(({ deliveries }) => deliveries.map(({ to }) => to))).size).toBe(4);
   expect(values('rebalances')[0]).toBeGreaterThan(1);
   expect(verdicts).toEqual(['pass', 'pass', 'pass']);
