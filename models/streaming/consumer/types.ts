@@ -1,5 +1,13 @@
 /** The state and the messages of a consumer. */
-import type { ConnectionEvent, Context, Duration, Fifo, InstanceChanged, NodeId, Request } from '../../../src/model/index.js';
+import type {
+  ConnectionEvent,
+  Context,
+  Duration,
+  Fifo,
+  InstanceChanged,
+  NodeId,
+  Request,
+} from '../../../src/model/index.js';
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
 import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
 import type { params } from './params.js';
