@@ -33,7 +33,7 @@ const readTopics = (given: Given): readonly string[] =>
 const LIBRDKAFKA = {
   autoOffsetReset: 'latest',
   maxPollRecords: 10_000,
-  pollEvery: 'record',
+  pollAfter: 'record',
   commitBy: 'timer',
   commitOffsets: 'before-work',
 };
@@ -45,7 +45,7 @@ export const CLIENTS = {
   'kafkajs@2.2': {
     autoOffsetReset: 'latest',
     maxPollRecords: 10_000,
-    pollEvery: 'record',
+    pollAfter: 'record',
     assignor: 'round-robin',
     heartbeats: 'between-records',
     sessionTimeout: '30s',
@@ -93,7 +93,7 @@ export const params = {
   pollTimeoutFactor: count(1, 'Multiple of maxPollInterval after which the library notices a missed poll', {
     min: 1,
   }),
-  pollEvery: choice(
+  pollAfter: choice(
     ['batch', 'record'],
     'batch',
     'Whether a consumer polls after each batch or after each record. It can take part in a rebalance only when it polls',

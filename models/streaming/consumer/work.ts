@@ -33,7 +33,7 @@ export function proceed(state: State, ctx: Ctx): void {
 
 /** Processes the first record of a lane. */
 export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): Process {
-  const { commitOffsets, commitBy, operations, threads, pollEvery, heartbeats, heartbeat, log } = ctx.params;
+  const { commitOffsets, commitBy, operations, threads, pollAfter, heartbeats, heartbeat, log } = ctx.params;
   const chunk = lane.chunks[0]!;
   const offset = chunk.offset + chunk.done;
   const record = chunk.records[chunk.done]!;
@@ -74,8 +74,8 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
     ctx.monotonicClock() - state.heartbeatAt >= heartbeat
   )
     yield* tell(state, 'heartbeat', {}, ctx);
-  if (pollEvery === 'record') lane.polledAt = ctx.monotonicClock();
-  if (isLast || (pollEvery === 'record' && state.due !== undefined) || lane.progress.route.delay > 0)
+  if (pollAfter === 'record') lane.polledAt = ctx.monotonicClock();
+  if (isLast || (pollAfter === 'record' && state.due !== undefined) || lane.progress.route.delay > 0)
     release(state, lane, ctx);
   else deliver(state, lane, ctx);
 }
