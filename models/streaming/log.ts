@@ -68,7 +68,7 @@ export const log: Model<Log> = {
   assumes: ({ flushInterval, minInsyncReplicas }) =>
     flushInterval > 0 ? { downMax: Math.max(1, minInsyncReplicas - 1) } : {},
   isRecovering: ({ replicas, self }) =>
-    [...replicas.values()].some(({ partition }) => !partition.inSync.includes(self)),
+    [...replicas.values()].some(({ partition }) => partition.recovering.includes(self)),
   traits: [enqueues(true), broker({ commands: COMMANDS, topicOf, subscriptions: () => [], held: () => [] })],
   selectors: {
     leader: (nodes) =>

@@ -14,6 +14,8 @@ export class Partition implements PartitionView {
   inSync: readonly NodeId[];
   /** Replicas that left `inSync` after the high watermark had stopped, and so have all committed records (KIP-966). */
   eligible: readonly NodeId[] = [];
+  /** Replicas that may have lost records in a crash, and have not been in sync since. */
+  recovering: readonly NodeId[] = [];
   start = 0;
   highWatermark = 0;
   /** Called with each record that the high watermark passes. */
@@ -54,6 +56,7 @@ export class Partition implements PartitionView {
 
   join(node: NodeId): void {
     this.inSync = [...this.inSync, node];
+    this.recovering = without(this.recovering, node);
     this.eligible = this.hasEnoughInSync ? [] : without(this.eligible, node);
   }
 
@@ -68,6 +71,7 @@ export class Partition implements PartitionView {
 
   /** A replica has restarted, and may have lost the end of its log. */
   distrust(node: NodeId): void {
+    if (!this.inSync.includes(node)) this.recovering = [...without(this.recovering, node), node];
     this.eligible = without(this.eligible, node);
   }
 
