@@ -1,0 +1,95 @@
+/** Tests whether a bound failed because of the partitions of a consumer group, or because of its rebalances. */
+import { type CauseFinder, greatest, type NodeGroup, sumOf } from '../../../src/plugin.js';
+import { REMOVED_WHILE_BUSY } from '../consumer/membership.js';
+import { consumer } from '../consumer.js';
+import { type Params as LogParams, topicsOf } from '../log/params.js';
+
+type Failed = Parameters<CauseFinder>[0];
+
+/** A partition is hot if it is busy for this share of the time, and gets this multiple of the mean load. */
+const [BUSY_MIN, SKEW_MIN] = [0.95, 1.5];
+
+export const consumerCause: CauseFinder = (failed) => {
+  for (const group of failed.scenario.nodes) {
+    if (group.model !== consumer.name) continue;
+    const cause =
+      slowHandler(group, failed) ??
+      tooFewPartitions(group, failed) ??
+      eagerRebalances(group, failed) ??
+      hotPartition(group, failed);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+};
+
+function tooFewPartitions({ name, count, params }: NodeGroup, failed: Failed) {
+  const { scenario, record, expectation } = failed;
+  const log = scenario.nodes.find(
+    (each) => each.name === (params.log as { nodes: readonly string[] }).nodes[0],
+  )!;
+  const given = valueIn<LogParams['topics']>(log.params.topics);
+  const topics = topicsOf({ topics: given, partitions: Number(log.params.partitions ?? 1) });
+  const subscribed = valueIn<readonly string[]>(params.subscribe) ?? [topics[0]!.name];
+  const topic = topics.find((each) => each.name === subscribed[0]);
+  const consumers = record.deployments?.find(({ group }) => group === name)?.readyMax ?? count;
+  if (topic === undefined || subscribed.length > 1 || consumers <= topic.partitions) return undefined;
+  const value = topics.map((each) => (each === topic ? { ...each, partitions: consumers } : each));
+  const written = Object.fromEntries(value.map((each) => [each.name, each.partitions]));
+  const more = given === undefined ? { partitions: consumers } : { topics: { written, value, groups: [] } };
+  if (!isPreventedBy(log.name, more, failed)) return undefined;
+  return {
+    text: `${name} has up to ${consumers} consumers, but only ${topic.partitions} can have a partition of ${topic.name}. With ${consumers} partitions, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Add partitions or process each record faster. More consumers do not help',
+  };
+}
+
+function slowHandler({ name }: NodeGroup, failed: Failed) {
+  const { record, expectation } = failed;
+  const removals = sumOf(record.counters, (each) =>
+    each.name === REMOVED_WHILE_BUSY && each.node.startsWith(`${name}/`) ? each.value : 0,
+  );
+  const patient = { maxPollInterval: record.endedAt, heartbeats: 'background' };
+  if (removals === 0 || !isPreventedBy(name, patient, failed)) return undefined;
+  return {
+    text: `Consumers of ${name} take too long between polls, and are removed from their group (${removals} in all). Without that limit, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Lower maxPollRecords, or raise maxPollInterval (with heartbeats between records, sessionTimeout)',
+  };
+}
+
+function hotPartition({ name, count }: NodeGroup, failed: Failed) {
+  const { scenario, record, expectation } = failed;
+  const partitions = record.meters.filter(({ group, isInput }) => group === name && isInput);
+  const hot = greatest(partitions, ({ offered }) => offered);
+  if (hot === undefined || hot.busiest < BUSY_MIN * hot.time) return undefined;
+  const share = hot.offered / sumOf(partitions, ({ offered }) => offered);
+  if (share * partitions.length < SKEW_MIN) return undefined;
+  const doubled = scenario.nodes.map((group) =>
+    group.name === name ? { ...group, count: 2 * count } : group,
+  );
+  if (count < partitions.length && failed.isPreventedBy(doubled)) return undefined;
+  return {
+    text: `The ${hot.name} gets ${Math.round(100 * share)} % of the records of ${name}, which processes each partition in order. It is busy all the time, so ${expectation.text} fails (seed ${record.seed}).`,
+    next: 'Choose a key that spreads more evenly, or process each record faster. More consumers do not help',
+  };
+}
+
+function eagerRebalances({ name, params }: NodeGroup, failed: Failed) {
+  const { record, expectation } = failed;
+  const unassigned = record.measures.find(({ group, key }) => group === name && key === 'unassigned');
+  const assignor = 'cooperative-sticky';
+  if (params.assignor === assignor || !unassigned?.values.length) return undefined;
+  if (!isPreventedBy(name, { assignor }, failed)) return undefined;
+  return {
+    text: `Each rebalance of ${name} stops all its partitions. With assignor: ${assignor}, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Use an incremental rebalance protocol if the client library has one. Test the change with foretell compare',
+  };
+}
+
+const valueIn = <Value>(setting: unknown) => (setting as { value?: Value } | undefined)?.value;
+
+const isPreventedBy = (name: string, params: NodeGroup['params'], failed: Failed): boolean =>
+  failed.isPreventedBy(
+    failed.scenario.nodes.map((group) =>
+      group.name === name ? { ...group, params: { ...group.params, ...params } } : group,
+    ),
+  );
