@@ -64,5 +64,5 @@ export interface PartitionView {
 /** The timestamp that a producer gives to the record that it publishes. */
 export const eventTime = defineMeta<Instant>('streaming/event-time');
 
-/** The response to a publish. With `acks: 0`, the response is `null`. */
+/** The response to a publish. With `requiredAcks: 0`, the response is `null`. */
 export type Published = { readonly partition: PartitionName; readonly offset: number };

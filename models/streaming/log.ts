@@ -85,7 +85,7 @@ export const log: Model<Log> = {
         const topic = COMMANDS.includes(request.f) ? undefined : cluster.topicOf(request.f);
         const leader = topic && cluster.partitionFor(topic, request)?.leader;
         if (typeof leader === 'number') return leader;
-        const live = group.members.filter(cluster.isLive);
+        const live = group.members.filter((node) => cluster.isLive(node));
         return live[turn++ % live.length] ?? group.members[0]!;
       },
       learn: () => router,

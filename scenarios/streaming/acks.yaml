@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# With acks: 1, the leader acknowledges a record before its followers have it. The records that are on their way when
-# the leader crashes are lost, although their producers were told otherwise. With acks: all, none is lost.
+# With requiredAcks: 1, the leader acknowledges a record before its followers have it. The records that are on their way when
+# the leader crashes are lost, although their producers were told otherwise. With requiredAcks: all, none is lost.
 #
 # EXPECTED: fail
 name: Acknowledgement by the leader alone
@@ -11,7 +11,7 @@ nodes:
   kafka:
     model: streaming/log
     count: 3
-    params: { acks: '1', minInsyncReplicas: 2, linger: 1ms, heartbeat: 500ms, nodeTimeout: 2s }
+    params: { requiredAcks: 1, minInsyncReplicas: 2, linger: 1ms, heartbeat: 500ms, nodeTimeout: 2s }
 network:
   latency: lognormal(p50=2ms, p99=10ms)
 clients:

@@ -11,7 +11,7 @@ nodes:
     count: 3
     params:
       partitions: 3
-      acks: all
+      requiredAcks: all
       minInsyncReplicas: 2
       flushInterval: 1s
       linger: 1ms

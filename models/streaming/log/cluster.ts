@@ -43,7 +43,9 @@ export class Cluster {
     this.firstTopic = [...this.topics.values()][0]!;
   }
 
-  readonly isLive = (node: NodeId): boolean => this.brokers.get(node)!.isLive;
+  isLive(node: NodeId): boolean {
+    return this.brokers.get(node)!.isLive;
+  }
 
   /** The topic that an operation publishes to. A log with one topic accepts any operation. */
   topicOf(f: string): readonly Partition[] | undefined {
@@ -98,7 +100,7 @@ export class Cluster {
   }
 
   private elect(): void {
-    for (const partition of this.partitions.values()) partition.elect(this.isLive);
+    for (const partition of this.partitions.values()) partition.elect((node) => this.isLive(node));
     this.version++;
   }
 }

@@ -75,7 +75,7 @@ export function acknowledge(
   ctx: Ctx,
 ): void {
   state.acknowledged.push({ partition: replica.partition, requests, offsets, end });
-  if (ctx.params.acks === '0') return;
+  if (ctx.params.requiredAcks === '0') return;
   const partition = replica.partition.name;
   for (let i = 0; i < requests.length; i++)
     ctx.ok(requests[i]!, { partition, offset: offsets[i]! } satisfies Published);

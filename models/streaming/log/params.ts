@@ -46,20 +46,20 @@ export const params = {
     3,
     'This is the replication factor. A smaller group stores each partition on all its nodes',
   ),
-  acks: choice(
+  requiredAcks: choice(
     ['0', '1', 'all'],
     'all',
-    'When a publish is acknowledged: on arrival, when the leader has appended it, or when all in-sync replicas have it',
+    'When a publish is acknowledged: on arrival, when the leader has appended it, or when all in-sync replicas have it. Kafka calls this setting acks',
   ),
   minInsyncReplicas: count(
     1,
-    'Number of in-sync replicas below which the high watermark stops, and publishes with `acks: all` are rejected',
+    'Number of in-sync replicas below which the high watermark stops, and publishes with `requiredAcks: all` are rejected',
     { min: 1 },
   ),
   uncleanElection: flag(false, 'Whether a replica that may lack committed records can become the leader'),
   idempotence: flag(
     true,
-    'Whether the leader recognises a retried publish and appends it only once. It requires `acks: all`',
+    'Whether the leader recognises a retried publish and appends it only once. It requires `requiredAcks: all`',
   ),
   linger: duration('5ms', 'Maximum time that a record waits for its batch to fill'),
   batchSize: size('16KiB', 'Size at which a batch is full'),
@@ -104,7 +104,7 @@ export const params = {
   flaw: choice(
     ['none', 'kip-101', 'kip-279', 'kip-966'],
     'none',
-    'A historic defect of the replication protocol. With kip-101, a follower truncates its log to its high watermark. With kip-279, it does not check that the leader knows its last epoch. With kip-966, the last in-sync replica becomes the leader again after it has lost unflushed records',
+    'A published error to reproduce. With kip-101, a follower truncates its log to its high watermark. With kip-279, it does not check that the leader knows its last epoch. With kip-966, the last in-sync replica becomes the leader again after it has lost unflushed records',
   ),
 };
 

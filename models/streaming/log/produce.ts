@@ -9,7 +9,7 @@ import type { Append, Ctx, Publish, Replica, State } from './types.js';
 /** The ids of a client's operations are consecutive, so producers are set far apart. The sum stays below 2^53. */
 const [ID_RANGE, PRODUCER_STEP] = [4_503_599_627_370_496, 1_099_511_627_689];
 
-export const isIdempotent = ({ params }: Ctx): boolean => params.idempotence && params.acks === 'all';
+export const isIdempotent = ({ params }: Ctx): boolean => params.idempotence && params.requiredAcks === 'all';
 
 /** Equal for all attempts of one publish by one producer. */
 export const publishOf = ({ id, producer }: LogRecord): number =>
@@ -17,16 +17,16 @@ export const publishOf = ({ id, producer }: LogRecord): number =>
 
 export function onPublish(state: State, request: Request, ctx: Ctx): void {
   const { cluster } = state;
-  const { acks, linger, batchSize, recordSize } = ctx.params;
+  const { requiredAcks, linger, batchSize, recordSize } = ctx.params;
   const topic = cluster.topicOf(request.f);
   if (topic === undefined)
     return void ctx.fail(request, `there is no topic ${request.f}`, { kind: 'permanent' });
   const partition = cluster.partitionFor(topic, request) ?? spread(topic, request);
   const replica = state.replicas.get(partition.name);
   if (replica?.leading === undefined) return void ctx.redirect(request, partition.leader ?? undefined);
-  if (acks === 'all' && !partition.hasEnoughInSync)
+  if (requiredAcks === 'all' && !partition.hasEnoughInSync)
     return void ctx.fail(request, 'not enough in-sync replicas');
-  if (acks === '0') ctx.ok(request, null);
+  if (requiredAcks === '0') ctx.ok(request, null);
   const { open, closed } = replica.leading;
   const { operationSeed: id, key = null, value = null, from: producer } = request;
   const timestamp = eventTime.of(request) ?? ctx.wallClock() - ctx.params.eventAge();
@@ -72,7 +72,7 @@ export function onAppend(state: State, { partition: name, epoch, publishes }: Ap
   if (records.length > 0) log.append({ offset: log.end, epoch, records });
   ctx.measure('batch-size', publishes.length);
   const waiting = { end: log.end, requests: publishes.map(({ request }) => request), offsets };
-  if (ctx.params.acks === 'all') leading.unacknowledged.push(waiting);
+  if (ctx.params.requiredAcks === 'all') leading.unacknowledged.push(waiting);
   else acknowledge(state, replica, waiting, ctx);
   if (storedEnd(replica, ctx) < log.end) flush([replica], ctx);
   for (const [node, follower] of leading.followers) feed(replica, node, follower, ctx);
@@ -81,6 +81,6 @@ export function onAppend(state: State, { partition: name, epoch, publishes }: Ap
 
 /** Sends publishes that were not appended to the new leader. */
 export function turnAway(publishes: readonly Publish[], { partition }: Replica, ctx: Ctx): void {
-  if (ctx.params.acks === '0') return;
+  if (ctx.params.requiredAcks === '0') return;
   for (const { request } of publishes) ctx.redirect(request, partition.leader ?? undefined);
 }

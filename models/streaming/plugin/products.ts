@@ -13,7 +13,7 @@ export const products: readonly Product[] = [
   count: 3
   params:
     partitions: 12
-    acks: all
+    requiredAcks: all
     minInsyncReplicas: 2`,
   },
 ];

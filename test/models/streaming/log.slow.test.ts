@@ -34,8 +34,8 @@ function run(scenario: string, started?: (cluster: Cluster) => void) {
 const NO_LOSS = 'expect: [max(kafka.lost-writes) <= 0]';
 
 test.each([
-  ["acks: '1'", 'fail'],
-  ['acks: all', 'pass'],
+  ["requiredAcks: '1'", 'fail'],
+  ['requiredAcks: all', 'pass'],
 ])('with %s, the check for records lost in a crash of the leader is a %s', (acks, verdict) => {
   const faults = 'faults: [{ at: 1s, for: 1s, crash: leader(kafka) }]';
   const scenario = text(`${acks}, linger: 0ms, minInsyncReplicas: 2`, `${faults}\n${NO_LOSS}`);
