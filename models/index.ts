@@ -14,6 +14,7 @@ import { releases } from './releases/family.js';
 import { replication } from './replication/family.js';
 import { scaling } from './scaling/family.js';
 import { services } from './services/family.js';
+import { streaming } from './streaming/family.js';
 import { traffic } from './traffic/family.js';
 import { transactions } from './transactions/family.js';
 
@@ -27,6 +28,8 @@ export const builtinFamilies: readonly Family[] = [
   traffic,
   regions,
   scaling,
+  // Causes are tested in this order, and a rebalance explains more than the rollout that triggered it.
+  streaming,
   releases,
   caching,
   databases,

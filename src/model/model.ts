@@ -238,13 +238,14 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
    * Checks constraints between parameters. Returns one entry per constraint: a problem, or `false` if it is met. A
    * problem may list `causes`, the parameters that leave `param` without effect. If an experiment varies one of those
    * parameters, `param` is reset to its default and no error is reported. `changesSize` refers to the model's own group.
-   * `duration` is that of the run in ns, or `Infinity` if it is unknown.
+   * `duration` is that of the run in ns, or `Infinity` if it is unknown. `nodes` is the size of the group, if known.
    */
   readonly checkParams?: (
     params: ParamsOf<P>,
     groupsOf: (param: string) => readonly NamedGroup[],
     changesSize: boolean,
     duration: number,
+    nodes?: number,
   ) => readonly (false | ParamProblem<keyof P & string>)[];
   /**
    * The groups that the model calls. `named` stands for the groups named in its parameters and steps, and `peers` for its
@@ -301,6 +302,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   >;
   /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
   readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name' | 'controlPlane'>) => Router;
+  /** Whether callers that set no `balance` use `by-key`. This requires a `router`. */
+  readonly isRoutedByKey?: true;
   /**
    * Declares that one node at a time accepts writes and calls `ctx.announcePrimary`. Callers can then use
    * `balance: primary` and `balance: read-replicas`. With `default`, callers that set no `balance` use `primary`.

@@ -1,0 +1,50 @@
+/** Measures the delay and the completeness of results. */
+import type { Instant, Monitor, MonitoredGroup } from '../../../src/model/index.js';
+import type { PartitionName } from '../api.js';
+import { ledgerOf, type Result } from './ledger.js';
+import type { Processor } from './types.js';
+import { BEFORE_ALL } from './windows.js';
+
+export function monitor({ members, params, measure }: MonitoredGroup<Processor>): Monitor<Processor> {
+  const ledger = ledgerOf(members);
+  /** The highest watermark that the task of each partition has had. */
+  const watermarks = new Map<PartitionName | undefined, Instant>();
+  const watermarkOf = (partition: PartitionName | undefined) => watermarks.get(partition) ?? BEFORE_ALL;
+
+  /**
+   * A result is due if its window has expired, or if the log has been ahead of its expiry for another whole window. A
+   * window that begins before the run lacks its punctual events, so it is left out.
+   */
+  function isDue({ end, partition }: Result, latest: Instant): boolean {
+    const { windowSize, watermarkDelay, allowedLateness, idleness } = params();
+    const overdue = latest - watermarkDelay - windowSize - (idleness === Infinity ? 0 : idleness);
+    return end > 0 && end + allowedLateness <= Math.max(watermarkOf(partition), overdue);
+  }
+
+  /** Whether the window has expired, or a partition lacks the event that would end it. Otherwise its task is only behind. */
+  function isFinal({ end, partition }: Result, slowest: Instant): boolean {
+    const { watermarkDelay, allowedLateness, idleness } = params();
+    const isStarved = idleness === Infinity && slowest - watermarkDelay < end;
+    return isStarved || end + allowedLateness <= watermarkOf(partition);
+  }
+
+  return {
+    after(_node, { task }) {
+      for (const { partition } of task.sources)
+        if (task.watermark > watermarkOf(partition)) watermarks.set(partition, task.watermark);
+      return undefined;
+    },
+    ended(now) {
+      const all = [...ledger.windows.values()].flatMap((rows) => [...rows.values()]);
+      const [slowest, latest] = [Math.min(...ledger.latest.values()), Math.max(...ledger.latest.values())];
+      const due = all.filter((result) => isDue(result, latest)).sort((a, b) => a.end - b.end);
+      ledger.due = due.filter((result) => isFinal(result, slowest));
+      for (const result of due) {
+        const { end, events, counted, partition } = result;
+        result.isPassed = end <= watermarkOf(partition);
+        if (!result.isPassed) measure('result-delay', Math.max(0, now - end), { isUndecided: true });
+        for (let event = 0; event < events; event++) measure('completeness', event < counted);
+      }
+    },
+  };
+}
