@@ -154,6 +154,7 @@ export const RENAMES: readonly Rename[] = [
   ...values('messaging/read-model', 'whenBehind', { answer: 'read-stale', 'ask-database': 'read-database' }),
   ...params('messaging/queue', {
     maxLength: 'queueLimit',
+    partitions: 'partitionHandling',
     lengthOf: 'queueLimitCounts',
     fanOut: 'copyPer',
     delay: 'deliveryDelay',

@@ -69,12 +69,13 @@ export function takeSnapshot({ journal, queue, term }: State, ctx: Ctx): void {
 /** Executes the effects of the entries that are stored as `confirm` requires, and starts a disk sync if needed. */
 export function flushJournal(state: State, ctx: Ctx): void {
   const { journal } = state;
-  const { confirm, deliverEarly, partitions } = ctx.params;
+  const { confirm, deliverEarly, partitionHandling } = ctx.params;
   let safe = confirm === 'memory' ? journal.index : journal.durable;
   if (confirm === 'mirrors' && journal.mirrors.size > 0)
     for (const { durable } of journal.mirrors.values()) safe = Math.min(safe, durable);
   // A node in a minority must pause, because its peers may be alive and follow another primary.
-  const isAlone = partitions === 'pause-minority' && 1 + journal.mirrors.size <= ctx.members.length / 2;
+  const isAlone =
+    partitionHandling === 'pause-minority' && 1 + journal.mirrors.size <= ctx.members.length / 2;
   if (confirm === 'mirrors' && isAlone) safe = -1;
   while (journal.unsafe.length > 0 && journal.unsafe.first!.index <= safe) {
     const { entry, effects } = journal.unsafe.shift()!;

@@ -19,7 +19,7 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
   // With pause-minority, only a majority can begin a new term. A primary of an earlier term may lack confirmed
   // messages, so it is not eligible.
   const termMin =
-    ctx.params.partitions === 'pause-minority'
+    ctx.params.partitionHandling === 'pause-minority'
       ? Math.max(term, ...live.map(({ status }) => status?.term ?? 0))
       : 0;
   const primaries = live.filter(({ node, status }) => status?.leader === node && status.term >= termMin);
@@ -32,7 +32,7 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
   else if (leader === ctx.self && term >= termMin) {
     updateMirrors(state, ctx);
     const winner = primaries.find(({ node, status }) => outranks(node, status!));
-    if (winner !== undefined && ctx.params.partitions !== 'ignore') follow(state, winner.node, ctx);
+    if (winner !== undefined && ctx.params.partitionHandling !== 'ignore') follow(state, winner.node, ctx);
   } else if (!primaries.some(({ node }) => node === leader)) {
     follow(state, primaries[0]?.node, ctx);
     if (

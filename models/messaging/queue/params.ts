@@ -202,7 +202,7 @@ export const params = {
     'Whether a message can be delivered before it reaches the storage that `confirm` requires. It applies to single-node and mirrored brokers',
   ),
   nodeTimeout: shared.nodeTimeout('10s', 'It applies to the nodes of the broker'),
-  partitions: choice(
+  partitionHandling: choice(
     ['ignore', 'pause-minority', 'autoheal'],
     'pause-minority',
     'How the broker handles a network partition. With ignore, both sides keep running, and mirrors stay split after the partition heals. With pause-minority, the nodes in a minority stop serving. With autoheal, the smaller side discards its messages when the partition heals',

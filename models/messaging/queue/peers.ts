@@ -29,7 +29,7 @@ export function peerCrashed(state: State, peer: NodeId, ctx: Ctx): void {
 
 function review(state: State, ctx: Ctx): void {
   const isMinority = 1 + [...state.peers.values()].filter(isAlive).length <= ctx.members.length / 2;
-  const pauses = isMinority && ctx.params.partitions === 'pause-minority';
+  const pauses = isMinority && ctx.params.partitionHandling === 'pause-minority';
   if (state.log !== undefined && pauses && !state.inMinority) newEpoch(state, ctx);
   state.inMinority = pauses;
   if (isMinority) deafen(state, ctx);

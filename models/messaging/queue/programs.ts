@@ -12,7 +12,7 @@ const RABBITMQ = {
   overflow: 'drop-head',
   retryDeadLetters: false,
   nodeTimeout: '60s',
-  partitions: 'ignore',
+  partitionHandling: 'ignore',
 } satisfies Defaults;
 
 export const PROGRAMS = {
@@ -41,7 +41,7 @@ export const PROGRAMS = {
     queueLimitCounts: 'all',
     overflow: 'drop-head',
     nodeTimeout: '6min',
-    partitions: 'ignore',
+    partitionHandling: 'ignore',
     electionTimeout: 'uniform(4s, 9s)',
     heartbeat: '1s',
     preVote: false,
@@ -59,6 +59,6 @@ export const PROGRAMS = {
     onDisconnect: 'wait',
     replication: 'mirrors',
     confirm: 'memory',
-    partitions: 'autoheal',
+    partitionHandling: 'autoheal',
   },
 } satisfies Record<Exclude<Params['like'], 'none'>, Defaults>;

@@ -78,6 +78,6 @@ function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
  * a pending publish.
  */
 export function deafen({ orphans, deaf }: State, { params }: Ctx): void {
-  if (params.defect === 'deaf-publishers' && params.partitions === 'ignore')
+  if (params.defect === 'deaf-publishers' && params.partitionHandling === 'ignore')
     for (const { request } of orphans) deaf.add(request!.from);
 }

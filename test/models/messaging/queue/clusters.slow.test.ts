@@ -37,8 +37,13 @@ function cluster(given: Partial<Experiment>, seed?: string) {
 }
 
 describe('mirrored classic queue', () => {
-  const split = (partitions: string, more = {}) =>
-    cluster({ like: 'rabbitmq', params: { partitions, nodeTimeout: '10s' }, faults: cut(1, 20), ...more });
+  const split = (partitionHandling: string, more = {}) =>
+    cluster({
+      like: 'rabbitmq',
+      params: { partitionHandling, nodeTimeout: '10s' },
+      faults: cut(1, 20),
+      ...more,
+    });
 
   test('ignore: both sides serve after the tick time, and stay split', () => {
     const { outage, lost, lastConfirmers } = split('ignore');
@@ -79,7 +84,7 @@ describe('quorum queue', () => {
   });
 
   test('no unflagged duplicates occur with pause-minority, or if the partition ends within the tick time', () => {
-    expect(unflagged(on({ partitions: 'pause-minority' }))).toBe(0);
+    expect(unflagged(on({ partitionHandling: 'pause-minority' }))).toBe(0);
     expect(on({ nodeTimeout: '60s' }, cut(1, 12)).repeated).toEqual([]);
   });
 
