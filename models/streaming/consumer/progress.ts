@@ -2,11 +2,12 @@
  * How far a consumer group has got in each partition. All nodes of the group share this record, and only metrics and
  * checks read it. Lag counts the records that are not processed yet, whatever has been committed.
  */
-import type { Duration, Instant, Meter, MonitoredGroup, NodeId } from '../../../src/model/index.js';
+import type { Context, Duration, Instant, Meter, NodeId } from '../../../src/model/index.js';
 import type { LogRecord, PartitionView } from '../api.js';
-import type { Consumer, Ctx } from './types.js';
 
-type Recorder = Pick<MonitoredGroup<Consumer>, 'measure'>;
+type Measured = { params: never; state: unknown; measures: 'done' | 'redelivered' | 'unassigned' };
+type Ctx = Pick<Context<Measured>, 'self' | 'measure' | 'count' | 'wallClock' | 'controlPlane'>;
+type Recorder = Pick<Ctx, 'measure'>;
 
 /** How the group treats the records of one topic. */
 export interface Route {

@@ -1,25 +1,9 @@
 /** What the nodes of one consumer group share: its coordinator, and its progress in each partition. */
 import { type Instant, MILLISECOND, type NodeId, type NodeView } from '../../../src/model/index.js';
-import type { PartitionName } from '../api.js';
 import { Group } from '../coordinator/group.js';
 import { directoryOf } from '../coordinator/operations.js';
-import type { Params } from './params.js';
 import { Progress } from './progress.js';
-import type { Ctx, State } from './types.js';
-
-export interface Subscription {
-  readonly params: Params;
-  readonly coordinator: Group;
-  readonly topics: readonly string[];
-  readonly partitions: readonly Progress[];
-  readonly indices: ReadonlyMap<PartitionName, number>;
-  /** The ids of the records that the group has moved to its dead-letter topic. */
-  readonly dead: number[];
-  /** A source of numbers that grow across restarts. */
-  serial: number;
-  /** Updates the metrics of lag, at most once per {@link TICK}, and lets the log free what the group has finished. */
-  sample(): void;
-}
+import type { Ctx, State, Subscription } from './types.js';
 
 /** The interval at which the lag is sampled and the poll timeout is checked. */
 export const TICK = 500 * MILLISECOND;

@@ -9,10 +9,9 @@ import type {
   Request,
 } from '../../../src/model/index.js';
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
-import type { GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
-import type { params } from './params.js';
+import type { Group, GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
+import type { Params, params } from './params.js';
 import type { Progress } from './progress.js';
-import type { Subscription } from './subscription.js';
 
 /** Fetched records of one partition. `offset` is that of the first record, and `done` counts the processed ones. */
 export interface Chunk {
@@ -40,6 +39,21 @@ export interface Lane {
   /** The offset to commit next, and the last one that the coordinator has accepted. */
   stored: number | undefined;
   committed: number | undefined;
+}
+
+/** What the nodes of one consumer group share. */
+export interface Subscription {
+  readonly params: Params;
+  readonly coordinator: Group;
+  readonly topics: readonly string[];
+  readonly partitions: readonly Progress[];
+  readonly indices: ReadonlyMap<PartitionName, number>;
+  /** The ids of the records that the group has moved to its dead-letter topic. */
+  readonly dead: number[];
+  /** A source of numbers that grow across restarts. */
+  serial: number;
+  /** Updates the metrics of lag, at most once per tick, and lets the log free what the group has finished. */
+  sample(): void;
 }
 
 export interface State {
