@@ -89,6 +89,8 @@ export interface Pulled {
   /** The ids of the messages that the group would still process, and of those that it made dead letters. */
   readonly held: Iterable<number>;
   readonly dead: Iterable<number>;
+  /** The ids of the messages that the group has moved past, each with a clause that explains it if it is lost. */
+  readonly skipped?: Iterable<readonly [id: number, why: string]>;
 }
 
 type Puller<State> = (members: readonly NodeId[], nodes: readonly NodeView<State>[]) => Pulled | undefined;

@@ -9,7 +9,7 @@ import { fetchFrom, findLeaders } from './consumer/fetch.js';
 import { gauges, measures, monitor } from './consumer/measures.js';
 import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
 import { appliesWhen, CLIENTS, checkParams, params } from './consumer/params.js';
-import { held, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
+import { held, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
 
@@ -33,7 +33,14 @@ export const consumer: Model<Consumer> = {
     scalable(true),
     puller<State>((members, nodes) => {
       const group = subscriptionAt(members);
-      return group && { ...group, broker: group.params.log[0]!, held: held(group, nodes) };
+      return (
+        group && {
+          ...group,
+          broker: group.params.log[0]!,
+          held: held(group, nodes),
+          skipped: skipped(group, nodes),
+        }
+      );
     }),
   ],
   resources: (p) => ({ handlers: { servers: p.handlers, queueLimit: Infinity }, ...serviceResources(p) }),

@@ -67,6 +67,7 @@ const NOT_LEADER = { error: 'not-leader' } as const;
 
 function receive(state: State, lane: Lane, offset: number, batches: readonly Batch[], ctx: Ctx): void {
   const { maxPollRecords, commitOffsets, commitBy } = ctx.params;
+  if (lane.fetchAt === 'latest') lane.progress.reset(offset);
   if (lane.chunks.length === 0) lane.progress.fetched(offset, ctx);
   const records: LogRecord[] = [];
   for (const batch of batches)
@@ -77,6 +78,8 @@ function receive(state: State, lane: Lane, offset: number, batches: readonly Bat
   lane.fetchAt = offset + records.length;
   lane.progress.positions.set(ctx.self, lane.fetchAt);
   if (records.length === 0) return;
+  if (commitOffsets !== 'after-work')
+    for (const [i, { id }] of records.entries()) lane.progress.atRisk.set(id, offset + i);
   if (commitOffsets === 'on-fetch') {
     lane.stored = lane.fetchAt;
     if (commitBy !== 'timer') tellLater(state, 'commit-offsets', uncommitted([lane]), ctx);

@@ -29,6 +29,10 @@ export class Progress {
   private readonly unfinished = new Map<number, Instant>();
   /** The offset from which each consumer fetches that believes it owns the partition. */
   readonly positions = new Map<NodeId, number>();
+  /** The offsets of the records, by id, that may be committed although no handler has finished them. */
+  readonly atRisk = new Map<number, number>();
+  /** The ids of the records that preceded the end of the partition when a consumer started there. */
+  readonly resetPast = new Set<number>();
   private owner: NodeId | undefined;
   private revokedAt: Instant | undefined;
 
@@ -38,9 +42,13 @@ export class Progress {
     private readonly meter: Meter,
     /** When the records that are in a retry topic were first published, by id. */
     private readonly retried: Map<number, Instant>,
+    /** Whether a new owner would start at the end of the partition. */
+    private readonly startsAtEnd: () => boolean,
   ) {}
 
+  /** Records that the next owner will skip are lost, so they are not a backlog. */
   get lag(): number {
+    if (this.owner === undefined && this.startsAtEnd()) return 0;
     return Math.max(0, this.view.highWatermark - Math.max(this.next, this.view.start));
   }
 
@@ -74,6 +82,18 @@ export class Progress {
     this.sample();
   }
 
+  /** A consumer without a valid offset starts at `end`. */
+  reset(end: number): void {
+    for (const id of this.idsBefore(end)) this.resetPast.add(id);
+  }
+
+  *idsBefore(end: number): Iterable<number> {
+    for (let offset = this.view.start; offset < end; offset++) {
+      const record = this.view.recordAt(offset);
+      if (record !== undefined) yield record.id;
+    }
+  }
+
   started(offset: number, { id, timestamp }: LogRecord, ctx: Ctx): void {
     ctx.measure('redelivered', offset < this.fresh);
     if (offset < this.fresh) return;
@@ -88,6 +108,8 @@ export class Progress {
 
   finished(offset: number, { id }: LogRecord, outcome: 'done' | 'moved' | 'given up', ctx: Ctx): void {
     if (ctx.self === this.owner) this.next = offset + 1;
+    this.atRisk.delete(id);
+    this.resetPast.delete(id);
     this.sample();
     const publishedAt = this.unfinished.get(offset);
     if (publishedAt === undefined) return;

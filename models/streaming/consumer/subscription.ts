@@ -45,6 +45,7 @@ function subscribe(ctx: Ctx): Subscription {
           route,
           ctx.meter({ name: `partition ${view.name}`, capacity: 1, isInput: true }),
           retried,
+          () => startsAtEnd(view.name),
         ),
     );
   });
@@ -57,6 +58,14 @@ function subscribe(ctx: Ctx): Subscription {
     running,
   });
   const name = ctx.groupName(ctx.self);
+  // The first generation starts at the beginning, because the log was empty when its members started.
+  function startsAtEnd(partition: string): boolean {
+    return (
+      params.autoOffsetReset === 'latest' &&
+      coordinator.generation > 0 &&
+      !coordinator.committed.has(partition)
+    );
+  }
   let sampledAt = -Infinity;
   function sample(): void {
     if (control.now() - sampledAt < TICK) return;
@@ -73,7 +82,7 @@ function subscribe(ctx: Ctx): Subscription {
   sample();
   groups.set(name, { coordinator, sample });
   const indices = new Map(partitions.map(({ view }, i) => [view.name, i]));
-  return { params, coordinator, topics, partitions, indices, dead: [], serial: 0, sample };
+  return { name, params, coordinator, topics, partitions, indices, dead: [], serial: 0, sample };
 }
 
 /** The first offset of a partition that the group would still process if the run went on. */
@@ -98,7 +107,7 @@ export function pendingFrom(
 
 /** The ids of the records that the group would still process. */
 export function* held(subscription: Subscription, nodes: readonly NodeView<State>[]): Iterable<number> {
-  const states = nodes.flatMap(({ state }) => (state?.lanes.length ? state : []));
+  const states = subscribed(nodes);
   for (const [index, { view }] of subscription.partitions.entries()) {
     const from = Math.max(view.start, pendingFrom(subscription, index, states));
     for (let offset = from; offset < view.highWatermark; offset++) {
@@ -110,3 +119,26 @@ export function* held(subscription: Subscription, nodes: readonly NodeView<State
         for (const { id } of records.slice(done)) yield id;
   }
 }
+
+/** The ids of the records that the group has moved past, or will move past when a partition gets an owner, and why. */
+export function* skipped(
+  subscription: Subscription,
+  nodes: readonly NodeView<State>[],
+): Iterable<[number, string]> {
+  const { name, params, partitions, coordinator } = subscription;
+  for (const [index, progress] of partitions.entries()) {
+    const partition = progress.view.name;
+    const committed = coordinator.committed.get(partition);
+    const early = `${name} skipped it: its offset was committed before the work was done (commitOffsets: ${params.commitOffsets})`;
+    for (const [id, offset] of progress.atRisk) if (offset < (committed ?? 0)) yield [id, early];
+    const reset = (verb: string) =>
+      `${name} ${verb} it: without a valid committed offset, a consumer starts at the end of ${partition} (autoOffsetReset: latest)`;
+    if (committed === undefined && params.autoOffsetReset === 'latest')
+      for (const id of progress.idsBefore(pendingFrom(subscription, index, subscribed(nodes))))
+        yield [id, reset('will skip')];
+    for (const id of progress.resetPast) yield [id, reset('skipped')];
+  }
+}
+
+const subscribed = (nodes: readonly NodeView<State>[]): readonly State[] =>
+  nodes.flatMap(({ state }) => (state?.lanes.length ? state : []));

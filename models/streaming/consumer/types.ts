@@ -43,6 +43,7 @@ export interface Lane {
 
 /** What the nodes of one consumer group share. */
 export interface Subscription {
+  readonly name: string;
   readonly params: Params;
   readonly coordinator: Group;
   readonly topics: readonly string[];

@@ -55,6 +55,8 @@ export interface MessageHistory {
   readonly moves?: readonly Transfer[] | undefined;
   readonly onward?: Onward | undefined;
   readonly dropped: Drop | undefined;
+  /** If the consumers have passed over the message without processing it, a clause that says why. */
+  readonly skipped?: string | undefined;
   /** Whether, at the end of the run, a broker still held the message or a request for it was in progress. */
   readonly held: boolean;
   /** The attempts to publish a write of the flow's `source` group. Set only if no broker confirmed any attempt. */

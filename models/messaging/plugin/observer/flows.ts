@@ -6,7 +6,7 @@ import type { Flow, MessageHistory, Transfer } from '../../../../src/analysis/to
 import { firstOk } from '../../../../src/analysis/toolkit.js';
 import type { ObservedGroup as Group, ObservedRun } from '../../../../src/plugin.js';
 import { groupedBy } from '../../../../src/plugin.js';
-import { type Broker, brokerTrait, pullerTrait } from '../../api.js';
+import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../api.js';
 import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
 
@@ -41,6 +41,7 @@ interface Subscription {
   readonly topics?: readonly string[];
   readonly held: Iterable<number>;
   readonly dead: Iterable<number> | undefined;
+  readonly skipped?: Pulled['skipped'];
 }
 
 function subscriptionsOf({ nodes, groups }: ObservedRun, { model, members }: Group): readonly Subscription[] {
@@ -76,6 +77,7 @@ function ofBroker(
   return subscriptions.map(({ id: index, nodes: ids, topics, ...stored }) => {
     const consumers = namesOf(ids);
     const [held, dead] = [entriesOf(stored.held), entriesOf(stored.dead)];
+    const skipped = new Map(Array.from(stored.skipped ?? [], ([id, why]) => [entries.get(id), why]));
     const publishesOf = (entry: Entry) =>
       topics === undefined || entry.topics === undefined
         ? entry.publishes
@@ -104,6 +106,7 @@ function ofBroker(
         dead: dead.has(entry) ? (last.response ?? last.sent) : moved?.response,
         moves: moved && moves.filter(({ status }) => status === 'ok'),
         dropped,
+        ...(skipped.has(entry) && { skipped: skipped.get(entry) }),
         held: held.has(entry) || [...deliveries, ...moves].some(isUnderWay),
       };
     });

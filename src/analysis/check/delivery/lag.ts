@@ -34,9 +34,10 @@ export function describeWait(wait: Wait, setting: Setting): string {
 }
 
 function endOf({ message, to }: Wait): string {
-  const { dead, dropped } = message;
+  const { dead, dropped, skipped } = message;
   if (to === Infinity) return 'was still waiting at the end of the run';
   if (fateOf(message) === 'acknowledged') return `waited until ${formatInstant(to)}`;
   if (dead !== undefined) return `became a dead letter at ${formatInstant(to)}`;
-  return dropped === undefined ? 'was lost' : `was dropped at ${formatInstant(to)}: ${dropped.why}`;
+  if (dropped !== undefined) return `was dropped at ${formatInstant(to)}: ${dropped.why}`;
+  return skipped === undefined ? 'was lost' : `was lost: ${skipped}`;
 }

@@ -48,6 +48,7 @@ function loss(message: MessageHistory, setting: Setting): Violation {
     : [moment, unpublished && last?.response, nodes];
   const cause = () => {
     if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
+    if (message.skipped !== undefined) return message.skipped;
     if (onward !== undefined)
       return `it went to ${onward.last.to} as a dead letter ${setting.when(moment)}, and no broker has it`;
     if (last === undefined)
