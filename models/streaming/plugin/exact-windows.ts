@@ -10,15 +10,24 @@ interface ExactWindows extends ExpectationData {
   readonly group: string;
 }
 
+interface Outcome {
+  readonly results: readonly Result[];
+  readonly overdue: number;
+  readonly tasksDown: number;
+}
+
 /** The results that were due in a run, by group. */
-export const windowResults = defineObserver<Readonly<Record<string, readonly Result[]>>>(
+export const windowResults = defineObserver<Readonly<Record<string, Outcome>>>(
   'streaming/windows',
   ({ groups }) => ({
     finish: () =>
       Object.fromEntries(
         [...groups.values()]
           .filter(({ model }) => model?.name === processor.name)
-          .map(({ name, members }) => [name, ledgerOf(members).due]),
+          .map(({ name, members }) => {
+            const { due, overdue, down } = ledgerOf(members);
+            return [name, { results: due, overdue, tasksDown: down.size }];
+          }),
       ),
   }),
 );
@@ -26,7 +35,7 @@ export const windowResults = defineObserver<Readonly<Record<string, readonly Res
 export const exactWindows: ExpectationKeyword<ExactWindows> = {
   name: 'exact-windows',
   about:
-    'For each key and window, the sink of a stream processor holds the number of events that the log has for them. Windows that the processor has yet to reach at the end of the run are not checked, unless a partition without events holds them back.',
+    'For each key and window, the sink of a stream processor holds the number of events that the log has for them. Windows that the processor has yet to reach at the end of the run are not checked, unless their task is down or a partition without events holds them back.',
   example: 'exact-windows(counts)',
   groups: 'nodes',
   read: (subject) =>
@@ -48,8 +57,9 @@ export const exactWindows: ExpectationKeyword<ExactWindows> = {
   calmAtEnd: (_, duration) => duration / 4,
 };
 
-function evaluate(group: string, results: readonly Result[]): Evaluation {
-  if (results.length === 0) return nothingChecked(`no window of ${group} was due before the run ended`);
+function evaluate(group: string, outcome: Outcome): Evaluation {
+  const { results } = outcome;
+  if (results.length === 0) return nothingChecked(whyNone(group, outcome));
   const seen = formatCount(results.length, 'result');
   const wrong = results.filter(({ counted, events }) => counted !== events);
   const [first] = wrong;
@@ -61,8 +71,16 @@ function evaluate(group: string, results: readonly Result[]): Evaluation {
   });
 }
 
-function causeOf({ counted, events, isPassed, hasDropped }: Result): string {
+function whyNone(group: string, { overdue, tasksDown }: Outcome): string {
+  if (tasksDown > 0) return `${group} had ${formatCount(tasksDown, 'task')} down at the end of the run`;
+  if (overdue > 0)
+    return `${group} is stalled or behind, and has completed none of ${formatCount(overdue, 'overdue result')}`;
+  return `no window of ${group} was due before the run ended`;
+}
+
+function causeOf({ counted, events, isPassed, hasDropped, isTaskDown }: Result): string {
   if (counted > events) return 'events were written to the sink more than once';
+  if (isTaskDown) return 'its task was down at the end of the run';
   if (!isPassed) return 'the watermark never reached the end of the window';
   return hasDropped ? 'late events were dropped' : 'the processor did not read all events';
 }

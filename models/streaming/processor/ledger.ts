@@ -19,6 +19,8 @@ export interface Result {
   changedAt?: Instant;
   /** Whether the watermark has reached the end of the window. It is set when the run ends. */
   isPassed: boolean;
+  /** Whether the window is still open and its task is down when the run ends. */
+  isTaskDown?: boolean;
 }
 
 export class Ledger {
@@ -27,6 +29,10 @@ export class Ledger {
   readonly latest = new Map<PartitionName, Instant>();
   /** The results that waiting would not change, in order of time. The monitor sets them when the run ends. */
   due: readonly Result[] = [];
+  /** The number of further results that are overdue, because a running task has yet to reach them. */
+  overdue = 0;
+  /** The tasks that are down. */
+  readonly down = new Set<NodeId>();
 
   /** Counts the events that the log commits from now on, including those that retention will delete unread. */
   watch(partitions: readonly Partition[], windowSize: Duration): void {

@@ -29,7 +29,11 @@ export function monitor({ members, params, measure }: MonitoredGroup<Processor>)
   }
 
   return {
-    after(_node, { task }) {
+    crashed(node) {
+      ledger.down.add(node);
+    },
+    after(node, { task }) {
+      ledger.down.delete(node);
       for (const { partition } of task.sources)
         if (task.watermark > watermarkOf(partition)) watermarks.set(partition, task.watermark);
       return undefined;
@@ -38,7 +42,15 @@ export function monitor({ members, params, measure }: MonitoredGroup<Processor>)
       const all = [...ledger.windows.values()].flatMap((rows) => [...rows.values()]);
       const [slowest, latest] = [Math.min(...ledger.latest.values()), Math.max(...ledger.latest.values())];
       const due = all.filter((result) => isDue(result, latest)).sort((a, b) => a.end - b.end);
-      ledger.due = due.filter((result) => isFinal(result, slowest));
+      const unread = [...ledger.latest.keys()].filter((_, i) =>
+        ledger.down.has(members[i % members.length]!),
+      );
+      for (const result of due)
+        result.isTaskDown =
+          unread.includes(result.partition!) &&
+          result.end + params().allowedLateness > watermarkOf(result.partition);
+      ledger.due = due.filter((result) => result.isTaskDown || isFinal(result, slowest));
+      ledger.overdue = due.length - ledger.due.length;
       for (const result of due) {
         const { end, events, counted, partition } = result;
         result.isPassed = end <= watermarkOf(partition);

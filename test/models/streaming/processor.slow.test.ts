@@ -23,7 +23,7 @@ const own = (settings: Settings): Settings =>
 function run(settings: Settings) {
   const { evaluations, record } = evaluated(TEXT, settings);
   const mean = (name: string) => {
-    const { values } = record.measures.find(({ key }) => key === name)!;
+    const values = record.measures.find(({ key }) => key === name)?.values ?? [];
     return values.reduce((sum, value) => sum + value, 0) / values.length;
   };
   const { verdict, reason = '' } = evaluations[0]!;
@@ -50,6 +50,15 @@ test.each(['1', '3'])('after a restart of %s tasks, only an idempotent sink is e
   const settings = { ...CRASH, 'nodes.counts.count': count };
   expect(run(settings)).toMatchObject(EXACT);
   expect(run({ ...settings, ...own({ sink: 'plain' }) })).toMatchObject(failure('more than once'));
+});
+
+test.each([
+  ['at: 500ms, crash: counts', 'its task was down'],
+  ['at: 6s, crash: counts', 'its task was down'],
+  ['at: 0s, crash: counts', 'down at the end of the run'],
+  ['at: 500ms, pause: counts', 'stalled or behind'],
+])('a task that never returns from { %s } fails the check', (fault, cause) => {
+  expect(run({ faults: `[{ ${fault} }]` })).toMatchObject(failure(cause));
 });
 
 test('an empty partition stops all results, unless it is marked as idle', () => {
