@@ -2,13 +2,20 @@
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
  * library. docs/how-to/consumer-groups.md describes its use.
  */
-import { Fifo, type Model, scalable } from '../../src/model/index.js';
+import { Fifo, type Model, scalable, startsOperations } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
 import { fetchFrom, findLeaders } from './consumer/fetch.js';
 import { gauges, measures, monitor } from './consumer/measures.js';
 import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
-import { appliesWhen, CLIENTS, checkParams, params } from './consumer/params.js';
+import {
+  appliesWhen,
+  CLIENTS,
+  checkParams,
+  type Params,
+  params,
+  recordOperations,
+} from './consumer/params.js';
 import { held, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
@@ -31,6 +38,7 @@ export const consumer: Model<Consumer> = {
   callees: ['named'],
   traits: [
     scalable(true),
+    startsOperations((p) => recordOperations(p as Params)),
     puller<State>((members, nodes) => {
       const group = subscriptionAt(members);
       return (

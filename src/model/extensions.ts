@@ -61,6 +61,10 @@ export const enqueues = defineTrait<true>('enqueues');
 export const readsStoredValues =
   defineTrait<(params: Readonly<Record<string, unknown>>) => boolean>('reads stored values');
 
+/** Declares the operations whose steps the model runs without a request, so that their calls are checked in advance. */
+export const startsOperations =
+  defineTrait<(params: Readonly<Record<string, unknown>>) => readonly string[]>('starts operations');
+
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
   /** The `operationSeed` of the original request, if this request replays one. It is kept under every call policy. */

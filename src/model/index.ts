@@ -34,6 +34,7 @@ export {
   defineTrait,
   enqueues,
   readsStoredValues,
+  startsOperations,
 } from './extensions.js';
 export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {

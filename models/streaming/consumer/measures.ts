@@ -14,11 +14,12 @@ import { pendingFrom, subscriptionAt } from './subscription.js';
 import type { Consumer, State } from './types.js';
 
 export const measures = {
-  done: elapsed(duration('time from publishing until the record is processed')),
+  done: elapsed(duration('time from publishing until the record is processed or the run ends')),
   'partition-lag': overTime(count('unprocessed records in the partition with the most')),
   redelivered: share('deliveries of a record that was delivered before'),
   rebalances: count('rebalances in a run, after the first assignment'),
   unassigned: duration('time for which a partition had no consumer'),
+  blocked: duration('time for which a failing record blocked its partition'),
 };
 
 /** The values on which an autoscaler can scale. */

@@ -144,6 +144,13 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   pollTimeoutFactor: { heartbeats: ['background'] },
 };
 
+/** A record of a topic without steps of its own has the operation `publish`. The default topic is unknown here. */
+export function recordOperations({ subscribe, operations: { operations } }: Params): readonly string[] {
+  const isCertain =
+    subscribe?.some((topic) => !operations.includes(topic)) ?? operations.every((f) => f === 'other');
+  return isCertain ? ['publish'] : [];
+}
+
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const logs = groupsOf('log');
   const { retryTopics = [], subscribe = [] } = p;

@@ -5,7 +5,11 @@
 import type { Context, Duration, Instant, Meter, NodeId } from '../../../src/model/index.js';
 import type { LogRecord, PartitionView } from '../api.js';
 
-type Measured = { params: never; state: unknown; measures: 'done' | 'redelivered' | 'unassigned' };
+type Measured = {
+  params: never;
+  state: unknown;
+  measures: 'done' | 'redelivered' | 'unassigned' | 'blocked';
+};
 type Ctx = Pick<Context<Measured>, 'self' | 'measure' | 'count' | 'wallClock' | 'controlPlane'>;
 type Recorder = Pick<Ctx, 'measure'>;
 
@@ -33,6 +37,8 @@ export class Progress {
   readonly atRisk = new Map<number, number>();
   /** The ids of the records that preceded the end of the partition when a consumer started there. */
   readonly resetPast = new Set<number>();
+  /** When the record at the head of the partition first failed. */
+  private blockedAt: Instant | undefined;
   private owner: NodeId | undefined;
   private revokedAt: Instant | undefined;
 
@@ -77,7 +83,10 @@ export class Progress {
 
   /** A consumer that has processed all its records has fetched from this offset. */
   fetched(offset: number, ctx: Ctx): void {
-    if (ctx.self === this.owner) this.next = offset;
+    if (ctx.self === this.owner) {
+      if (offset > this.next) this.unblock(ctx.controlPlane().now(), ctx);
+      this.next = offset;
+    }
     this.skipTo(offset, ctx);
     this.sample();
   }
@@ -106,8 +115,14 @@ export class Progress {
     this.meter.held(duration, '');
   }
 
+  /** A record has failed, and will be processed again before any later one. */
+  blocked(now: Instant): void {
+    this.blockedAt ??= now;
+  }
+
   finished(offset: number, { id }: LogRecord, outcome: 'done' | 'moved' | 'given up', ctx: Ctx): void {
     if (ctx.self === this.owner) this.next = offset + 1;
+    this.unblock(ctx.controlPlane().now(), ctx);
     this.atRisk.delete(id);
     this.resetPast.delete(id);
     this.sample();
@@ -138,6 +153,12 @@ export class Progress {
     for (let offset = this.fresh; offset < view.highWatermark; offset++)
       note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);
     if (this.revokedAt !== undefined) to.measure('unassigned', now - this.revokedAt);
+    this.unblock(now, to);
+  }
+
+  private unblock(now: Instant, to: Recorder): void {
+    if (this.blockedAt !== undefined) to.measure('blocked', now - this.blockedAt);
+    this.blockedAt = undefined;
   }
 
   /** The group has passed over records, which were deleted or were committed without being processed. */

@@ -99,7 +99,7 @@ export interface Consumer {
     | { readonly kind: 'heartbeat' }
     | { readonly kind: 'auto-commit' }
     | { readonly kind: 'tick' };
-  measures: 'done' | 'partition-lag' | 'redelivered' | 'rebalances' | 'unassigned';
+  measures: 'done' | 'partition-lag' | 'redelivered' | 'rebalances' | 'unassigned' | 'blocked';
   resources: 'handlers' | 'threads' | 'cores' | 'waits';
 }
 

@@ -10,6 +10,9 @@ import type { Ctx, Lane, State } from './types.js';
 const SESSIONS_FROM = 1e12;
 const LANES_MAX = 1e5;
 
+/** The names of the counters of failed deliveries consist of this text and the error. */
+export const FAILED_WITH = 'deliveries that failed with: ';
+
 /** Does whatever has become possible. Call it after each change of the state. */
 export function proceed(state: State, ctx: Ctx): void {
   const { ready } = state;
@@ -150,6 +153,8 @@ function* afterFailure(
       return 'given up';
     }
   }
+  lane.progress.blocked(ctx.controlPlane().now());
+  if (!result.ok) ctx.count(`${FAILED_WITH}${result.error}`);
   yield* ctx.sleep(backoff);
   return 'retry';
 }

@@ -1,6 +1,9 @@
-/** Tests whether a bound failed because of the partitions of a consumer group, or because of its rebalances. */
+/** Tests whether a bound failed because of a consumer group's failing records, partitions or rebalances. */
+import { formatDuration } from '../../../src/analysis/toolkit.js';
+import type { Duration } from '../../../src/model/index.js';
 import { type CauseFinder, greatest, type NodeGroup, sumOf } from '../../../src/plugin.js';
 import { REMOVED_WHILE_BUSY } from '../consumer/membership.js';
+import { FAILED_WITH } from '../consumer/work.js';
 import { consumer } from '../consumer.js';
 import { type Params as LogParams, topicsOf } from '../log/params.js';
 
@@ -13,6 +16,7 @@ export const consumerCause: CauseFinder = (failed) => {
   for (const group of failed.scenario.nodes) {
     if (group.model !== consumer.name) continue;
     const cause =
+      failingHandler(group, failed) ??
       slowHandler(group, failed) ??
       tooFewPartitions(group, failed) ??
       eagerRebalances(group, failed) ??
@@ -21,6 +25,25 @@ export const consumerCause: CauseFinder = (failed) => {
   }
   return undefined;
 };
+
+/** Applies if one record blocked its partition for the whole limit of a lag, or for half of the run. */
+function failingHandler({ name }: NodeGroup, failed: Failed) {
+  const { record, expectation } = failed;
+  const times = record.measures.find(({ group, key }) => group === name && key === 'blocked')?.values ?? [];
+  const longest = greatest(Array.from(times), (time) => time) ?? 0;
+  const { limit = Infinity } = expectation as { readonly limit?: Duration };
+  if (longest < Math.min(limit, record.endedAt / 2)) return undefined;
+  const errors = record.counters.filter(
+    (each) => each.name.startsWith(FAILED_WITH) && each.node.startsWith(`${name}/`),
+  );
+  const error = greatest(errors, ({ value }) => value)?.name.slice(FAILED_WITH.length);
+  const operations = { steps: [{ operation: 'other', steps: [] }] };
+  if (error === undefined || !isPreventedBy(name, { operations }, failed)) return undefined;
+  return {
+    text: `The handler of ${name} fails with "${error}". A failing record is retried, and blocks its partition for up to ${formatDuration(longest)}. Without the handler's steps, ${expectation.text} does not fail (seed ${record.seed}).`,
+    next: 'Remove the cause of the error, or set maxDeliveries and a deadLetterTopic. More consumers do not help',
+  };
+}
 
 function tooFewPartitions({ name, count, params }: NodeGroup, failed: Failed) {
   const { scenario, record, expectation } = failed;

@@ -9,6 +9,7 @@ import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
+import { startsOperations } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { ParamSpec } from '../../model/params.js';
@@ -22,7 +23,7 @@ import type { NodeGroup, ParamSetting } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
-import { readParams } from './params.js';
+import { readParams, visible } from './params.js';
 import type { TrafficPrices } from './price.js';
 import { readPrice } from './price.js';
 import { withScript } from './script.js';
@@ -229,6 +230,9 @@ export function readNodes(
   const requested = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
     operations.map(({ f }) => ({ group: section.values.target ?? '', f: sentAs(f, transactions) })),
   );
+  for (const { name, params } of nodes)
+    for (const f of startsOperations.of(sketch.groups.get(name)!.model)?.(visible(params)) ?? [])
+      requested.push({ group: name, f });
   const services = new Map(nodes.map((group) => [group.name, stepsOf(group)]));
   checkSteps(context, sketch.groups, services, requested, sketch.kinds);
   return nodes;

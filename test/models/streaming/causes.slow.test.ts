@@ -4,7 +4,7 @@ import { consumerCause } from '../../../models/streaming/plugin/causes.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { summarise } from '../../../src/experiment/summary.js';
-import { evaluated } from '../../support/evaluated.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
 import { models, type Settings, textOf } from '../../support/small-scenario.js';
 
 const TEXT = `
@@ -20,8 +20,10 @@ expect:
   - lag(billing) < 4s
 `;
 
-function causeWith(settings: Settings) {
-  const { scenario, record, verdicts } = evaluated(TEXT, settings);
+const withNode = (node: string) => TEXT.replace('clients:', `  ${node}\nclients:`);
+
+function causeWith(settings: Settings, text = TEXT) {
+  const { scenario, record, verdicts } = evaluated(text, settings);
   expect(verdicts).toEqual(['fail']);
   return consumerCause({
     scenario,
@@ -38,6 +40,28 @@ function causeWith(settings: Settings) {
 test('too few partitions are the cause only if more partitions help', () => {
   expect(causeWith({})).toContain('only 1 can have a partition of orders');
   expect(causeWith({ 'clients.shop.keys': 'uniform(1)' })).toBeUndefined();
+});
+
+test('a handler that always fails is the cause, and its error is named', () => {
+  const failing = { 'nodes.billing.params.operations': '[ call db ]' };
+  const text = withNode('db: { model: service }');
+  const faults = '[{ at: 0s, crash: db }]';
+  expect(causeWith({ ...failing, faults }, text)).toMatch(
+    /handler of billing fails with ".+".*blocks its partition/,
+  );
+  const brief = {
+    faults: '[{ at: 1s, for: 1s, crash: db }]',
+    'nodes.billing.params.operations': '[ call db, wait 100ms ]',
+  };
+  expect(causeWith({ ...failing, ...brief }, text)).toContain('only 1 can have a partition');
+});
+
+test('a call that passes the operation of a record to a database is an error in the file', () => {
+  const withSteps = (steps: string) =>
+    parsed(withNode('ledger: { model: database }'), { 'nodes.billing.params.operations': steps });
+  expect(JSON.stringify(withSteps('[ call ledger ]'))).toContain('as in call ledger.write');
+  expect(withSteps('[ call ledger.write ]').ok).toBe(true);
+  expect(withSteps('{ orders: [ call ledger.write ], other: [ call ledger ] }').ok).toBe(true);
 });
 
 test('a record that retention has deleted is reported as such', () => {
