@@ -136,8 +136,9 @@ export const log: Model<Log> = {
       onTick(state, ctx);
     },
     rebalance: (state, _timer, ctx) => onRebalance(state, ctx),
-    heartbeat(state, _message, ctx) {
+    heartbeat(state, { from }, ctx) {
       state.heardAt = ctx.monotonicClock();
+      state.silentSince.set(from, state.heardAt);
     },
     'roles-changed': (state, _message, ctx) => learnRoles(state, ctx),
     connected: ignore,

@@ -103,7 +103,8 @@ export interface Context<T extends ModelTypes> {
    * Opens a persistent connection to another node, like a TCP connection that always reconnects. Messages between the
    * two nodes then arrive in order and exactly once: lost messages are retransmitted, unless either node crashes. Until
    * this node crashes, it receives a `ConnectionEvent` whenever the peer comes up or crashes. To detect pauses and
-   * partitions, send a `Ping`.
+   * partitions, send a `Ping`. The pauses between retransmissions double. A further call retransmits at once, as if the
+   * node had opened a new connection.
    */
   connect(peer: NodeId): void;
   /** Returns another member of the group, chosen uniformly at random. Returns this node if it is the only member. */

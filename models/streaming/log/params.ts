@@ -95,7 +95,7 @@ export const params = {
   nodeTimeout: shared.nodeTimeout('9s', 'The controller then elects new leaders for its partitions'),
   replicaLagTime: duration(
     '30s',
-    'Time for which a follower may be behind before it leaves the in-sync replicas',
+    'Time for which a follower may be behind before it leaves the in-sync replicas. A broker also reopens a connection that has been silent for this long',
   ),
   leaderRebalance: duration(
     '300s',

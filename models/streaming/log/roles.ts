@@ -33,11 +33,12 @@ export function start(ctx: Ctx): State {
     version: -1,
     seen: new Map(),
     heardAt: cluster.brokers.get(ctx.self)!.starts === 0 ? 0 : -Infinity,
+    silentSince: new Map(),
     fetches: new Map(),
     acknowledged: [],
     updated: undefined,
   };
-  hide(state, 'cluster', 'acknowledged', 'updated');
+  hide(state, 'cluster', 'acknowledged', 'updated', 'silentSince');
   for (const replica of replicas.values()) hide(replica, 'partition');
   for (const peer of ctx.members) if (peer !== ctx.self) ctx.connect(peer);
   cluster.register(ctx.self);
@@ -57,6 +58,7 @@ export function onTick(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'tick' }, heartbeat);
   ctx.broadcast({ kind: 'heartbeat' });
   cluster.brokers.get(ctx.self)!.hasPeers = now - state.heardAt < 1.5 * heartbeat;
+  reconnect(state, now, ctx);
   const { version } = cluster;
   if (cluster.isReachableFrom(ctx.self)) cluster.heartbeat(ctx.self);
   // The controller has no clock, so the brokers measure its timeouts.
@@ -72,6 +74,17 @@ export function onTick(state: State, ctx: Ctx): void {
     trim(replica, ctx);
     if (replica.round === replica.roundAtHeartbeat) follow(state, replica, ctx);
     replica.roundAtHeartbeat = replica.round;
+  }
+}
+
+/** Reopens silent connections, whose retransmissions could otherwise pause for as long as a partition has lasted. */
+function reconnect({ silentSince }: State, now: number, ctx: Ctx): void {
+  for (const peer of ctx.members) {
+    if (peer === ctx.self) continue;
+    const since = silentSince.get(peer);
+    if (since !== undefined && now - since < ctx.params.replicaLagTime) continue;
+    if (since !== undefined) ctx.connect(peer);
+    silentSince.set(peer, now);
   }
 }
 

@@ -74,6 +74,8 @@ export interface State {
   /** When each broker's count of heartbeats last changed. */
   readonly seen: Map<NodeId, { readonly heartbeats: number; readonly at: Duration }>;
   heardAt: Duration;
+  /** For each other broker, the time of its last heartbeat or of the last attempt to reconnect. */
+  readonly silentSince: Map<NodeId, number>;
   readonly fetches: Map<number, WaitingFetch>;
   /** For the monitor: what the current handler has acknowledged, and the replica that it has brought up to date. */
   readonly acknowledged: (Unacknowledged & { readonly partition: Partition })[];

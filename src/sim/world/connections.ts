@@ -40,9 +40,18 @@ export class Connections {
   }
 
   connect(self: NodeId, peer: Node): void {
-    this.pipe(self, peer.id);
-    this.pipe(peer.id, self).watched = true;
+    const [outgoing, incoming] = [this.pipe(self, peer.id), this.pipe(peer.id, self)];
+    if (incoming.watched) {
+      for (const pipe of [outgoing, incoming]) this.reopen(pipe);
+      return;
+    }
+    incoming.watched = true;
     if (peer.mode !== 'down') this.notify(peer, self, 'connected');
+  }
+
+  private reopen(pipe: Pipe): void {
+    pipe.pause = PAUSE_MIN / 2;
+    if (pipe.blocked !== undefined) this.retransmit(pipe, pipe.blocked);
   }
 
   /** Sends a message over the connection between two nodes. Returns false if they are not connected. */

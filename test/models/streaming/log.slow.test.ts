@@ -87,6 +87,22 @@ test('a restarted broker catches up and leads its partitions again', () => {
 });
 
 test.each([
+  ['400ms', 'pass'],
+  ['30s', 'fail'],
+])('with replicaLagTime %s, progress soon after a long loss of packets is a %s', (time, verdict) => {
+  // The retransmissions of a connection that is not reopened are at 3 s and 6.2 s.
+  const scenario = `
+duration: 6s
+nodes:
+  kafka: { model: streaming/log, count: 3, params: { minInsyncReplicas: 2, heartbeat: 100ms, replicaLagTime: ${time} } }
+clients:
+  shop: { target: kafka, from: 4.5s, arrivals: constant(20/s), operations: { publish: 100% }, timeout: 200ms }
+faults: [{ at: 0s, for: 3.5s, degrade: kafka, to: kafka, loss: 100% }]
+expect: [ progress(shop) within 500ms ]`;
+  expect(verdictsOf(scenario)[0]).toBe(verdict);
+});
+
+test.each([
   ['minInsyncReplicas: 4', 'at most replicas (3)'],
   ['replicas: 5, minInsyncReplicas: 4', 'at most the number of brokers (3)'],
   ['retentionSize: 1B', 'at least recordSize'],
