@@ -2,7 +2,7 @@
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
  * library. docs/how-to/consumer-groups.md describes its use.
  */
-import { Fifo, type Model, scalable } from '../../src/model/index.js';
+import { Fifo, type Model, pullsFrom, scalable } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
 import { fetchFrom, findLeaders } from './consumer/fetch.js';
@@ -31,6 +31,7 @@ export const consumer: Model<Consumer> = {
   callees: ['named'],
   traits: [
     scalable(true),
+    pullsFrom('log'),
     puller<State>((members, nodes) => {
       const group = subscriptionAt(members);
       return group && { ...group, broker: group.params.log[0]!, held: held(group, nodes) };

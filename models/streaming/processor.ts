@@ -4,7 +4,7 @@
  *
  * Each node is one task. As in Flink, partitions are assigned to tasks statically, without a consumer group.
  */
-import { type Context, duration, elapsed, type Model, share } from '../../src/model/index.js';
+import { type Context, duration, elapsed, type Model, pullsFrom, share } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { clusterAt } from './log/cluster.js';
 import { ledgerOf } from './processor/ledger.js';
@@ -25,6 +25,7 @@ export const processor: Model<Processor> = {
   operations: {},
   params,
   callees: ['named'],
+  traits: [pullsFrom('upstream')],
   checkParams: (p, groupsOf) => {
     const [log, ...others] = groupsOf('upstream');
     const isLog = log !== undefined && (log.model?.name ?? 'streaming/log') === 'streaming/log';

@@ -14,6 +14,7 @@ import {
   type NodeId,
   orNone,
   type Process,
+  pullsFrom,
   type Request,
   SECOND,
 } from '../../src/model/index.js';
@@ -82,6 +83,7 @@ export const projection: Model<Projection> = {
     'the time to write a snapshot or to serve a read, version tokens, and dividing the partitions among nodes: each node reads all of them',
   params,
   callees: ['named'],
+  traits: [pullsFrom('upstream')],
   checkParams: (_params, groupsOf) => {
     const [log, ...others] = groupsOf('upstream');
     const isLog = log !== undefined && (log.model?.name ?? 'streaming/log') === 'streaming/log';

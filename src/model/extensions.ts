@@ -57,6 +57,9 @@ export const defineTrait = <Value>(name: string): Trait<Value> =>
  */
 export const enqueues = defineTrait<true>('enqueues');
 
+/** Declares that the model pulls its work from the queue that this parameter names. Producers do not wait for that work. */
+export const pullsFrom = defineTrait<string>('pulls from');
+
 /** Declares for which parameter values the model calls `ctx.storedValue`. Other runs do not track stored values. */
 export const readsStoredValues =
   defineTrait<(params: Readonly<Record<string, unknown>>) => boolean>('reads stored values');

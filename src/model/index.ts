@@ -33,6 +33,7 @@ export {
   defineMeta,
   defineTrait,
   enqueues,
+  pullsFrom,
   readsStoredValues,
 } from './extensions.js';
 export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';

@@ -93,7 +93,16 @@ export function busiestOf(
     .map((resource): Used => ({ resource, share: utilisationOf(resource) ?? 0 }))
     .filter(({ share }) => share > 0);
   const most = greatest(all, ({ share }) => share);
-  return most && bottleneckBehind(most, all, scenario).resource;
+  return most && mostOverloaded(bottleneckBehind(most, all, scenario), all).resource;
+}
+
+/** Saturated inputs of a group differ in utilisation only by chance, so the one whose backlog grows fastest is chosen. */
+function mostOverloaded(most: Used, all: readonly Used[]): Used {
+  const saturated = all.filter(
+    ({ resource, share }) => resource.isInput && resource.group === most.resource.group && share >= KEEPS_UP,
+  );
+  if (!saturated.includes(most)) return most;
+  return greatest(saturated, ({ resource }) => resource.offered - resource.completed - resource.rejected)!;
 }
 
 /** Whether a client group can wait for a node group. Clients do not wait for the delivery of their messages. */
@@ -122,6 +131,8 @@ function isBehind(other: Used, one: Used, all: readonly Used[], scenario: Scenar
   const { nodes, clients } = scenario;
   const [from, to] = [one.resource.group, other.resource.group];
   if (one.resource.isRate) return false;
+  // The inputs of a group, such as partitions, are side by side.
+  if (from === to && one.resource.isInput && other.resource.isInput) return false;
   // Within a node, a request holds each resource while it uses the later ones. A plain queue precedes all resources.
   if (from === to && one.resource.isHeld !== undefined)
     return one.resource.isHeld && other.resource.capacity < Infinity;
