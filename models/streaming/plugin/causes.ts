@@ -1,13 +1,11 @@
 /** Tests whether a bound failed because of the partitions of a consumer group, or because of its rebalances. */
-import { type CauseFinder, greatest, type NodeGroup, sumOf } from '../../../src/plugin.js';
+import { type CauseFinder, type NodeGroup, sumOf } from '../../../src/plugin.js';
 import { REMOVED_WHILE_BUSY } from '../consumer/membership.js';
 import { consumer } from '../consumer.js';
 import { type Params as LogParams, topicsOf } from '../log/params.js';
+import { capacityCause } from './capacity.js';
 
 type Failed = Parameters<CauseFinder>[0];
-
-/** A partition is hot if it is busy for this share of the time, and gets this multiple of the mean load. */
-const [BUSY_MIN, SKEW_MIN] = [0.95, 1.5];
 
 export const consumerCause: CauseFinder = (failed) => {
   for (const group of failed.scenario.nodes) {
@@ -16,7 +14,7 @@ export const consumerCause: CauseFinder = (failed) => {
       slowHandler(group, failed) ??
       tooFewPartitions(group, failed) ??
       eagerRebalances(group, failed) ??
-      hotPartition(group, failed);
+      capacityCause(group, failed);
     if (cause !== undefined) return cause;
   }
   return undefined;
@@ -53,23 +51,6 @@ function slowHandler({ name }: NodeGroup, failed: Failed) {
   return {
     text: `Consumers of ${name} take too long between polls, and are removed from their group (${removals} in all). Without that limit, ${expectation.text} does not fail (seed ${record.seed}).`,
     next: 'Lower maxPollRecords, or raise maxPollInterval (with heartbeats between records, sessionTimeout)',
-  };
-}
-
-function hotPartition({ name, count }: NodeGroup, failed: Failed) {
-  const { scenario, record, expectation } = failed;
-  const partitions = record.meters.filter(({ group, isInput }) => group === name && isInput);
-  const hot = greatest(partitions, ({ offered }) => offered);
-  if (hot === undefined || hot.busiest < BUSY_MIN * hot.time) return undefined;
-  const share = hot.offered / sumOf(partitions, ({ offered }) => offered);
-  if (share * partitions.length < SKEW_MIN) return undefined;
-  const doubled = scenario.nodes.map((group) =>
-    group.name === name ? { ...group, count: 2 * count } : group,
-  );
-  if (count < partitions.length && failed.isPreventedBy(doubled)) return undefined;
-  return {
-    text: `The ${hot.name} gets ${Math.round(100 * share)} % of the records of ${name}, which processes each partition in order. It is busy all the time, so ${expectation.text} fails (seed ${record.seed}).`,
-    next: 'Choose a key that spreads more evenly, or process each record faster. More consumers do not help',
   };
 }
 

@@ -47,3 +47,27 @@ test('a record that retention has deleted is reported as such', () => {
     reason: expect.stringContaining('retention deleted it'),
   });
 });
+
+const SIX = { 'nodes.kafka.params.topics': '{ orders: 6 }', 'nodes.billing.count': '3' };
+
+test('a hot partition is named even if it shares its consumer', () => {
+  const hot = { 'clients.shop.keys': 'hot(1000, 1, 40%)', 'clients.shop.arrivals': 'constant(36/s)' };
+  expect(causeWith({ ...SIX, ...hot })).toMatch(/The partition orders\/\d gets .* can process 10\/s/);
+});
+
+test('too few consumers are the cause if the survivors of a crash cannot keep up', () => {
+  const crash = {
+    ...SIX,
+    'nodes.billing.params.sessionTimeout': '6s',
+    faults: '[ { at: 2s, crash: billing/1 } ]',
+  };
+  expect(causeWith({ ...crash, 'clients.shop.arrivals': 'constant(28/s)' })).toContain(
+    '2 running consumers for 6 partitions',
+  );
+  expect(causeWith(crash)).toBeUndefined();
+});
+
+test('too few consumers are the cause if some of them have more partitions than others', () => {
+  const uneven = { ...SIX, 'nodes.billing.count': '4', 'clients.shop.arrivals': 'constant(45/s)' };
+  expect(causeWith(uneven)).toContain('A consumer with 2 partitions gets');
+});
