@@ -19,7 +19,7 @@ import { goodputOf, totalOf } from '../goodput.js';
 import type { Runner } from '../runs.js';
 import type { Axis } from '../size/axis.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
-import type { Tried } from '../size/outcome.js';
+import { hasInputs, type Tried } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { changeOf } from '../steadiness/constant-load.js';
 import { burstOf, type Load, loadAxis, loadOf } from './load.js';
@@ -36,6 +36,9 @@ export interface Limited {
 
 /** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
 export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
+
+const CUT_SHORT =
+  'The limit was found, but --for or an interrupt stopped the tests beyond it. The exit code therefore does not report a pass';
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 20;
@@ -100,6 +103,8 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       const needs =
         ofLoad && first && !runner.stopped && (await needsOf(sizing, load, held.stated, first.group, runner));
       result = { ...result, overloads, ...(needs && { needs }) };
+      if (runner.stopped && hasInputs(chosen.evaluation))
+        result = { ...result, notes: [...result.notes!, CUT_SHORT] };
     }
   }
   // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.

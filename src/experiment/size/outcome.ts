@@ -1,6 +1,6 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
-import { formatDuration } from '../../analysis/format.js';
+import { formatDuration, formatRatio } from '../../analysis/format.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
@@ -215,7 +215,28 @@ function notesOf(
   }
   const { caution } = (answer ?? tried[0])?.evaluation ?? {};
   if (caution !== undefined) notes.push(caution);
-  return [...notes, ...lengthNote(tried, describe)];
+  return [...notes, ...lengthNote(tried, describe), ...unsettledNote(tried, describe)];
+}
+
+/** Whether a group reads inputs that are divided among its nodes, such as the partitions of a log. */
+export const hasInputs = ({ metrics }: SizeEvaluation): boolean =>
+  [...metrics.meters.values()].some(({ isInput }) => isInput);
+
+/** Says why a value is inconclusive although its metrics have values. Divided inputs can keep one node busy at many sizes. */
+function unsettledNote(tried: readonly Tried[], describe: Describe): readonly string[] {
+  const unsettled = tried.findLast(
+    ({ evaluation: each }) =>
+      each.longer !== undefined &&
+      hasInputs(each) &&
+      each.bounds.every(({ qualifiers }) => qualifiers.missing !== 'too short'),
+  );
+  const { bottleneck, load, longer } = unsettled?.evaluation ?? {};
+  if (unsettled === undefined || bottleneck === undefined) return [];
+  const needed =
+    longer === Infinity ? 'No run is long enough' : `Each run would have to last ${formatDuration(longer!)}`;
+  return [
+    `${describe(unsettled.number).text} is inconclusive because utilisation reaches ${formatRatio(load!, 2)} (${bottleneck.name} of ${bottleneck.group}), so the backlog may still be growing when a run ends. ${needed} to reach a steady state`,
+  ];
 }
 
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
