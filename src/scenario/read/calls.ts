@@ -121,10 +121,7 @@ export function checkPolicy(
     values,
     node,
   }: Section<
-    Pick<
-      ScenarioContext['fields']['call'],
-      'attempts' | 'balance' | 'fallback' | 'hedge' | 'prefer' | 'resolve'
-    >
+    Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge' | 'prefer'>
   >,
   path: string,
   groups: Groups,
@@ -146,12 +143,6 @@ export function checkPolicy(
     });
   const { model, changesSize } = groups.get(target ?? '') ?? {};
   const isName = nameService.of(model) !== undefined;
-  if (model !== undefined && !isName)
-    reportNoEffect(context, node('resolve'), join(path, 'resolve'), {
-      needs: 'a callee that is a name, such as a DNS record',
-      hint: `${target} is called directly; remove resolve`,
-      causes: [join(path, 'target'), `nodes.${target}.model`],
-    });
   if (values.prefer !== undefined && values.prefer.kind !== 'none') {
     const isFixed = balance === undefined ? balanceFor(model) !== undefined : FIXED.includes(balance.kind);
     const [needs, hint] =

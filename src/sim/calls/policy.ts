@@ -187,7 +187,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   resolve: variantProperty(
     RESOLVES,
     'a rule for look-ups',
-    'When a caller whose callee is a name, such as a DNS record, looks that name up again.',
+    'When a caller whose callee is a name, such as a DNS record, looks that name up again. It has no effect on other callees.',
   ),
   eject: variantProperty(
     EJECTS,

@@ -145,7 +145,6 @@ test.each([
   ],
   ['placement: us-a', 'placement: [us, eu], count: 1', '10:53 clients.users.count: at least 2 clients'],
   ['clients:', 'faults: [{ at: 1s, outage: zone(us) }]\nclients:', '9:33 faults[0].outage: a zone'],
-  ['timeout: 200ms', 'resolve: once', '10:100 clients.users.resolve: a callee that is a name'],
 ])('replacing %j by %j is an error with a position', (from, to, problem) => {
   expect(problemsOf(FILE.replace(from, to)).map((each) => each.slice(0, problem.length))).toEqual([problem]);
 });

@@ -3,13 +3,16 @@ import { SECOND } from '../../../kernel/time.js';
 import { COMMON_DEFAULTS, type Program } from './program.js';
 import { UNDICI_RESOLVE } from './undici.js';
 
+/** Neither client retries. If a scenario sets `attempts`, the application retries every failure. */
+const retry = { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset', 'timeout'] } as const;
+
 export const nodeFetch: Program = {
   name: 'fetch@20',
   about:
     'The function fetch of Node.js. It makes one attempt, and looks a name up only for a new connection.',
   source: 'measured with Node.js 20.20.2 (undici 6.24.1) in December 2026',
   leavesOut: 'the time to connect, several connections to one address, several addresses for one name',
-  policy: { ...COMMON_DEFAULTS, timeout: 300 * SECOND, resolve: UNDICI_RESOLVE },
+  policy: { ...COMMON_DEFAULTS, retry, timeout: 300 * SECOND, resolve: UNDICI_RESOLVE },
   options: { 'signal: AbortSignal.timeout(2000)': 'timeout: 2s' },
 };
 
@@ -21,6 +24,7 @@ export const javaHttpClient: Program = {
   leavesOut: 'the time to connect, HTTP/2, several addresses for one name, the retry on a closed connection',
   policy: {
     ...COMMON_DEFAULTS,
+    retry,
     resolve: { kind: 'every', interval: 30 * SECOND, negative: 10 * SECOND, hold: 0, cached: true },
   },
   options: { 'HttpRequest.timeout of 2 s': 'timeout: 2s' },
