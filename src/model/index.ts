@@ -33,6 +33,7 @@ export {
   defineMeta,
   defineTrait,
   enqueues,
+  pullsFrom,
   readsStoredValues,
   startsOperations,
 } from './extensions.js';
