@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # With requiredAcks: 1, the leader acknowledges a record before its followers have it. The records that are on their way when
-# the leader crashes are lost, although their producers were told otherwise. With requiredAcks: all, none is lost.
+# the leader crashes are lost, although they were acknowledged. With requiredAcks: all, none is lost.
 #
 # EXPECTED: fail
 name: Acknowledgement by the leader alone

@@ -5,9 +5,11 @@ import { simulate } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-/** Controllers are no stores. Only a gateway can send the operation of a limiter's store; see `traffic/`. */
+/** Controllers and stream processors are no stores. Only a gateway can send the operation of a limiter's store; see `traffic/`. */
 const stores = builtinModels.flatMap(({ name, operations }) =>
-  operations === undefined || 'throttle' in operations || /^(scaling|releases)\//.test(name) ? [] : [name],
+  operations === undefined || 'throttle' in operations || /^(scaling|releases|streaming)\//.test(name)
+    ? []
+    : [name],
 );
 
 /** Object types, for stores that hold one configurable type per run. */

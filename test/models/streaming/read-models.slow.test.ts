@@ -133,7 +133,7 @@ test.each([
     duration: '4s',
     nodes: `{
       api: { model: service, params: { operations: { write: [ call db ], read: [ call view ] } } },
-      db: { model: database, params: { outbox: poll, pollAfter: 200ms, upstream: changes } },
+      db: { model: database, params: { outbox: poll, pollEvery: 200ms, upstream: changes } },
       changes: ${LOG},
       projector: { model: streaming/consumer, params: { log: changes, ${GROUP}, handlers: 3, operations: [ call view.apply ] } },
       view: { model: messaging/read-model, params: { upstream: db, whenBehind: ${whenBehind} } } }`,

@@ -87,7 +87,7 @@ function explainFirst([name, cases]: Cases): Explanation {
 }
 
 const reusedText = ({ value, sends: [first, second] }: Message): string =>
-  `${showJson(value)} was sent to key ${first!.key} more than once (events ${eventAt(first!.by)} and ${eventAt(second!.by)}), so its copies cannot be told apart; send each value only once`;
+  `${showJson(value)} was sent to key ${first!.key} more than once (events ${eventAt(first!.by)} and ${eventAt(second!.by)}), so its copies cannot be distinguished; send each value only once`;
 
 /** Says why a history without violations proves too little; `undefined` if it passes. */
 function doubtOf(unseen: readonly Sighting[], polledCount: number): string | undefined {
