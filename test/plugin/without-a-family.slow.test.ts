@@ -1,6 +1,6 @@
 /**
- * Without `models/messaging` and its entry in the list of families, the rest builds and runs. `models/databases` is
- * removed too, because its outbox uses the public API of that family.
+ * Without `models/messaging` and its entry in the list of families, the rest builds and runs. `models/databases` and
+ * `models/streaming` are removed too, because they use the public API of that family.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -28,12 +28,12 @@ beforeAll(() => {
   for (const part of ['src', 'models', 'reports', 'bench', 'scenarios', 'package.json', 'tsconfig.json'])
     cpSync(join(ROOT, part), join(folder, part), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-  for (const family of ['messaging', 'databases'])
+  for (const family of ['messaging', 'databases', 'streaming'])
     rmSync(join(folder, 'models', family), { recursive: true });
   // Hunts read every file of this folder.
   rmSync(join(folder, 'scenarios/regressions/queue-delayed-primary-wins.yaml'));
   const list = join(folder, 'models/index.ts');
-  writeFileSync(list, readFileSync(list, 'utf8').replace(/^.*\b(messaging|databases)\b.*\n/gm, ''));
+  writeFileSync(list, readFileSync(list, 'utf8').replace(/^.*\b(messaging|databases|streaming)\b.*\n/gm, ''));
   expect(run('npm run -s build')).toEqual({ status: 0, output: '' });
 });
 

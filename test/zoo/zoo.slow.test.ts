@@ -77,6 +77,7 @@ const SAMPLE = [
   'a restarted owner of a slot does not request a new view',
   'a deposed leader does not start its election timer',
   'any node serves reads',
+  'a record is acknowledged before it is committed',
   'an entry of an earlier term is committed by counting its replicas',
   'a snapshot omits the client sessions',
   'a confirmed reservation still expires',
