@@ -120,8 +120,8 @@ describe('the page on histories', () => {
   });
 
   test('the harness finds the stale replica, and mistakes in the history are reported', () => {
-    expect(ran.map(({ code }) => code)).toEqual([0, 1, 1]);
-    expect(ran[2]!.output).toMatch(
+    expect(ran.map(({ code }) => code)).toEqual([0, 1, 1, 1]);
+    expect(ran[3]!.output).toMatch(
       /not in time order[\s\S]*milliseconds since 1970[\s\S]*completed write "OK"/,
     );
   });
