@@ -64,7 +64,7 @@ export const pullsFrom = defineTrait<string>('pulls from');
 export const readsStoredValues =
   defineTrait<(params: Readonly<Record<string, unknown>>) => boolean>('reads stored values');
 
-/** Declares the operations whose steps the model runs without a request, so that their calls are checked in advance. */
+/** Declares the operations that the model starts by itself. The parser then checks the calls in their steps. */
 export const startsOperations =
   defineTrait<(params: Readonly<Record<string, unknown>>) => readonly string[]>('starts operations');
 

@@ -10,7 +10,7 @@ export interface Place {
   readonly zone: string | undefined;
 }
 
-/** A caller's question to a name service. `key` is that of the request that it is about to send. */
+/** A query to a name service. `key` is the key of the request that the caller is about to send. */
 export interface NameQuery {
   readonly caller: NodeId;
   readonly key: Json | undefined;
@@ -22,15 +22,15 @@ export interface Address {
   readonly group: string | undefined;
   /** How long a cache may keep the answer. */
   readonly ttl: Duration;
-  /** Whether the answer depends on the key. The caller then asks for each request, whatever its policy `resolve` is. */
+  /** Whether the answer depends on the key. The caller then asks for each request, regardless of its policy `resolve`. */
   readonly isPerKey?: boolean;
 }
 
 export interface NameService {
   /**
-   * How answers reach a caller. Those of an `authority` pass through a cache that belongs to the caller and obeys the
-   * TTL. A `cache` is such a resolver itself. With `anycast`, the answer applies to each request, whatever the caller's
-   * policy `resolve` is.
+   * How answers reach a caller. The caller caches the answers of an `authority` for their TTL. A `cache` is a resolver,
+   * so the caller adds no cache of its own. With `anycast`, each request is looked up, regardless of the caller's policy
+   * `resolve`.
    */
   readonly kind: 'authority' | 'cache' | 'anycast';
   /** Answers at once, or returns `undefined` if there is no answer. It receives the node's state and `ctx`, as a handler does. */

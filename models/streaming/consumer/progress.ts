@@ -1,6 +1,6 @@
 /**
  * How far a consumer group has got in each partition. All nodes of the group share this record, and only metrics and
- * checks read it. Lag counts the records that are not processed yet, whatever has been committed.
+ * checks read it. Lag counts the records that are not processed yet, regardless of the committed offsets.
  */
 import type { Context, Duration, Instant, Meter, NodeId } from '../../../src/model/index.js';
 import type { LogRecord, PartitionView } from '../api.js';

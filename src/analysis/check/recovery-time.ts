@@ -21,7 +21,7 @@ export interface Attempted {
 const FAILURES_AVOIDED_MIN = 10;
 /** A failover may raise the latency for good, as from one region to another. It may add this much to the latency limit. */
 const LASTING_DELAY_MAX: Duration = 1e9;
-/** Failures that may remain after a recovery, such as those of probes to a lost node: their share, and the size of a burst. */
+/** Failures that may remain after a recovery, such as failed probes of a lost node: their share, and the size of a burst. */
 const RESIDUAL = { share: 0.01, burst: 5 };
 /** The share of late successes that the tail of a latency distribution explains. */
 const LATE_SHARE_USUAL = 0.01;

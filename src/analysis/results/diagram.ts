@@ -29,7 +29,7 @@ const place = record('The nodes of a group in one zone, or in a region but in no
   faults: list('The faults that hit all of these nodes.', count('An index in the list of faults.')),
 });
 
-const link = record('A relation that carries no requests, such as that of an autoscaler to its group.', {
+const link = record('A relation without requests, as between an autoscaler and its group.', {
   from: text('The group that controls, names, looks up or runs on the other.'),
   to: text('The other group.'),
 });

@@ -67,7 +67,7 @@ export const rpo: ExpectationKeyword<Objective> = {
     if (span === undefined)
       return nothingChecked(`${objective.of} acknowledged no write, or did not survive the fault`);
     const lost = valuesOf(LOST_WRITES).reduce((sum, each) => sum + each, 0);
-    return judged(objective, span, `${formatDuration(span)} (${formatCount(lost, 'write')} lost)`);
+    return evaluated(objective, span, `${formatDuration(span)} (${formatCount(lost, 'write')} lost)`);
   },
 };
 
@@ -108,7 +108,7 @@ export const rto: ExpectationKeyword<Objective> = {
       return nothingChecked(
         'it needs a success between the warm-up and the first fault, and operations after it',
       );
-    return judged(objective, time, time === Infinity ? 'never recovered' : formatDuration(time));
+    return evaluated(objective, time, time === Infinity ? 'never recovered' : formatDuration(time));
   },
 };
 
@@ -127,7 +127,7 @@ function readObjective(kind: Objective['kind'], { of, part, rest, text }: Subjec
 const faultStarts = ({ faults }: Evidence['record']): readonly Instant[] =>
   [...new Set(faults.flatMap(({ from, affected }) => (affected > 0 ? from : [])))].sort((a, b) => a - b);
 
-const judged = (objective: Objective, value: Duration, observed: string): Evaluation =>
+const evaluated = (objective: Objective, value: Duration, observed: string): Evaluation =>
   holds(objective, value)
     ? evaluation('pass', observed, 1, { value })
     : evaluation('fail', observed, 1, {

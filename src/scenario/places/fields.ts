@@ -38,7 +38,7 @@ export const regionFields = {
     .default(ZONES_DEFAULT)
     .meta({
       description:
-        'The number of availability zones, or their names. The zones of us are named us-a, us-b and so on, and those of us-east-1 are named us-east-1a, us-east-1b and so on.',
+        'The number of availability zones, or their names. The zones of us are named us-a, us-b and so on, and the zones of us-east-1 are named us-east-1a, us-east-1b and so on.',
     }),
   like: field({
     is: 'name',

@@ -22,7 +22,7 @@ export const RESOLVES: readonly Variant[] = [
   {
     name: 'every',
     about:
-      'Keeps an address for this interval, whatever its TTL, and a failed look-up for the duration `negative`. While the name has no address, the old one is used for the duration `hold`. With `cached=false`, the caller asks the authoritative server directly.',
+      'Keeps an address for this interval, regardless of its TTL, and a failed look-up for the duration `negative`. While the name has no address, the old one is used for the duration `hold`. With `cached=false`, the caller asks the authoritative server directly.',
     example: 'every(30s, negative=10s)',
     arguments: {
       interval: { is: 'duration' },

@@ -57,7 +57,7 @@ export function generatePlaceFaults(
 /** The share of the seeds with faults of a place that have no other faults, if the range allows that. */
 const ALONE = 0.4;
 
-/** The number of other faults that a plan may have beside those of a place. */
+/** The number of faults that a plan may have in addition to its zone or region faults. */
 export function roomBeside(
   choose: Choose,
   { length }: readonly Fault[],
