@@ -7,7 +7,7 @@
  * The sizes are measured alternately, and the median of the rounds is reported.
  */
 import { builtinModels } from '../models/index.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { leastConnections } from '../src/model/index.js';
 import { median } from './measure.js';

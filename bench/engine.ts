@@ -7,7 +7,7 @@
  * The systems take turns in one process. The target is a ratio of at most 1.25.
  */
 import { builtinModels } from '../models/index.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
 import { median, usedMs } from './measure.js';

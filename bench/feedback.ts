@@ -8,7 +8,7 @@
  */
 import { runCase } from '../src/experiment/hunt/case.js';
 import { createCases, generateScenario } from '../src/experiment/hunt/generate.js';
-import type { OnSend } from '../src/experiment/simulate/sent-messages.js';
+import type { OnSend } from '../src/experiment/run/simulate/sent-messages.js';
 import { openScenario } from '../src/host/files/scenario-file.js';
 import { chance, chooseBy, oneOf } from '../src/kernel/choose.js';
 import { createStreams } from '../src/kernel/random.js';

@@ -12,7 +12,7 @@ import { Heap } from 'heap-js';
 import alea from 'seedrandom/lib/alea.js';
 import { builtinModels } from '../models/index.js';
 import { countOf, meanOf } from '../src/analysis/metrics/histogram.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 
 /** Simulates the given number of customers, and returns their mean sojourn time in ms (10 in theory). */

@@ -6,7 +6,7 @@
  * The latency between zones equals that within a zone, so both runs simulate the same events, and only one of them looks up
  * the distance of each message.
  */
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { loadScenario } from '../src/host/files/scenario-file.js';
 import { invariant } from '../src/kernel/invariant.js';
 import { median, usedMs } from './measure.js';

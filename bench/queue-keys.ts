@@ -6,7 +6,7 @@
  * The sizes are measured alternately, and the median of the rounds is reported. The target is a ratio of at most 1.2.
  */
 import { builtinModels } from '../models/index.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { median, usedMs } from './measure.js';
 

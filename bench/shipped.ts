@@ -5,5 +5,5 @@ export { casRegister, register } from '../src/analysis/check/objects/register.js
 export { runCase } from '../src/experiment/hunt/case.js';
 export { generateScenario } from '../src/experiment/hunt/generate.js';
 export { shrink } from '../src/experiment/hunt/shrink.js';
-export { simulate } from '../src/experiment/simulate.js';
+export { simulate } from '../src/experiment/run/simulate.js';
 export { parseScenario } from '../src/host/builtin.js';

@@ -5,7 +5,7 @@
  */
 import { store } from '../models/transactions/store.js';
 import { evaluateLevel } from '../src/analysis/check/isolation.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
 

@@ -5,8 +5,8 @@
  * service, which shows the cost that no broker model can avoid. Run with `node dist/bench/streaming.js [row]`.
  */
 import { builtinModels } from '../models/index.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { runOne } from '../src/experiment/run-one.js';
-import { simulate } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
 import { median, usedMs } from './measure.js';

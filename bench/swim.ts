@@ -8,7 +8,7 @@
  * The time includes the misses of the processor's cache, which the number of events does not.
  */
 import { builtinModels } from '../models/index.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { median, usedMs } from './measure.js';
 

@@ -4,8 +4,8 @@
  * Run with `node dist/bench/warm-start.js` for the cost, or with `accuracy [part of a name]` for the hit ratios.
  */
 
-import { preparationOf } from '../src/experiment/simulate/preparation.js';
-import { simulate } from '../src/experiment/simulate.js';
+import { preparationOf } from '../src/experiment/run/simulate/preparation.js';
+import { simulate } from '../src/experiment/run/simulate.js';
 import { median, usedMs } from './measure.js';
 import { CASES, photoFeed } from './warm-start/cases.js';
 import { hitRatio, models, scenarioOf } from './warm-start/measure.js';

@@ -41,21 +41,16 @@ export {
   type Experiment,
   type ExperimentOptions,
 } from './experiment/experiment.js';
-export {
-  type FinishedRun,
-  type LostRun,
-  type RunOptions,
-  type RunOutcome,
-  runOne,
-} from './experiment/run-one.js';
+export type { FinishedRun, LostRun, RunOptions, RunOutcome } from './experiment/run/job.js';
 export {
   type Models,
   type Simulated,
   type SimulateOptions,
   seedsOf,
   simulate,
-} from './experiment/simulate.js';
-export { withWarmUp } from './experiment/warm-up.js';
+} from './experiment/run/simulate.js';
+export { withWarmUp } from './experiment/run/warm-up.js';
+export { runOne } from './experiment/run-one.js';
 export { type ParseOptions, parseScenario, renderReport, renderSweep, sweepSummary } from './host/builtin.js';
 export { formatProblems } from './scenario/format-problems.js';
 export { scenarioJsonSchema } from './scenario/json-schema.js';

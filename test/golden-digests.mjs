@@ -13,8 +13,8 @@ import { builtinFamilies } from '../dist/models/index.js';
 import { chooseCharts } from '../dist/reports/charts/index.js';
 import { historyJsonl } from '../dist/src/analysis/history/record-history.js';
 import { createExperiment } from '../dist/src/experiment/experiment.js';
+import { seedsOf } from '../dist/src/experiment/run/simulate.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
-import { seedsOf } from '../dist/src/experiment/simulate.js';
 import { renderReport } from '../dist/src/host/builtin.js';
 import { loadScenario } from '../dist/src/host/files/scenario-file.js';
 

@@ -22,6 +22,11 @@ const MAY_IMPORT = {
   'models/kit/(eviction|partitioners)': ['src/kernel', 'models/kit/partitioners/index.ts'],
 };
 
+/** The folders of `src/experiment`. Each may import only from those before it, and none from the loose files. */
+const EXPERIMENT = ['run', 'evaluate', 'predict', 'explain', 'search', 'hunt'].map(
+  (name) => `src/experiment/${name}`,
+);
+
 const OURS = '^(src|models|reports)/';
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
 const within = (folders) => folders.map((folder) => `^${folder}(/|$)`);
@@ -33,6 +38,13 @@ module.exports = {
     forbid('no-cycles', {}, { circular: true }),
     ...Object.entries(MAY_IMPORT).map(([folder, others]) =>
       forbid(folder, { path: `^${folder}/` }, { path: OURS, pathNot: within([folder, ...others]) }),
+    ),
+    ...EXPERIMENT.map((folder, i) =>
+      forbid(
+        folder,
+        { path: `^${folder}/` },
+        { path: '^src/experiment/', pathNot: within(EXPERIMENT.slice(0, i + 1)) },
+      ),
     ),
     // Built-in families use the same APIs as those of users.
     forbid(

@@ -22,9 +22,9 @@ interface Convention {
 const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
 const isPure = (path: string) =>
   isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
-/** These files may use `await`. They process outcomes in seed order (`experiment/runs.ts`), so results stay deterministic. */
+/** These files may use `await`. They process outcomes in seed order (`experiment/run/runs.ts`), so results stay deterministic. */
 const WAITING =
-  /^src\/(experiment\/(calibrate\/\w+|runs|run-scenario|pilots|yearly|uncertainty\/effects|limit\/(overload|needs|metrics-after)|size\/(batches|effect|faults)|sensitivity\/(paired|size)|(sweep|compare|size|cheapest|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
+  /^src\/(experiment\/(run-scenario|run\/(runs|variants|pilots)|explain\/(yearly|uncertainty\/effects)|search\/.+|hunt\/(run|plan))|scenario\/source)\.ts$/;
 const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
 
 /** The code without its comments, so that comments may mention what code must not use. */

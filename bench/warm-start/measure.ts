@@ -1,6 +1,6 @@
 /** Runs a system of `cases.ts` with a given start, and measures its hit ratio. */
 import { builtinModels } from '../../models/index.js';
-import { simulate } from '../../src/experiment/simulate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/index.js';
 import type { System } from './cases.js';

@@ -1,74 +1,20 @@
-/**
- * One run of an experiment as a pure function of scenario, models and seed.
- *
- * The outcome is plain data that survives a structured clone (including Maps, typed arrays and `Infinity`), so the run
- * may take place in any thread.
- */
+/** One run of an experiment as a pure function of scenario, models and seed. Every executor calls it. */
 
 import { linearizableObject } from '../analysis/check/linearizable-object.js';
-import type { System } from '../analysis/results/system.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { ModelFiles, Models } from '../scenario/source.js';
-import { type Subject, subjectOf } from './chain/subject.js';
-import { type Span, spanToShow } from './detail/window.js';
-import { diagramOf } from './diagram.js';
-import { disturbanceOf } from './disturbance.js';
-import { focusOf, simulateAndFollow } from './follow.js';
+import type { Models } from '../scenario/source.js';
+import { subjectOf } from './explain/chain/subject.js';
+import { spanToShow } from './explain/detail/window.js';
+import { diagramOf } from './explain/diagram.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
-import { type Cases, generateScenario } from './hunt/generate.js';
-import type { SimulateOptions } from './simulate.js';
-import { type RunSummary, summarise } from './summary.js';
-import { needsPilots, type Pilot, pilot } from './warm-up.js';
-
-/** Options that must be the same for all runs of an experiment. */
-export type RunOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'histories'>;
-
-export interface FinishedRun {
-  readonly kind: 'finished';
-  readonly seed: string;
-  readonly summary: RunSummary;
-  /** The time window to trace if the report shows this run. */
-  readonly span: Span | undefined;
-  /** The violation to explain if the report shows this run. If it is set, `span` is `undefined`. */
-  readonly subject?: Subject;
-  /** The system view, if the run had span tracing. */
-  readonly system?: System;
-}
-
-/** A run without a result, because it crashed its worker thread. */
-export interface LostRun {
-  readonly kind: 'lost';
-  readonly seed: string;
-  readonly why: string;
-  /** Whether the executor dropped it, because its outcome was no longer needed. */
-  readonly isDropped?: true;
-}
-
-export type RunOutcome = FinishedRun | LostRun;
-
-/** A run that detects the end of the warm-up. */
-export interface PilotRun {
-  readonly kind: 'pilot';
-  readonly seed: string;
-  readonly pilot: Pilot;
-}
-
-/** A scenario to run with many seeds, such as one point of a sweep. Worker threads load its models from `modelFiles`. */
-export interface Point {
-  /** Name in progress and errors: `raft.yaml`, or `queue.yaml: servers 2` in a sweep. */
-  readonly name: string;
-  readonly scenario: Scenario;
-  readonly models: Models;
-  readonly modelFiles: ModelFiles;
-  /** For a hunt: the input from which each seed's scenario is generated. */
-  readonly cases?: Cases | undefined;
-  /** The seed whose run gets span tracing, if the scenario is a system. */
-  readonly followed?: string | undefined;
-  /** Replaces `simulate` for measured runs in this thread, so that the caller can keep a run. It is not sent to workers. */
-  readonly simulateHere?: ((seed: string) => RunRecord) | undefined;
-}
+import { generateScenario } from './hunt/generate.js';
+import { disturbanceOf } from './run/disturbance.js';
+import { focusOf, simulateAndFollow } from './run/follow.js';
+import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
+import { summarise } from './run/summary.js';
+import { needsPilots, pilot } from './run/warm-up.js';
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(

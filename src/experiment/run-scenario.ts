@@ -4,18 +4,18 @@ import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type ScenarioFile } from '../scenario/source.js';
+import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
+import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
-import { warmedUp } from './pilots.js';
-import { type PrecisionTracker, trackPrecision } from './precision.js';
+import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
+import { measuredInputs } from './explain/uncertainty/inputs.js';
+import { theoryOf } from './predict/theory.js';
+import { warmedUp } from './run/pilots.js';
+import { type Runner, runAll } from './run/runs.js';
+import { settingText } from './run/seeds.js';
+import { type ClockListener, withClockListener } from './run/simulate/clock-listener.js';
+import type { RunSummary } from './run/summary.js';
 import { runShortened } from './run-shortened.js';
-import { type Runner, runAll } from './runs.js';
-import { settingText } from './seeds.js';
-import { type ClockListener, withClockListener } from './simulate/clock-listener.js';
-import type { RunSummary } from './summary.js';
-import { theoryOf } from './theory.js';
-import { END_SEEDS_MAX, inputEffects } from './uncertainty/effects.js';
-import { measuredInputs } from './uncertainty/inputs.js';
-import { precisionNote, type SeedOptions, seedsRequested } from './until-ci.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
   readonly settings?: readonly Setting[];
@@ -71,12 +71,12 @@ export async function runScenario(
     progress.end();
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
-      const { lossPerYear } = await import('./yearly.js');
+      const { lossPerYear } = await import('./explain/yearly.js');
       const yearly = await lossPerYear(point, result.seeds, runner);
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {
-      const { sensitivityOfRun } = await import('./sensitivity/paired.js');
+      const { sensitivityOfRun } = await import('./search/sensitivity/paired.js');
       result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
       detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
     }

@@ -4,8 +4,9 @@ import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
-import { type FinishedRun, runJob } from './run-one.js';
-import { needsPilots } from './warm-up.js';
+import type { FinishedRun } from './run/job.js';
+import { needsPilots } from './run/warm-up.js';
+import { runJob } from './run-one.js';
 
 /** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
 const SHARE = 0.25;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Metrics } from '../../src/analysis/metrics/metrics.js';
 import { emptyResource } from '../../src/analysis/metrics/resource.js';
-import { addBacklogs, type BacklogSums, trendOf } from '../../src/experiment/steadiness/backlog.js';
+import { addBacklogs, type BacklogSums, trendOf } from '../../src/experiment/evaluate/steadiness/backlog.js';
 
 /** Returns the trend of each queue of one group, in the last 20 of 30 windows. */
 function trendsOf(lengths: readonly ((window: number) => number)[], isInput?: true) {

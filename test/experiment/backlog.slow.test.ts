@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../src/model/index.js';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type CalibrationResult, isWithinNoise } from '../../src/analysis/results/calibration.js';
-import { descend, reach, scan } from '../../src/experiment/calibrate/search.js';
+import { descend, reach, scan } from '../../src/experiment/search/calibrate/search.js';
 import { foretellIn } from '../support/foretell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-calibrate-'));

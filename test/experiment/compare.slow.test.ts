@@ -4,10 +4,10 @@
  * The runs are synthetic. Run i of both sides has the same noise, which accounts for most of the variance.
  */
 import { expect, test } from 'vitest';
-import { createComparison } from '../../src/experiment/compare.js';
-import type { RunOutcome } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import type { RunOutcome } from '../../src/experiment/run/job.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
+import { createComparison } from '../../src/experiment/search/compare.js';
 import { normalQuantile } from '../../src/kernel/math.js';
 import { createStreams } from '../../src/kernel/random.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';

@@ -1,6 +1,6 @@
 /** The conservation audit passes under faults, and fails if an operation, call or message is unaccounted for. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { simulate } from '../../src/experiment/simulate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
 import { Calls } from '../../src/sim/calls/calls.js';
 import { StreamingRecorder } from '../../src/sim/workload/recorder.js';

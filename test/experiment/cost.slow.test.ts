@@ -1,6 +1,6 @@
 /** Costs equal hand arithmetic, and prices never change a run. */
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../src/experiment/simulate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
 import { models, parsed } from './queues.js';

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { determinismText } from '../../reports/pages/determinism-page.js';
 import type { EventDifference } from '../../src/analysis/results/determinism.js';
-import { Comparing } from '../../src/experiment/determinism/compare.js';
-import { fingerprint } from '../../src/experiment/determinism/content.js';
-import { Recording } from '../../src/experiment/determinism/recording.js';
-import { compareRuns } from '../../src/experiment/determinism.js';
+import { Comparing } from '../../src/experiment/run/determinism/compare.js';
+import { fingerprint } from '../../src/experiment/run/determinism/content.js';
+import { Recording } from '../../src/experiment/run/determinism/recording.js';
+import { compareRuns } from '../../src/experiment/run/determinism.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createWatchedKernel, type EventWatch } from '../../src/kernel/watched.js';
 import type { AnyModel } from '../../src/model/index.js';

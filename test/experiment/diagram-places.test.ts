@@ -1,6 +1,6 @@
 /** The places of groups in the system diagram. */
 import { expect, test } from 'vitest';
-import { placesOf } from '../../src/experiment/diagram-places.js';
+import { placesOf } from '../../src/experiment/explain/diagram/places.js';
 import { scenario } from '../support/scenario.js';
 
 test('a group that starts without nodes is in the zones of its placement', () => {

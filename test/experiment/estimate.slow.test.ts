@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { estimateText } from '../../reports/pages/estimate-page.js';
 import { estimateResult } from '../../src/analysis/results/estimate.js';
-import { estimate } from '../../src/experiment/estimate/estimate.js';
+import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
 import { files, models, scenarioOf } from '../support/small-scenario.js';
 
 test.each(files)('%s has an estimate with finite numbers', (file) => {

@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
-import { type RunOutcome, runJob, runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
+import type { RunOutcome } from '../../src/experiment/run/job.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
+import { runJob, runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { Disturbance } from '../../src/analysis/check/recovery.js';
-import { createAggregate } from '../../src/experiment/aggregate.js';
-import { summarise } from '../../src/experiment/summary.js';
-import { createPointRuns } from '../../src/experiment/sweep/point.js';
+import { createAggregate } from '../../src/experiment/explain/aggregate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
+import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
 import type { Expectation } from '../../src/scenario/expectations/index.js';
 import { aggregated, bound, content, many, record, scenario, violation } from './runs.js';
 

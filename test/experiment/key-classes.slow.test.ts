@@ -1,10 +1,10 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
-import { boundSeriesOf } from '../../src/experiment/aggregate/bound-series.js';
-import { createAggregate } from '../../src/experiment/aggregate.js';
-import { simulate } from '../../src/experiment/simulate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { boundSeriesOf } from '../../src/experiment/evaluate/statistics/bound-series.js';
+import { createAggregate } from '../../src/experiment/explain/aggregate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import { evaluated } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 

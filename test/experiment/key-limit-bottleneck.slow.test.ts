@@ -1,6 +1,6 @@
 /** A limit per key is named as the bottleneck only if it holds back the keys that the expectations are about. */
 import { expect, test } from 'vitest';
-import { resourcesOf } from '../../src/experiment/limit/resources.js';
+import { resourcesOf } from '../../src/experiment/explain/bottleneck.js';
 import { evaluated } from '../support/evaluated.js';
 
 const LIMIT = 'gateway limit per key to api';

@@ -1,8 +1,8 @@
 /** Reports of ten thousand nodes omit what a page cannot show, keep the relevant nodes, and state the total. */
 import { describe, expect, test } from 'vitest';
-import { chooseLifelines } from '../../src/experiment/detail/lifelines.js';
-import { seriesRows } from '../../src/experiment/detail/series.js';
-import { secondHalf, windowRows } from '../../src/experiment/detail/window.js';
+import { chooseLifelines } from '../../src/experiment/explain/detail/lifelines.js';
+import { seriesRows } from '../../src/experiment/explain/detail/series.js';
+import { secondHalf, windowRows } from '../../src/experiment/explain/detail/window.js';
 import { createTrace } from '../../src/sim/world/trace.js';
 import { MS } from '../analysis/operations.js';
 import { emptyRun } from '../reports/pages/fixtures.js';

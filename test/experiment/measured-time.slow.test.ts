@@ -1,6 +1,6 @@
 /** Which part of a run the metrics cover, and when a run continues after its duration. */
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../src/experiment/simulate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { OPERATIONS_SHOWN } from '../../src/analysis/run-record.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
+import { withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { withClockListener } from '../../src/experiment/simulate/clock-listener.js';
 import { models, parsed } from './queues.js';
 
 function experimentOf(text: string, histories: 'all' | 'needed') {

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { unseenWriter } from '../../src/analysis/check/sharing.js';
-import { contextOf } from '../../src/experiment/detail/context.js';
-import { simulate } from '../../src/experiment/simulate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { contextOf } from '../../src/experiment/explain/detail/context.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
 

@@ -1,7 +1,7 @@
 /** The stopping rule for the precision of means, which depends only on the order of seeds. */
 import { expect, test } from 'vitest';
-import { precisionOfStations, RUNS_MIN, trackPrecision } from '../../src/experiment/precision.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { precisionOfStations, RUNS_MIN, trackPrecision } from '../../src/experiment/evaluate/precision.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';
 
 const two = scenario([], { clients: [clientGroup('app'), clientGroup('other')] });

@@ -1,7 +1,7 @@
 /** Runs a scenario that is given as text. */
 import { createExperiment } from '../../src/experiment/experiment.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
 import { models, parsed } from './queues.js';
 
 export function resultOf(text: string, runs = 1) {

@@ -1,9 +1,9 @@
 /** The loop over seeds runs each seed once, yields outcomes in seed order, and stops when there are enough. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { FinishedRun, Point } from '../../src/experiment/run-one.js';
-import { AHEAD_MAX, type Executor, type Job, runAll } from '../../src/experiment/runs.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
+import type { FinishedRun, Point } from '../../src/experiment/run/job.js';
+import { AHEAD_MAX, type Executor, type Job, runAll } from '../../src/experiment/run/runs.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { listOf, runnerOf } from '../support/runner.js';
 import { parsed, models as queues, queueText } from './queues.js';
 

@@ -2,8 +2,8 @@
 
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
-import { type Aggregate, createAggregate } from '../../src/experiment/aggregate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { type Aggregate, createAggregate } from '../../src/experiment/explain/aggregate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import type { Expectation } from '../../src/scenario/expectations/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';

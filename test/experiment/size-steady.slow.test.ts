@@ -1,10 +1,10 @@
 /** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
 import { describe, expect, test } from 'vitest';
+import { theoryOf } from '../../src/experiment/predict/theory.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
-import type { SizingOutcome } from '../../src/experiment/size/outcome.js';
-import { findSize, type SizingOptions } from '../../src/experiment/size/run.js';
-import { theoryOf } from '../../src/experiment/theory.js';
+import type { SizingOutcome } from '../../src/experiment/search/size/outcome.js';
+import { findSize, type SizingOptions } from '../../src/experiment/search/size/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
 

@@ -1,9 +1,9 @@
 /** Sizing with synthetic runs whose latency depends on the value: the answer, the search and the report. */
 import { expect, test } from 'vitest';
-import { seedsOf } from '../../src/experiment/simulate.js';
-import { outcomeOf, type SizingOutcome } from '../../src/experiment/size/outcome.js';
-import { findSize, requireEnoughRuns, type SizingOptions } from '../../src/experiment/size/run.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
+import { outcomeOf, type SizingOutcome } from '../../src/experiment/search/size/outcome.js';
+import { findSize, requireEnoughRuns, type SizingOptions } from '../../src/experiment/search/size/run.js';
 import { MS } from '../analysis/operations.js';
 import { bound, content, many, record, scenario } from './runs.js';
 

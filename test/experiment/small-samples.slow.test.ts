@@ -1,8 +1,8 @@
 /** Bounds on shares need enough operations, in `run` and in `size`. */
 import { describe, expect, test } from 'vitest';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
-import { findSize } from '../../src/experiment/size/run.js';
+import { findSize } from '../../src/experiment/search/size/run.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 

@@ -1,11 +1,11 @@
 /** Sweep grids, their labels, and the combined verdict of their points. */
 import { describe, expect, test } from 'vitest';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
-import type { RunOutcome } from '../../src/experiment/run-one.js';
-import { summarise } from '../../src/experiment/summary.js';
-import { indexOf, listedPoints, placeOf } from '../../src/experiment/sweep/grid.js';
-import { createPointRuns } from '../../src/experiment/sweep/point.js';
-import { describePoint, labelsOf, parametersOf, sweepResult } from '../../src/experiment/sweep.js';
+import type { RunOutcome } from '../../src/experiment/run/job.js';
+import { summarise } from '../../src/experiment/run/summary.js';
+import { indexOf, listedPoints, placeOf } from '../../src/experiment/search/sweep/grid.js';
+import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
+import { describePoint, labelsOf, parametersOf, sweepResult } from '../../src/experiment/search/sweep.js';
 import { sweepSummary } from '../../src/host/builtin.js';
 import { bound, content, many, record, scenario } from './runs.js';
 

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { QUEUE_FULL } from '../../src/analysis/metrics/metrics.js';
 import type { ReportData, Row } from '../../src/analysis/results/result.js';
-import { theoryOf } from '../../src/experiment/theory.js';
+import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { effort } from '../support/effort.js';
 import { models, parsed, results, rowIn } from './queues.js';
 

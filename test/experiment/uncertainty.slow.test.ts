@@ -1,9 +1,9 @@
 /** Intervals that include the sampling error of measured inputs, against the formula of M/M/1. */
 import { describe, expect, it } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
+import { measuredInputs, withInputsAt } from '../../src/experiment/explain/uncertainty/inputs.js';
+import { withInputNotes } from '../../src/experiment/explain/uncertainty/notes.js';
 import { runScenario } from '../../src/experiment/run-scenario.js';
-import { measuredInputs, withInputsAt } from '../../src/experiment/uncertainty/inputs.js';
-import { withInputNotes } from '../../src/experiment/uncertainty/notes.js';
 import { createStreams } from '../../src/kernel/random.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import { printScenario } from '../../src/scenario/print.js';

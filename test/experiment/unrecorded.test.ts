@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
-import { simulate } from '../../src/experiment/simulate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 

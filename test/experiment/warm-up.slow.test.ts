@@ -1,7 +1,7 @@
 /** Pilot runs determine one warm-up for all runs, which removes the initial transient and no more. */
 import { describe, expect, test } from 'vitest';
+import { needsPilots, PILOTS, pilot, settleWarmUp, withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runJob, runOne } from '../../src/experiment/run-one.js';
-import { needsPilots, PILOTS, pilot, settleWarmUp, withWarmUp } from '../../src/experiment/warm-up.js';
 import { models, parsed, queueText, results, rowIn } from './queues.js';
 
 const SEEDS = ['1', '2', '3', '4', '5'];

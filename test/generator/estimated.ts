@@ -1,5 +1,5 @@
 /** The estimate of a scenario, as the tests of the generator compare it. */
-import { estimate } from '../../src/experiment/estimate/estimate.js';
+import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
 import { parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 

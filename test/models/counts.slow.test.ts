@@ -1,7 +1,7 @@
 /** Every count parameter of a built-in model has an upper bound, and extreme values cause no internal errors. */
 import { expect, test } from 'vitest';
+import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { theoryOf } from '../../src/experiment/theory.js';
 import type { ParamsSpec } from '../../src/model/params.js';
 import { evaluated, parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';

@@ -1,7 +1,7 @@
 /** Tests that each store supports exactly the operations that it declares. */
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { simulate } from '../../src/experiment/simulate.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -17,7 +17,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/import/manifests.ts': 'the text of the scenario that the import writes',
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
-  'src/experiment/estimate/spread.ts': 'the balancing algorithm in-order',
+  'src/experiment/predict/estimate/spread.ts': 'the balancing algorithm in-order',
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/sim/steps/respond.ts': 'the step respond',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',

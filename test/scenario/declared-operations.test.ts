@@ -1,8 +1,8 @@
 /** The top-level key `operations` declares names as reads or writes for the whole system. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { simulate } from '../../src/experiment/simulate.js';
-import { metricsOfRun } from '../../src/experiment/summary.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { metricsOfRun } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
 

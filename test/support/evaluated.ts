@@ -1,8 +1,8 @@
 /** Runs the text of a scenario once, and evaluates its expectations. */
 
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
-import { simulate } from '../../src/experiment/simulate.js';
-import { summarise } from '../../src/experiment/summary.js';
+import { simulate } from '../../src/experiment/run/simulate.js';
+import { summarise } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { FailedBound } from '../../src/scenario/scenario.js';
 import { models as builtin, type Settings } from './small-scenario.js';

@@ -1,7 +1,7 @@
 /** Short hunts of the repository's scenarios, for tests. */
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../src/experiment/hunt/generate.js';
-import type { Models } from '../../src/experiment/simulate.js';
+import type { Models } from '../../src/experiment/run/simulate.js';
 import { huntingOf } from '../../src/scenario/read/hunt.js';
 import { models as builtin, type Settings, scenarioOf } from './small-scenario.js';
 

@@ -1,6 +1,6 @@
 /** A test version of the runner that commands pass to experiments. It takes any executor and records all messages. */
 
-import type { Executor, Runner } from '../../src/experiment/runs.js';
+import type { Executor, Runner } from '../../src/experiment/run/runs.js';
 import { createInProcess } from '../../src/host/executors/in-process.js';
 
 export interface TestRunner extends Runner {

@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { builtinModels } from '../../models/index.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
+import { theoryOf } from '../../src/experiment/predict/theory.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { seedsOf } from '../../src/experiment/simulate.js';
-import { createPointRuns } from '../../src/experiment/sweep/point.js';
-import { theoryOf } from '../../src/experiment/theory.js';
+import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/index.js';
 import type { Setting } from '../../src/scenario/settings.js';

@@ -2,7 +2,7 @@
 import type { Activity } from '../../analysis/results/hunt.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Models } from '../simulate.js';
+import type { Models } from '../run/simulate.js';
 
 const PERIODS = 20;
 /** A run counts as stuck if, after its faults have ended, this many periods have operations but no success. */

@@ -12,7 +12,7 @@ import { defaultSettings } from '../../scenario/read/params.js';
 import { unknownDelayKeys, unsentOperations } from '../../scenario/read/unsent.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Scope } from '../../sim/faults/shrink/selectors.js';
-import { hasPrograms } from '../simulate/programs.js';
+import { hasPrograms } from '../run/simulate/programs.js';
 import { fewerClients, fewerOperations, laterClients, simplerPolicies } from './candidates/clients.js';
 import { fromOriginal } from './candidates/from-original.js';
 import { type DefaultsOf, isSmaller, measureOf, measureOfPlan, metricsOf } from './candidates/measure.js';

@@ -13,14 +13,15 @@ import type { Activity } from '../../analysis/results/hunt.js';
 import type { ConditionRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { evaluate, isMetric, keywordAndDataOf } from '../../scenario/expectations/index.js';
+import { evaluate } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
-import { contextOf, operationOf } from '../detail/context.js';
-import { disturbanceOf } from '../disturbance.js';
-import { hasPrograms } from '../simulate/programs.js';
-import { type Models, type SimulateOptions, simulate } from '../simulate.js';
+import { contextOf, operationOf } from '../explain/detail/context.js';
+import { disturbanceOf } from '../run/disturbance.js';
+import { hasPrograms } from '../run/simulate/programs.js';
+import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
 import { activityOf, recoveryOf } from './activity.js';
 import { successesOf } from './successes.js';
 
@@ -63,9 +64,11 @@ export interface CaseOutcome {
   readonly faults: readonly { readonly kind: string; readonly hit: boolean; readonly length: Duration }[];
 }
 
-/** Whether an expectation is about correctness, not performance. */
-export const isCorrectness = (expectation: Expectation): boolean =>
-  !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;
+declare module '../run/job.js' {
+  interface Outcomes {
+    readonly case: CaseOutcome;
+  }
+}
 
 /** Runs a scenario with its own seed, and checks it. */
 export function runCase(

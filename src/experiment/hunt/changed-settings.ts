@@ -3,7 +3,7 @@
 import type { ParamsSpec } from '../../model/params.js';
 import { paramTree } from '../../scenario/print.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Models } from '../simulate.js';
+import type { Models } from '../run/simulate.js';
 import { changedParams } from './candidates/measure.js';
 import { keyOf } from './shrink.js';
 import { named } from './wiring.js';

@@ -10,8 +10,8 @@
 import { roundedUp } from '../../kernel/samples.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { hasPrograms } from '../simulate/programs.js';
-import type { Models } from '../simulate.js';
+import { hasPrograms } from '../run/simulate/programs.js';
+import type { Models } from '../run/simulate.js';
 import { runCase } from './case.js';
 import { withMessageFaults } from './explicit/faults.js';
 import { recorded } from './explicit/record.js';

@@ -13,8 +13,8 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { currencyIn } from '../../scenario/price.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { hasPrograms } from '../simulate/programs.js';
-import type { Models } from '../simulate.js';
+import { hasPrograms } from '../run/simulate/programs.js';
+import type { Models } from '../run/simulate.js';
 import { timesWithin } from './generate/cluster.js';
 import { clusterOf, generateFaults, generateScheduledFaults } from './generate/faults.js';
 import { longerRun } from './generate/longer.js';
@@ -37,6 +37,13 @@ export interface Cases {
   readonly probeResults?: ProbeResults;
   /** The file itself, needed if values are drawn from ranges. */
   readonly readable?: Readable;
+}
+
+declare module '../run/job.js' {
+  interface Point {
+    /** For a hunt: the input from which each seed's scenario is generated. */
+    readonly cases?: Cases | undefined;
+  }
 }
 
 /** Observes the models' behaviour in trial runs, and adds it to the cases. */

@@ -12,9 +12,8 @@ import type { AnyModel } from '../../model/index.js';
 import { printScenario } from '../../scenario/print.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
-import type { Found } from '../hunt.js';
-import type { Models } from '../simulate.js';
-import { unrepeatable } from '../unrepeatable.js';
+import { unrepeatable } from '../run/determinism/unrepeatable.js';
+import type { Models } from '../run/simulate.js';
 import { changedParams } from './candidates/measure.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
 import { changedSettings, removedGroups } from './changed-settings.js';
@@ -22,6 +21,7 @@ import { controlsOf } from './controls.js';
 import { explicit } from './explicit.js';
 import { type Cases, generateScenario } from './generate.js';
 import { type ShrinkOptions, type Shrunk, shrink } from './shrink.js';
+import type { Found } from './tracker.js';
 
 export interface Minimised {
   readonly scenario: Scenario;

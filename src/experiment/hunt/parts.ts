@@ -1,6 +1,6 @@
 /** Checks that results are the complete set of shards of one hunt, with the same scenario and seeds. */
 import type { HuntResult } from '../../analysis/results/hunt.js';
-import { seedIndex } from '../seeds.js';
+import { seedIndex } from '../run/seeds.js';
 
 /** A problem with one result. */
 export interface MergeProblem {

@@ -3,7 +3,7 @@ import { put } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../sim/faults/index.js';
 import { nameOf } from '../../sim/faults/message-names.js';
-import { type Models, simulate } from '../simulate.js';
+import { type Models, simulate } from '../run/simulate.js';
 
 /** The names of messages, each with its weight in random choices. */
 export type SentKinds = readonly (readonly [weight: number, name: string])[];

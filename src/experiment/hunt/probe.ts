@@ -13,7 +13,7 @@ import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProgramHooks } from '../../sim/world/program-hooks.js';
-import { type Models, type SimulateOptions, simulate } from '../simulate.js';
+import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
 import { type SentKinds, sentKindsOf } from './probe-messages.js';
 
 /** Observed behaviour of one node group. */

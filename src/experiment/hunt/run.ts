@@ -7,14 +7,14 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source.js';
-import { type Checkpoint, createHunt, type Hunt } from '../hunt.js';
-import type { Point, RunOptions } from '../run-one.js';
-import { type Job, type Runner, runAll } from '../runs.js';
-import { flagsText, settingText, shardOf } from '../seeds.js';
+import type { Point, RunOptions } from '../run/job.js';
+import { type Job, type Runner, runAll } from '../run/runs.js';
+import { flagsText, settingText, shardOf } from '../run/seeds.js';
 import { runCase } from './case.js';
 import { readableOf } from './generate/values.js';
 import { type Cases, createCases, generateScenario } from './generate.js';
 import { distinctTimes } from './own-times.js';
+import { type Checkpoint, createHunt, type Hunt } from './tracker.js';
 
 export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
   readonly seed?: string;

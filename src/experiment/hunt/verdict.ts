@@ -5,7 +5,7 @@ import type { ConditionCoverage, HuntResult } from '../../analysis/results/hunt.
 import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
-import { seedList } from '../seeds.js';
+import { seedList } from '../run/seeds.js';
 import { neverSucceeded } from './successes.js';
 
 /** A result without its verdict and reasons. */

@@ -1,10 +1,10 @@
 /** `foretell size` with several `--vary`: finds the cheapest design that meets the SLO. */
 import { cheapestCsv, cheapestSummary } from '../../../reports/pages/cheapest-page.js';
-import { type GridAxis, numbersIn } from '../../experiment/cheapest/grid.js';
-import { type CheapestSearch, findCheapest } from '../../experiment/cheapest/run.js';
-import { axisOf } from '../../experiment/size/axis.js';
-import { labelsOf } from '../../experiment/sweep.js';
-import { withInputNotes } from '../../experiment/uncertainty/notes.js';
+import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
+import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
+import { type CheapestSearch, findCheapest } from '../../experiment/search/cheapest/run.js';
+import { axisOf } from '../../experiment/search/size/axis.js';
+import { labelsOf } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
 import { tryFolder } from '../files/read-write.js';

@@ -2,7 +2,7 @@
 
 import type { Suite } from '../../../reports/pages/ci/suite.js';
 import type { Verdict } from '../../analysis/verdict.js';
-import type { Runner } from '../../experiment/runs.js';
+import type { Runner } from '../../experiment/run/runs.js';
 import { type CiOptions, reportToCi } from './ci.js';
 import { EXIT } from './exit.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Block } from '../../../reports/pages/page.js';
-import { flagsText } from '../../experiment/seeds.js';
-import type { SeedOptions } from '../../experiment/until-ci.js';
+import type { SeedOptions } from '../../experiment/evaluate/until-ci.js';
+import { flagsText } from '../../experiment/run/seeds.js';
 import { quoted } from '../../kernel/text.js';
 import { rewritten } from '../../scenario/edit.js';
 import {

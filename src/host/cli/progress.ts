@@ -1,8 +1,8 @@
 /** Shows progress on stderr: as one changing line on a terminal, or as a log with a line every ten seconds. */
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
-import type { Runner, WorkEstimate } from '../../experiment/runs.js';
-import type { RunClock } from '../../experiment/simulate/clock-listener.js';
+import type { Runner, WorkEstimate } from '../../experiment/run/runs.js';
+import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { isConfined } from '../files/confinement.js';
 import { send } from '../mcp/messages.js';
 

@@ -7,8 +7,8 @@
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { Verdict } from '../../analysis/verdict.js';
-import type { RunOptions } from '../../experiment/run-one.js';
-import type { Executor, Runner } from '../../experiment/runs.js';
+import type { RunOptions } from '../../experiment/run/job.js';
+import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createInProcess } from '../executors/in-process.js';
 import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';

@@ -1,8 +1,8 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
 
-import { type Axis, axisOf, lastValid } from '../../experiment/size/axis.js';
-import type { SizingRequest } from '../../experiment/size/run.js';
-import { isLoad, requiredOf } from '../../experiment/size/slo.js';
+import { type Axis, axisOf, lastValid } from '../../experiment/search/size/axis.js';
+import type { SizingRequest } from '../../experiment/search/size/run.js';
+import { isLoad, requiredOf } from '../../experiment/search/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';

@@ -7,8 +7,8 @@
  */
 import { appendFileSync, closeSync, existsSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
 import type { SweepParameter, SweepPoint } from '../../analysis/results/sweep.js';
-import { indexOf, sizeOf } from '../../experiment/sweep/grid.js';
-import type { PointStore } from '../../experiment/sweep/run.js';
+import { indexOf, sizeOf } from '../../experiment/search/sweep/grid.js';
+import type { PointStore } from '../../experiment/search/sweep/run.js';
 import { writeFile } from '../files/read-write.js';
 import { UsageError } from './exit.js';
 

@@ -1,6 +1,6 @@
 /** `--surviving zone` and `--surviving region`: repeats a search once for the loss of each zone or region. */
 import type { Search } from '../../analysis/results/sweep.js';
-import type { Loss, Sizing, SizingRequest } from '../../experiment/size/run.js';
+import type { Loss, Sizing, SizingRequest } from '../../experiment/search/size/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { UsageError } from './exit.js';
 import { fixedOf, isAnyPlace } from './sizing.js';

@@ -2,9 +2,9 @@
 import { writeSync } from 'node:fs';
 import { printable } from '../../../reports/pages/printable.js';
 import { formatInstant } from '../../analysis/format.js';
-import { writeLog } from '../../experiment/chain/log.js';
-import { warmedUp } from '../../experiment/pilots.js';
-import type { Runner } from '../../experiment/runs.js';
+import { writeLog } from '../../experiment/explain/chain/log.js';
+import { warmedUp } from '../../experiment/run/pilots.js';
+import type { Runner } from '../../experiment/run/runs.js';
 import type { Instant } from '../../kernel/time.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -1,9 +1,10 @@
 /** Executes runs one after the other in this thread. */
 import { setImmediate } from 'node:timers/promises';
 import { type Context, createContext, runInContext } from 'node:vm';
-import { type RunOptions, runJob } from '../../experiment/run-one.js';
-import { dropped, type Executor, type Job } from '../../experiment/runs.js';
-import { withClockListener } from '../../experiment/simulate/clock-listener.js';
+import type { RunOptions } from '../../experiment/run/job.js';
+import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
+import { withClockListener } from '../../experiment/run/simulate/clock-listener.js';
+import { runJob } from '../../experiment/run-one.js';
 import { throttled } from './throttled.js';
 
 export interface InProcess extends Executor {

@@ -1,5 +1,5 @@
 /** Limits how often a run reports its simulated time. */
-import type { ClockListener } from '../../experiment/simulate/clock-listener.js';
+import type { ClockListener } from '../../experiment/run/simulate/clock-listener.js';
 
 const EVERY_MS = 100;
 

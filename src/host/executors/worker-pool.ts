@@ -7,9 +7,9 @@
  */
 import type { Worker } from 'node:worker_threads';
 import Pool from 'worker-threads-pool';
-import type { Point, RunOptions } from '../../experiment/run-one.js';
-import { dropped, type Executor, type Job } from '../../experiment/runs.js';
-import type { RunClock } from '../../experiment/simulate/clock-listener.js';
+import type { Point, RunOptions } from '../../experiment/run/job.js';
+import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
+import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withoutKeywords } from '../../language/outside.js';
 import type { Advanced, RunRequest, WorkerReply } from './worker.js';

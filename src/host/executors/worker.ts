@@ -4,8 +4,9 @@
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { type Point, type RunOptions, runJob } from '../../experiment/run-one.js';
-import { type RunClock, withClockListener } from '../../experiment/simulate/clock-listener.js';
+import type { Point, RunOptions } from '../../experiment/run/job.js';
+import { type RunClock, withClockListener } from '../../experiment/run/simulate/clock-listener.js';
+import { runJob } from '../../experiment/run-one.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withKeywords } from '../../language/outside.js';
 import { keywordsOf } from '../../scenario/family.js';

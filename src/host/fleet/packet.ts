@@ -7,8 +7,8 @@
 import { Deserializer, Serializer } from 'node:v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import * as z from 'zod';
-import type { Point, RunOptions } from '../../experiment/run-one.js';
-import type { Outcome } from '../../experiment/runs.js';
+import type { Point, RunOptions } from '../../experiment/run/job.js';
+import type { Outcome } from '../../experiment/run/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Modules } from './modules.js';
 

@@ -5,8 +5,8 @@
  * once more while nothing else runs, because a run in another thread may have killed them. If the workers die again,
  * the run is reported as lost.
  */
-import type { Point, RunOptions } from '../../experiment/run-one.js';
-import { dropped, type Executor, type Job, type Outcome } from '../../experiment/runs.js';
+import type { Point, RunOptions } from '../../experiment/run/job.js';
+import { dropped, type Executor, type Job, type Outcome } from '../../experiment/run/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutKeywords } from '../../language/outside.js';
 import { type Modules, packModules } from './modules.js';

@@ -1,7 +1,7 @@
 /** Takes chunks of runs from the queue, and executes them in worker threads. */
 import { rmSync } from 'node:fs';
-import type { Point, RunOptions } from '../../experiment/run-one.js';
-import type { Executor, Outcome } from '../../experiment/runs.js';
+import type { Point, RunOptions } from '../../experiment/run/job.js';
+import type { Executor, Outcome } from '../../experiment/run/runs.js';
 import { createWorkerPool } from '../executors/worker-pool.js';
 import { connect, workerName } from './connect.js';
 import { createModuleFolder, unpackModules } from './modules.js';

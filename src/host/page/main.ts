@@ -3,7 +3,7 @@
  *
  * The scenario's text is the main state: the controls and faults edit it, and every edit runs it again.
  */
-import { withMix } from '../../experiment/sensitivity/inputs.js';
+import { withMix } from '../../experiment/search/sensitivity/inputs.js';
 import { withFault, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';

@@ -10,7 +10,7 @@ import { clusterOf, generateFaults, generateScheduledFaults } from '../../experi
 import { generateNetwork } from '../../experiment/hunt/generate/network.js';
 import { generateWorkload } from '../../experiment/hunt/generate/workload.js';
 import { generateScenario } from '../../experiment/hunt/generate.js';
-import type { Models } from '../../experiment/simulate.js';
+import type { Models } from '../../experiment/run/simulate.js';
 import { chance } from '../../kernel/choose.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';

@@ -2,7 +2,7 @@
 
 import { determinismText } from '../../../reports/pages/determinism-page.js';
 import type { Against } from '../../analysis/results/determinism.js';
-import { compareRuns } from '../../experiment/determinism.js';
+import { compareRuns } from '../../experiment/run/determinism.js';
 import type { Runnable } from './run.js';
 
 export interface DeterminismOptions {

@@ -1,11 +1,11 @@
 /** The error message of a failed property: the explanation of the minimal case, and how to reproduce it. */
 
 import { formatCount, formatStepTime } from '../../analysis/format.js';
-import { subjectOf } from '../../experiment/chain/subject.js';
-import { replayChain } from '../../experiment/chain.js';
-import { failureOf } from '../../experiment/detail/failure.js';
+import { subjectOf } from '../../experiment/explain/chain/subject.js';
+import { replayChain } from '../../experiment/explain/chain.js';
+import { failureOf } from '../../experiment/explain/detail/failure.js';
 import { sizeText } from '../../experiment/hunt/minimal.js';
-import { networkConditionsOf } from '../../experiment/network-conditions.js';
+import { networkConditionsOf } from '../../experiment/run/network-conditions.js';
 import { listed } from '../../kernel/text.js';
 import { evaluateRuns } from './evaluate.js';
 import { compose, explain, failedRun, lines } from './explain.js';

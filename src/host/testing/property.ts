@@ -7,14 +7,15 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { Success } from '../../analysis/results/hunt.js';
-import { type CaseOutcome, type Failure, isCorrectness, runCase } from '../../experiment/hunt/case.js';
+import { type CaseOutcome, type Failure, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { explicit } from '../../experiment/hunt/explicit.js';
 import { withoutWarmUp } from '../../experiment/hunt/minimal.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
 import { neverSucceeded, sumOfSuccesses } from '../../experiment/hunt/successes.js';
-import { hasChecks } from '../../experiment/hunt.js';
+import { hasChecks } from '../../experiment/hunt/tracker.js';
 import { UsageError } from '../../kernel/thrown.js';
+import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Case, type CaseOptions, scenarios } from './arbitraries.js';

@@ -1,8 +1,8 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
-import { seedsOf, simulate } from '../../experiment/simulate.js';
-import { withWarmUp } from '../../experiment/warm-up.js';
+import { seedsOf, simulate } from '../../experiment/run/simulate.js';
+import { withWarmUp } from '../../experiment/run/warm-up.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Loaded } from './load.js';
 

@@ -4,7 +4,7 @@
  * The file is read when the tests are collected. The simulation runs once, before the first test.
  */
 import { beforeAll, describe, test } from 'vitest';
-import { outcomeOf } from '../../experiment/aggregate/reasons.js';
+import { outcomeOf } from '../../experiment/evaluate/reasons.js';
 import { evaluateRuns } from './evaluate.js';
 import { compose, explain, lines } from './explain.js';
 import { type LoadOptions, loadScenario } from './load.js';

@@ -3,7 +3,7 @@
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Bound } from './bound.js';
-import { type Expectation, keywordAndDataOf } from './index.js';
+import { type Expectation, isMetric, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';
 import { metricKeyword } from './metrics.js';
 import { unitOf } from './units.js';
@@ -44,3 +44,7 @@ function chartOf({ metric, station }: Bound): string | undefined {
   if (metricKeyword(metric).unit === 'duration') return 'latency-over-time';
   return ['availability', 'errors', 'throughput'].includes(metric.kind) ? 'throughput' : undefined;
 }
+
+/** Whether an expectation is about correctness, not performance. */
+export const isCorrectness = (expectation: Expectation): boolean =>
+  !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
-import { poolExpectation } from '../../../src/experiment/aggregate/pool.js';
-import { createShares } from '../../../src/experiment/aggregate/shares.js';
-import { createTails } from '../../../src/experiment/aggregate/tails.js';
-import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
+import { poolExpectation } from '../../../src/experiment/evaluate/bounds/pool.js';
+import { createShares } from '../../../src/experiment/evaluate/statistics/shares.js';
+import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
+import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { evaluateMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';

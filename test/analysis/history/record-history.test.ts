@@ -6,7 +6,7 @@ import type { HistoryEvent, Operation } from '../../../src/analysis/history/hist
 import { readJsonlHistory } from '../../../src/analysis/history/jsonl.js';
 import { pairOperations } from '../../../src/analysis/history/pair.js';
 import { historyEdn, historyJsonl, recordEvents } from '../../../src/analysis/history/record-history.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 

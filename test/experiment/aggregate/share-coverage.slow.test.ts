@@ -4,10 +4,10 @@ import type { What } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, entryOf, windowAt } from '../../../src/analysis/metrics/metrics.js';
 import { windowCount } from '../../../src/analysis/metrics/windows.js';
 import { shareInterval } from '../../../src/analysis/stats/share-interval.js';
-import { createShares } from '../../../src/experiment/aggregate/shares.js';
-import { intervalOf } from '../../../src/experiment/aggregate/statistics.js';
-import { createTails } from '../../../src/experiment/aggregate/tails.js';
-import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
+import { createShares } from '../../../src/experiment/evaluate/statistics/shares.js';
+import { intervalOf } from '../../../src/experiment/evaluate/statistics/statistics.js';
+import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
+import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { SECOND } from '../../../src/kernel/time.js';
 

@@ -4,7 +4,7 @@ import { createMetrics } from '../../../src/analysis/metrics/count.js';
 import type { What } from '../../../src/analysis/metrics/measure.js';
 import { measure } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metrics.js';
-import { createTails } from '../../../src/experiment/aggregate/tails.js';
+import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
 import { exponential, stream, times } from '../../analysis/stats/experiments.js';
 import { once } from '../../support/once.js';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { simulate } from '../../../src/experiment/simulate.js';
 import { withoutFaults } from '../../../src/sim/faults/schedule.js';
 import type { Follow } from '../../../src/sim/spans/index.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';

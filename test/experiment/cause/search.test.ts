@@ -1,6 +1,6 @@
 /** The search finds a smallest set of suspects whose removal ends the symptom, within a limited number of trials. */
 import { expect, test } from 'vitest';
-import { smallestRemoval, TRIALS_MAX } from '../../../src/experiment/cause/search.js';
+import { smallestRemoval, TRIALS_MAX } from '../../../src/experiment/explain/cause/search.js';
 
 /** The symptom occurs if all suspects of any one of these sets are present. */
 function search(count: number, ...sufficient: number[][]) {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { spaceTime } from '../../../reports/charts/space-time.js';
 import { summary } from '../../../reports/pages/run-page.js';
-import { STEPS_MAX } from '../../../src/experiment/chain.js';
+import { STEPS_MAX } from '../../../src/experiment/explain/chain.js';
 import { texts as textsIn } from '../../reports/charts/contract.js';
 import { once } from '../../support/once.js';
 import { heightOf } from '../../support/terminal.js';

@@ -1,9 +1,9 @@
 /** The log of a run, and the journal that it is made from. */
 import { expect, test } from 'vitest';
-import { type LogFilter, writeLog } from '../../../src/experiment/chain/log.js';
-import { nodeNames } from '../../../src/experiment/chain/node-names.js';
-import { changeTexts, messageText, withRanges } from '../../../src/experiment/chain/value-text.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { type LogFilter, writeLog } from '../../../src/experiment/explain/chain/log.js';
+import { changeTexts, messageText, withRanges } from '../../../src/experiment/explain/chain/value-text.js';
+import { nodeNames } from '../../../src/experiment/run/node-names.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { Message } from '../../../src/model/message.js';
 import { Mirror } from '../../../src/sim/journal/mirror.js';
 import { MS } from '../../support/scenario.js';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { activityOf, recoveryOf } from '../../../src/experiment/hunt/activity.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { programFolder } from '../../support/programs.js';
 import { explainedRun } from './explained.js';
 

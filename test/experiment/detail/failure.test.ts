@@ -1,8 +1,9 @@
 /** The context of a failure. Stale reads are proved from the history, and node states are read from series and faults. */
 import { describe, expect, test } from 'vitest';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
-import { circumstances } from '../../../src/experiment/detail/circumstances.js';
-import { explainStaleRead, findStaleRead, type Owned } from '../../../src/experiment/detail/stale-read.js';
+import { circumstances } from '../../../src/experiment/explain/detail/circumstances.js';
+import { explainStaleRead, findStaleRead } from '../../../src/experiment/explain/detail/stale-read.js';
+import type { Owned } from '../../../src/experiment/run/job.js';
 import { MS, operation } from '../../analysis/operations.js';
 import { fault } from '../runs.js';
 

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { arrows, type Grid } from '../../../reports/charts/space-time-arrows.js';
 import { placeMarks, placeMessageLabels } from '../../../reports/charts/space-time-labels.js';
-import { type Span, windowRows } from '../../../src/experiment/detail/window.js';
+import { windowRows } from '../../../src/experiment/explain/detail/window.js';
+import type { Span } from '../../../src/experiment/run/job.js';
 import { createTrace } from '../../../src/sim/world/trace.js';
 import { MS } from '../../support/scenario.js';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { explicit } from '../../../src/experiment/hunt/explicit.js';
 import { minimalText, minimise } from '../../../src/experiment/hunt/minimal.js';
-import type { Models } from '../../../src/experiment/simulate.js';
+import type { Models } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';
 import { combineDigests } from '../../../src/kernel/digest.js';

@@ -1,7 +1,7 @@
 /** Generated scenarios respect the assumptions of models. This is checked on plans, and on runs where necessary. */
 import { describe, expect, test } from 'vitest';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { quantile } from '../../../src/language/distributions/index.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AnyModel } from '../../../src/model/index.js';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { activityOf } from '../../../src/experiment/hunt/activity.js';
 import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 

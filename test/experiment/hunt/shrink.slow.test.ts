@@ -6,7 +6,7 @@ import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/me
 import { type Failure, runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { shrink } from '../../../src/experiment/hunt/shrink.js';
-import type { Models } from '../../../src/experiment/simulate.js';
+import type { Models } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AnyModel } from '../../../src/model/index.js';

@@ -1,6 +1,6 @@
 /** How models receive structured parameters: delays by operation, routes, names and `unlimited`. */
 import { expect, test } from 'vitest';
-import { compileParams } from '../../../src/experiment/simulate/params.js';
+import { compileParams } from '../../../src/experiment/run/simulate/params.js';
 import {
   count,
   type DrawByOperation,

@@ -1,7 +1,7 @@
 /** A search names the faults if they are why no value passes, and the version whose nodes saturate first. */
 import { expect, test } from 'vitest';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
-import { resourcesOf } from '../../../src/experiment/limit/resources.js';
+import { resourcesOf } from '../../../src/experiment/explain/bottleneck.js';
 import { designs } from '../../support/designs.js';
 import { evaluated } from '../../support/evaluated.js';
 

@@ -1,7 +1,11 @@
 /** The search for the cheapest design finds what testing every design finds, on grids whose results are formulas. */
 import { expect, test } from 'vitest';
-import { numbersIn } from '../../../src/experiment/cheapest/grid.js';
-import { createDesignSearch, type Design, type Trial } from '../../../src/experiment/cheapest/search.js';
+import { numbersIn } from '../../../src/experiment/search/cheapest/grid.js';
+import {
+  createDesignSearch,
+  type Design,
+  type Trial,
+} from '../../../src/experiment/search/cheapest/search.js';
 
 type At = readonly number[];
 interface Landscape {

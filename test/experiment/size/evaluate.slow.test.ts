@@ -4,10 +4,10 @@
  * distribution.
  */
 import { expect, test } from 'vitest';
-import type { RunOutcome } from '../../../src/experiment/run-one.js';
-import { seedsOf } from '../../../src/experiment/simulate.js';
-import { checkpointsOf, createSizeEvaluator } from '../../../src/experiment/size/evaluate.js';
-import { summarise } from '../../../src/experiment/summary.js';
+import type { RunOutcome } from '../../../src/experiment/run/job.js';
+import { seedsOf } from '../../../src/experiment/run/simulate.js';
+import { summarise } from '../../../src/experiment/run/summary.js';
+import { checkpointsOf, createSizeEvaluator } from '../../../src/experiment/search/size/evaluate.js';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { type Brief, MS } from '../../analysis/operations.js';

@@ -1,9 +1,9 @@
 /** An interrupted search reports its best answer with the bracket, and a search starts no runs that it does not need. */
 import { expect, test } from 'vitest';
 import { nextCheaperText, sizingFinding } from '../../../reports/charts/sizing.js';
-import type { Progress } from '../../../src/experiment/runs.js';
-import { createBatches } from '../../../src/experiment/size/batches.js';
-import { runSizing } from '../../../src/experiment/size/run.js';
+import type { Progress } from '../../../src/experiment/run/runs.js';
+import { createBatches } from '../../../src/experiment/search/size/batches.js';
+import { runSizing } from '../../../src/experiment/search/size/run.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';

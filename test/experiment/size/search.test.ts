@@ -1,7 +1,7 @@
 /** Tests the search for a size on synthetic systems whose correct size is known. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contradiction, valuesLeft } from '../../../src/experiment/size/bracket.js';
+import { contradiction, valuesLeft } from '../../../src/experiment/search/size/bracket.js';
 import {
   bestSoFar,
   type Found,
@@ -10,7 +10,7 @@ import {
   type Range,
   type SizeVerdict,
   searchSize,
-} from '../../../src/experiment/size/search.js';
+} from '../../../src/experiment/search/size/search.js';
 
 const whole = (from: number, to: number, open = false): Range => ({
   from,

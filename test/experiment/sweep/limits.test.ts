@@ -1,6 +1,6 @@
 /** The latency limits that the charts of a sweep show. */
 import { expect, test } from 'vitest';
-import { limitsOf } from '../../../src/experiment/sweep/run.js';
+import { limitsOf } from '../../../src/experiment/search/sweep/run.js';
 import { parsed, queueText } from '../queues.js';
 
 test('the limit of a client group is its strictest bound on p99', () => {

@@ -1,8 +1,8 @@
 /** The Universal Scalability Law is fitted to the points of a sweep over the number of closed-loop clients. */
 import { expect, test } from 'vitest';
 import type { SweepPoint } from '../../../src/analysis/results/sweep.js';
-import { scalabilityOf } from '../../../src/experiment/sweep/scalability.js';
-import { parametersOf } from '../../../src/experiment/sweep.js';
+import { scalabilityOf } from '../../../src/experiment/search/sweep/scalability.js';
+import { parametersOf } from '../../../src/experiment/search/sweep.js';
 
 const counts = ['1', '2', '4', '8', '16', '32'];
 const swept = (path: string, values = counts) => parametersOf([{ path, values }]);

@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import type { Executor } from '../../../src/experiment/run/runs.js';
 import { runJob } from '../../../src/experiment/run-one.js';
-import type { Executor } from '../../../src/experiment/runs.js';
 import { withJournal } from '../../../src/host/cli/journal.js';
 import { loadScenario } from '../../../src/host/files/scenario-file.js';
 

@@ -5,7 +5,7 @@ import { beyondText, bottleneckText, limitFinding } from '../../../reports/chart
 import { renderLimit } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
-import { loadOf } from '../../../src/experiment/limit/load.js';
+import { loadOf } from '../../../src/experiment/run/load.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
 import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
-import { inputsIn } from '../../../src/experiment/sensitivity/run.js';
+import { inputsIn } from '../../../src/experiment/search/sensitivity/run.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { designs } from '../../support/designs.js';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { stickyWarnings } from '../../../src/experiment/sticky-clients.js';
+import { stickyWarnings } from '../../../src/experiment/explain/sticky-clients.js';
 import { parsed } from '../../support/evaluated.js';
 import { foretellIn } from '../../support/foretell.js';
 

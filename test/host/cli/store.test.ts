@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { SweepPoint } from '../../../src/analysis/results/sweep.js';
-import { parametersOf } from '../../../src/experiment/sweep.js';
+import { parametersOf } from '../../../src/experiment/search/sweep.js';
 import { openStore } from '../../../src/host/cli/store.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-store-'));

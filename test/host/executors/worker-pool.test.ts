@@ -1,8 +1,8 @@
 /** When a thread dies, its run is retried and the pool gets a fresh thread. Errors reach the caller. */
 import { expect, test } from 'vitest';
-import type { FinishedRun, Point } from '../../../src/experiment/run-one.js';
-import { runAll } from '../../../src/experiment/runs.js';
-import { seedsOf } from '../../../src/experiment/simulate.js';
+import type { FinishedRun, Point } from '../../../src/experiment/run/job.js';
+import { runAll } from '../../../src/experiment/run/runs.js';
+import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { createPool, type Died, type Thread } from '../../../src/host/executors/worker-pool.js';
 import { listOf, runnerOf } from '../../support/runner.js';
 

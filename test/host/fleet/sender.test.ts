@@ -1,8 +1,8 @@
 /** Tests the sender against a scripted queue: chunk sizes, buffering of outcomes, and seeds that kill workers. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Point } from '../../../src/experiment/run-one.js';
-import { runAll } from '../../../src/experiment/runs.js';
+import type { Point } from '../../../src/experiment/run/job.js';
+import { runAll } from '../../../src/experiment/run/runs.js';
 import { packOutcomes, unpackChunk } from '../../../src/host/fleet/packet.js';
 import type { Reply } from '../../../src/host/fleet/queue.js';
 import { createFleet } from '../../../src/host/fleet/sender.js';

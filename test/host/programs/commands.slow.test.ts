@@ -4,7 +4,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promiseHooks } from 'node:v8';
 import { expect, onTestFinished, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { loadModels } from '../../../src/host/files/model-files.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { createModuleFolder, packModules, unpackModules } from '../../../src/host/fleet/modules.js';

@@ -1,7 +1,7 @@
 /** Tests the notes on caches: the hit ratio, the warning about a trend, and the limits of a plain hit ratio. */
 import { expect, test } from 'vitest';
 import { warningsIn } from '../../../src/analysis/results/notes.js';
-import { createAggregate } from '../../../src/experiment/aggregate.js';
+import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';

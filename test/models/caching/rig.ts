@@ -1,6 +1,7 @@
 /** Small systems with a cache, whose clients request one key at given times. */
+
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { simulate } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 

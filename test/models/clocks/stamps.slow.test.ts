@@ -12,7 +12,7 @@ import {
   type Stamp,
 } from '../../../models/clocks/stamps/clocks.js';
 import { stamps, stampsWith } from '../../../models/clocks/stamps.js';
-import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { type Models, simulate } from '../../../src/experiment/run/simulate.js';
 import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { effort } from '../../support/effort.js';

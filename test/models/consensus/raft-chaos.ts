@@ -2,7 +2,7 @@
 import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
 import { casRegister } from '../../../src/analysis/check/objects/register.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { once } from '../../support/once.js';
 import { chaos, models } from './raft-scenarios.js';
 

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
-import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { type Models, simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 

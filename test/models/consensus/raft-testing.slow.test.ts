@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
 import { admin } from '../../../models/kit/raft/testing.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { type AnyModel, conditionsOf } from '../../../src/model/model.js';
 import { chaosRecord } from './raft-chaos.js';

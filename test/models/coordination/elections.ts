@@ -1,5 +1,5 @@
 /** Runs a leader election, and reads who led when. Times are in seconds. */
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 

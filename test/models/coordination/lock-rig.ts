@@ -1,6 +1,6 @@
 /** Runs services that take locks, and lists who held a lock when. Times are in seconds. */
 import type { Holding } from '../../../models/coordination/api.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { SECOND } from '../../../src/model/index.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';

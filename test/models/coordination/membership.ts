@@ -2,7 +2,7 @@
 import { heartbeats } from '../../../models/coordination/heartbeats.js';
 import type { Change } from '../../../models/coordination/membership/view.js';
 import { swim } from '../../../models/coordination/swim.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
-import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { type Models, simulate } from '../../../src/experiment/run/simulate.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';

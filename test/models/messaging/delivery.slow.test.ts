@@ -10,9 +10,9 @@ import { checkCountingHistory } from '../../../src/analysis/check/counting/from-
 import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/history/jsonl.js';
 import { resultOf } from '../../../src/analysis/observed.js';
 import { worst } from '../../../src/analysis/verdict.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
+import { metricsOfRun } from '../../../src/experiment/run/summary.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { simulate } from '../../../src/experiment/simulate.js';
-import { metricsOfRun } from '../../../src/experiment/summary.js';
 import { keywordAndDataOf } from '../../../src/scenario/expectations/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';

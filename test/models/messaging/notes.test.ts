@@ -1,6 +1,6 @@
 /** A queue that nothing consumes gets a warning. */
 import { expect, test } from 'vitest';
-import { trackFamilyNotes } from '../../../src/experiment/family-notes.js';
+import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';
 
 const queue = (params: object = {}) => ({ model: 'messaging/queue', params });

@@ -1,7 +1,7 @@
 /** Runs of a hot-key router with few keys and fast clients, so that reads and writes of hot keys often overlap. */
 import { createExperiment } from '../../../src/experiment/experiment.js';
+import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { seedsOf } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 

@@ -10,7 +10,7 @@ import { anySlow } from '../../../models/partitioning/secondary-index.js';
 import { fresh, tabletOf } from '../../../models/partitioning/tablets/types.js';
 import { tablets } from '../../../models/partitioning/tablets.js';
 import { measureAffected, oddsOf, type TenantStats } from '../../../models/partitioning/tenants/harm.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { watched } from '../../support/watched.js';

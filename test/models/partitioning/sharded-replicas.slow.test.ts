@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { firstConfig } from '../../../models/partitioning/sharded-store/assignment.js';
 import { ownersKnown, router } from '../../../models/partitioning/sharded-store/router.js';
 import type { Group } from '../../../models/partitioning/sharded-store/types.js';
-import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { type Models, simulate } from '../../../src/experiment/run/simulate.js';
 import { effort } from '../../support/effort.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { meanOf, measured, P, S, storeWith } from './sharded-store.js';

@@ -1,7 +1,7 @@
 /** The monitor of the sharded store accepts a correct store, and each rule fails for a store that breaks it. */
 import { describe, expect, test } from 'vitest';
 import { RULES } from '../../../models/partitioning/sharded-store/types.js';
-import type { Models } from '../../../src/experiment/simulate.js';
+import type { Models } from '../../../src/experiment/run/simulate.js';
 import { JOIN, P, runOf, storeWith } from './sharded-store.js';
 
 /**

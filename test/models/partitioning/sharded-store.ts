@@ -5,7 +5,7 @@ import type { State } from '../../../models/partitioning/sharded-store/state.js'
 import type { Ctx } from '../../../models/partitioning/sharded-store/types.js';
 import { shardedStore } from '../../../models/partitioning/sharded-store.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { type Models, simulate } from '../../../src/experiment/run/simulate.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 
 export const P = 'nodes.store.params';

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { birthDeath, expectation } from './markov.js';

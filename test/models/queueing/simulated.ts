@@ -9,7 +9,7 @@ import { builtinModels } from '../../../models/index.js';
 import type { Visit } from '../../../src/analysis/metrics/station/recorder.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
 import { studentQuantile } from '../../../src/analysis/stats/student.js';
-import { compileParams } from '../../../src/experiment/simulate/params.js';
+import { compileParams } from '../../../src/experiment/run/simulate/params.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel, ParamSpec } from '../../../src/model/index.js';
 import type { Now, StationWatch } from '../../../src/sim/world/resource/watch.js';

@@ -1,8 +1,8 @@
 /** Runs a scenario with a rollout, and records its events. */
 import { alertEvents, dashboard, releaseEvents, versionCounts } from '../../../models/releases/channels.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
-import { simulate } from '../../../src/experiment/simulate.js';
-import { summarise } from '../../../src/experiment/summary.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
+import { summarise } from '../../../src/experiment/run/summary.js';
 import { defineFamily, eventsOf, type FamilyChart } from '../../../src/plugin.js';
 import { parsed } from '../../support/evaluated.js';
 import { S } from '../../support/scenario.js';

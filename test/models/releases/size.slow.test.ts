@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runSizing } from '../../../src/experiment/size/run.js';
+import { runSizing } from '../../../src/experiment/search/size/run.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { runnerOf } from '../../support/runner.js';

@@ -1,7 +1,7 @@
 /** Short hunts and single runs of the replication scenarios, for tests. */
 
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { effort } from '../../support/effort.js';
 import { type Hunted, hunted as huntedFrom } from '../../support/hunted.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';

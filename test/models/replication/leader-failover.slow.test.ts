@@ -1,6 +1,6 @@
 /** The cost of failovers, and that the monitor's metrics match what clients see. */
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { MS, medianMs, P, recordOf, S, succeeded } from './leader-chain-hunted.js';
 

@@ -10,7 +10,7 @@ import {
 } from '../../../models/replication/leaderless/merkle.js';
 import { hashOf, preference } from '../../../models/replication/leaderless/ring.js';
 import { merge, sameVersions, type Version } from '../../../models/replication/leaderless/versions.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 

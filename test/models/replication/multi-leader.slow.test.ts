@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { REUSED } from '../../../models/kit/key-value.js';
 import { mergedValue } from '../../../models/replication/multi-leader/plain.js';
 import { multiLeader } from '../../../models/replication/multi-leader.js';
-import { compileParams } from '../../../src/experiment/simulate/params.js';
+import { compileParams } from '../../../src/experiment/run/simulate/params.js';
 import { loadScenario, type Run, runScenario } from '../../../src/host/testing/index.js';
 import type { Json, Message, Reply } from '../../../src/model/index.js';
 import { conditionsOf } from '../../../src/model/model.js';

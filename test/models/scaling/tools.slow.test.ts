@@ -1,7 +1,7 @@
 /** Faults and shrinking refer only to the nodes of a changing group that exist. */
 import { expect, test } from 'vitest';
 import { fewerNodes, simplerNodes } from '../../../src/experiment/hunt/candidates/nodes.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { evaluated } from '../../support/evaluated.js';
 import { S } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';

@@ -1,8 +1,8 @@
 /** Results account for consumers, which the log does not name, and for their partitions. */
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
-import { busiestOf } from '../../../src/experiment/limit/resources.js';
-import { behindQueues } from '../../../src/experiment/steadiness/clients.js';
+import { behindQueues } from '../../../src/experiment/evaluate/steadiness/clients.js';
+import { busiestOf } from '../../../src/experiment/explain/bottleneck.js';
 import { evaluated } from '../../support/evaluated.js';
 
 const TEXT = `

@@ -1,7 +1,7 @@
 /** A search over a consumer group says why it does not pass. */
 import { expect, test } from 'vitest';
-import { runLimit } from '../../../src/experiment/limit/run.js';
-import { runSizing } from '../../../src/experiment/size/run.js';
+import { runLimit } from '../../../src/experiment/search/limit/run.js';
+import { runSizing } from '../../../src/experiment/search/size/run.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { recordEvents } from '../../../src/analysis/history/record-history.js';
 import { pairTransactions } from '../../../src/analysis/history/transaction.js';
-import { createAggregate } from '../../../src/experiment/aggregate.js';
+import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';

@@ -4,8 +4,8 @@ import { costBlocks } from '../../../reports/pages/cost.js';
 import { warningsOf } from '../../../reports/pages/hunt-text.js';
 import { costName, costUnit, WHOLE_SYSTEM } from '../../../src/analysis/cost.js';
 import type { Row } from '../../../src/analysis/results/result.js';
-import { createHunt } from '../../../src/experiment/hunt.js';
-import { outcomeOf, type Tried } from '../../../src/experiment/size/outcome.js';
+import { createHunt } from '../../../src/experiment/hunt/tracker.js';
+import { outcomeOf, type Tried } from '../../../src/experiment/search/size/outcome.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../../src/scenario/expectations/measured.js';
 import { run, scenarioOf } from '../../sim/places/support.js';
 

@@ -7,7 +7,7 @@ import { sweepSummary } from '../../../reports/pages/sweep-page.js';
 import type { ExpectationResult, Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { worst } from '../../../src/analysis/verdict.js';
-import { combined } from '../../../src/experiment/sweep/plan.js';
+import { combined } from '../../../src/experiment/search/sweep/plan.js';
 import { texts, titleOf } from '../charts/contract.js';
 import { point, sweepOf, words } from './fixture-sweeps.js';
 

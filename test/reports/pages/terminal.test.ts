@@ -5,8 +5,8 @@ import { wrap } from '../../../reports/pages/terminal-text.js';
 import type { LinearizabilityCheck } from '../../../src/analysis/check/evaluation.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { detailOf } from '../../../src/experiment/detail.js';
-import { summarise } from '../../../src/experiment/summary.js';
+import { detailOf } from '../../../src/experiment/explain/detail.js';
+import { summarise } from '../../../src/experiment/run/summary.js';
 import { MS } from '../../analysis/operations.js';
 import {
   aggregated,

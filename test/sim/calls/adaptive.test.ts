@@ -1,6 +1,6 @@
 /** Adaptive limits, checked against samples computed by hand from concurrency-limits, and client-side throttling. */
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import type { AdaptiveLimit } from '../../../src/model/policy.js';
 import { createAdapt } from '../../../src/sim/calls/limit/adaptive.js';
 import { POLICY } from '../../../src/sim/calls/policy.js';

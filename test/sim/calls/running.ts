@@ -1,7 +1,7 @@
 /** Runs a small system of services once, from a scenario file and models that the test defines. */
 import { builtinModels } from '../../../models/index.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel, Request } from '../../../src/model/index.js';
 import type { Metrics } from '../../models/queueing/simulated.js';

@@ -1,5 +1,5 @@
 /** Parses and simulates small scenarios with regions. */
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import type { AnyModel } from '../../../src/model/index.js';

@@ -1,6 +1,6 @@
 /** The timeline reports backlogs and the busiest resource for any model that records them with `ctx.meter`. */
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { defineModel, nodes } from '../../../src/model/index.js';
 import { models as builtin } from '../../support/small-scenario.js';

@@ -1,7 +1,7 @@
 /** Small systems for tests. By default messages take 1 ms, and `users` call `a` ten times a second for ten seconds. */
 
 import type { CriticalPath, System } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { hasResponse } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { Spans } from '../../../src/sim/spans/index.js';
 import { effort } from '../../support/effort.js';

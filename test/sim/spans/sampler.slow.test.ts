@@ -1,7 +1,7 @@
 /** A long run breaks down time for a sample of its requests. The estimates agree with an analysis of every request. */
 import { expect, test } from 'vitest';
 import type { System } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { COMPLETE_UNTIL, Sampler } from '../../../src/sim/spans/sampler.js';

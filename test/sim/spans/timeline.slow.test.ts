@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import type { System } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { effort } from '../../support/effort.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { edgeTo, followed, service, station, users } from './followed.js';

@@ -1,9 +1,9 @@
 /** The step `batch`: when batches begin, what their members get, and which scenarios are errors. */
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
-import { roomOf } from '../../../src/experiment/batch-fed.js';
-import { simulateAndFollow } from '../../../src/experiment/follow.js';
-import { busiestOf } from '../../../src/experiment/limit/resources.js';
+import { roomOf } from '../../../src/experiment/evaluate/batch-fed.js';
+import { busiestOf } from '../../../src/experiment/explain/bottleneck.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import type { Request } from '../../../src/model/index.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';

@@ -1,6 +1,6 @@
 /** A request that waits for all n shards takes the maximum of n independent samples, with distribution F(x)^n. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseDistribution, quantile } from '../../../src/language/distributions/index.js';
 import { NOTHING_OUTSIDE } from '../../../src/language/outside.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';

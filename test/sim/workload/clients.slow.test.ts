@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { Request } from '../../../src/model/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Fault } from '../../../src/sim/faults/index.js';

@@ -1,6 +1,6 @@
 /** Clients that route by key, using the layout that they have cached and newer layouts from redirects. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { type AnyModel, defineModel, type Router } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, retrying, scenario } from '../../support/scenario.js';
 

@@ -1,6 +1,6 @@
 /** Clients with a `schedule` send exactly the listed operations. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { durable } from '../../host/testing/register.js';

@@ -1,6 +1,6 @@
 /** The token in a response is sent with the next request of the same session, and of no other session. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { defineModel } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.js';

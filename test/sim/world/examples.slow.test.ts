@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { frontend } from '../../../models/examples/frontend.js';
 import { gossip } from '../../../models/examples/gossip.js';
 import { station } from '../../../models/examples/station.js';
-import { simulate } from '../../../src/experiment/simulate.js';
+import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.js';
 

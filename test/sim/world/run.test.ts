@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { frontend } from '../../../models/examples/frontend.js';
 import { station } from '../../../models/examples/station.js';
-import { type SimulateOptions, simulate } from '../../../src/experiment/simulate.js';
+import { type SimulateOptions, simulate } from '../../../src/experiment/run/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.js';
 import { all, type Ctx, constant, fault, modelOf, ofGroup, random } from '../../support/world.js';

@@ -24,7 +24,7 @@ import { shrinkPolicies } from '../../../sim/calls/policy.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { emptyKeyClasses, keyClassesOf } from '../../../sim/workload/key-classes.js';
 import { printTransaction, shorterTransactions } from '../../../sim/workload/transaction-kinds/index.js';
-import { keyClassOf } from '../../key-classes.js';
+import { keyClassOf } from '../../run/key-classes.js';
 import { isAboutLoad, withClients, withoutGroups } from './parts.js';
 import { numbersNamed } from './refer.js';
 import type { ShrinkCandidate } from './step.js';

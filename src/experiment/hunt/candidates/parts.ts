@@ -15,7 +15,7 @@ import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { emptyKeyClasses } from '../../../sim/workload/key-classes.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
-import { slotsIn } from '../../simulate/deployments.js';
+import { slotsIn } from '../../run/simulate/deployments.js';
 import { isNamed, numbersNamed, rerouted } from './refer.js';
 
 type Models = ReadonlyMap<string, AnyModel>;

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { Region } from '../../../sim/places/regions.js';
 import type { TracedMessage } from '../../../sim/world/trace.js';
-import { type Models, simulate } from '../../simulate.js';
+import { type Models, simulate } from '../../run/simulate.js';
 import { inOrder } from '../candidates/plans.js';
 import type { CaseOptions } from '../case.js';
 import { lasting, nodeNamed } from './faults.js';

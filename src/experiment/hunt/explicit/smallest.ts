@@ -1,7 +1,7 @@
 /** Searches for the smallest steered case that fails. */
 
 import { MILLISECOND } from '../../../kernel/time.js';
-import { hasPrograms } from '../../simulate/programs.js';
+import { hasPrograms } from '../../run/simulate/programs.js';
 import { SCHEDULED_PASSES } from '../candidates.js';
 import { lessIdleTime } from './idle.js';
 import type { Matching } from './match.js';

@@ -2,8 +2,8 @@
 
 import type { Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { hasPrograms } from '../../simulate/programs.js';
-import type { Models } from '../../simulate.js';
+import { hasPrograms } from '../../run/simulate/programs.js';
+import type { Models } from '../../run/simulate.js';
 import { type CaseOptions, type CaseOutcome, runCase } from '../case.js';
 import { isReadable } from '../controls.js';
 import type { Matching } from './match.js';

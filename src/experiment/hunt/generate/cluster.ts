@@ -13,7 +13,7 @@ import { overBy } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { faultsWith } from '../../../sim/faults/index.js';
 import { rolesOfSteps } from '../../../sim/steps/measures.js';
-import type { Models } from '../../simulate.js';
+import type { Models } from '../../run/simulate.js';
 import { ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
 import { programTimeoutsOf } from './program-times.js';

@@ -11,7 +11,7 @@ import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
-import type { Models } from '../../simulate.js';
+import type { Models } from '../../run/simulate.js';
 
 /** A scenario file with everything needed to parse it again. Plain data except for the families. */
 export interface Readable {

@@ -1,8 +1,8 @@
 /** Reads the values of `--measured` and `--fit`. */
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { Level } from '../../../experiment/calibrate/level.js';
-import type { Unknown } from '../../../experiment/calibrate/run.js';
+import type { Level } from '../../../experiment/search/calibrate/level.js';
+import type { Unknown } from '../../../experiment/search/calibrate/run.js';
 import type { Measurement } from '../../../import/found.js';
 import { measurementOfTraces } from '../../../import/traces/measurement.js';
 import { log, pow } from '../../../kernel/math.js';

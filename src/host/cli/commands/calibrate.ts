@@ -1,10 +1,10 @@
 /** `foretell calibrate`: compares a scenario with measurements, and fits the parameters that the user marks. */
 import { calibrationSummary } from '../../../../reports/pages/calibration-page.js';
 import type { CalibrationResult } from '../../../analysis/results/calibration.js';
-import type { Level } from '../../../experiment/calibrate/level.js';
-import { calibrateScenario } from '../../../experiment/calibrate/run.js';
-import { flagsText, settingText } from '../../../experiment/seeds.js';
-import { seedsOf } from '../../../experiment/simulate.js';
+import { flagsText, settingText } from '../../../experiment/run/seeds.js';
+import { seedsOf } from '../../../experiment/run/simulate.js';
+import type { Level } from '../../../experiment/search/calibrate/level.js';
+import { calibrateScenario } from '../../../experiment/search/calibrate/run.js';
 import { listed, quoted } from '../../../kernel/text.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';

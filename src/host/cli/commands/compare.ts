@@ -7,10 +7,10 @@
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
-import { compareScenarios } from '../../../experiment/compare/run.js';
-import type { Both } from '../../../experiment/compare.js';
-import { labelsOf } from '../../../experiment/sweep.js';
-import type { SeedOptions } from '../../../experiment/until-ci.js';
+import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
+import { compareScenarios } from '../../../experiment/search/compare/run.js';
+import type { Both } from '../../../experiment/search/compare.js';
+import { labelsOf } from '../../../experiment/search/sweep.js';
 import { combineDigests } from '../../../kernel/digest.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -56,7 +56,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
   const result = await withRunner(options, async (runner) => {
     const compared = await compareScenarios(sides, options, runner);
     if (compared === undefined || !options.sensitivity) return compared;
-    const { sensitivityOfComparison } = await import('../../../experiment/sensitivity/paired.js');
+    const { sensitivityOfComparison } = await import('../../../experiment/search/sensitivity/paired.js');
     const sensitivity = await sensitivityOfComparison(designs, compared.seeds, runner);
     interrupted = runner.stopped;
     return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };

@@ -2,7 +2,7 @@
 
 import { determinismText } from '../../../../reports/pages/determinism-page.js';
 import type { Against } from '../../../analysis/results/determinism.js';
-import { compareRuns } from '../../../experiment/determinism.js';
+import { compareRuns } from '../../../experiment/run/determinism.js';
 import { loadScenario } from '../../files/scenario-file.js';
 import { EXIT } from '../exit.js';
 import { print } from '../results.js';

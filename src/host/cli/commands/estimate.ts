@@ -1,7 +1,7 @@
 /** `foretell estimate`: computes load, utilisation, size, cost and availability from means, without a simulation. */
 import { estimateText } from '../../../../reports/pages/estimate-page.js';
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
-import { estimate as compute } from '../../../experiment/estimate/estimate.js';
+import { estimate as compute } from '../../../experiment/predict/estimate/estimate.js';
 import { loadScenario } from '../../files/scenario-file.js';
 import { print } from '../results.js';
 import { settingsOf } from '../settings.js';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
 import { formatCount } from '../../../analysis/format.js';
-import { meanLatencies } from '../../../experiment/calibrate/mean-latencies.js';
+import { meanLatencies } from '../../../experiment/search/calibrate/mean-latencies.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
 import { listed } from '../../../kernel/text.js';
 import { formatProblems } from '../../../scenario/format-problems.js';

@@ -2,8 +2,8 @@
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
-import { runLimit } from '../../../experiment/limit/run.js';
-import { withInputNotes } from '../../../experiment/uncertainty/notes.js';
+import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
+import { runLimit } from '../../../experiment/search/limit/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';

@@ -3,8 +3,8 @@
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import { summary } from '../../../../reports/pages/run-page.js';
 import type { ReportData } from '../../../analysis/results/result.js';
+import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
-import type { Runner } from '../../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';

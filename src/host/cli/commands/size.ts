@@ -2,9 +2,9 @@
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
-import { faultCauseOf } from '../../../experiment/size/faults.js';
-import { runSizing } from '../../../experiment/size/run.js';
-import { withInputNotes } from '../../../experiment/uncertainty/notes.js';
+import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
+import { faultCauseOf } from '../../../experiment/search/size/faults.js';
+import { runSizing } from '../../../experiment/search/size/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -46,7 +46,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
       );
     });
     if (found === undefined || !options.sensitivity) return found;
-    const { sensitivityOfSize } = await import('../../../experiment/sensitivity/size.js');
+    const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
     const sensitivity = await sensitivityOfSize(found.sizing, found, runner);
     const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
     return { ...found, result, interrupted: runner.stopped };

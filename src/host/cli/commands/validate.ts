@@ -1,7 +1,7 @@
 /** `foretell validate`: checks scenario files without running them. */
 import type { ValidationResult } from '../../../analysis/results/command-results.js';
 import { variations } from '../../../experiment/hunt/run.js';
-import { planSweep } from '../../../experiment/sweep/plan.js';
+import { planSweep } from '../../../experiment/search/sweep/plan.js';
 import type { Problem } from '../../../language/problem.js';
 import type { Warning } from '../../../scenario/rename.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';

@@ -6,8 +6,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
+import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario } from '../../../experiment/run-scenario.js';
-import type { Runner } from '../../../experiment/runs.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { mayRead } from '../../files/confinement.js';
 import { openScenario } from '../../files/scenario-file.js';

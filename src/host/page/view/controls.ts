@@ -1,5 +1,5 @@
 /** The controls for parameters. Each value can be typed or chosen, and each number in it has a slider. */
-import { NUMBERS_MAX } from '../../../experiment/sensitivity/inputs.js';
+import { NUMBERS_MAX } from '../../../experiment/search/sensitivity/inputs.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { type NumberIn, numbersIn, textOf } from '../../../scenario/vary.js';
 import { html, refill } from '../dom.js';

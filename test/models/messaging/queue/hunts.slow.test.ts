@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { runCase } from '../../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../../src/experiment/hunt/generate.js';
-import { simulate } from '../../../../src/experiment/simulate.js';
+import { simulate } from '../../../../src/experiment/run/simulate.js';
 import { effort } from '../../../support/effort.js';
 import { load, models, type Settings } from '../../../support/small-scenario.js';
 import { flowsOf } from './rig.js';

@@ -1,0 +1,165 @@
+/**
+ * Decides whether the means of a scenario are known precisely enough.
+ *
+ * Precision is the half-width of the 95 % interval over the runs, relative to the mean. It is computed for each client
+ * group's mean latency or, if there are no clients, for each station's mean response time.
+ *
+ * Checking after every run would stop too early, whenever the interval happens to be narrow. The first check therefore
+ * takes place after {@link RUNS_MIN} runs, and predicts how many runs are needed before the next check. If more runs of
+ * this length would not help, the check recommends a longer duration. It stops if a backlog grows.
+ *
+ * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.4.1 (relative precision).
+ */
+
+import { meanOf } from '../../analysis/metrics/histogram.js';
+import { emptyMetrics, type Metrics, mergeMetrics, statsOf } from '../../analysis/metrics/metrics.js';
+import type { Row } from '../../analysis/results/result.js';
+import { sectionedInterval } from '../../analysis/stats/interval.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { createAggregate } from '../explain/aggregate.js';
+import type { RunSummary } from '../run/summary.js';
+import { LONGER_RUNS } from './steadiness/length.js';
+import type { StatedQueue } from './steadiness/station.js';
+import type { Steadiness } from './steadiness/types.js';
+import { roundUp, trackSteadiness } from './steadiness.js';
+
+/** Minimum number of runs. */
+export const RUNS_MIN = LONGER_RUNS;
+
+/** A metric and its precision. */
+export interface Precision {
+  /** The name of the metric, such as `mean latency of app`. */
+  readonly what: string;
+  /** Half-width of the interval relative to the mean, or `null` if unknown. */
+  readonly relative: number | null;
+}
+
+export interface PrecisionTracker {
+  /** Adds the next run, in the order of seeds. */
+  add(run: RunSummary): void;
+  /** Whether to stop: the precision is reached, or more runs would not help. */
+  readonly over: boolean;
+  /** True if every metric has the relative precision `ratio` and, with constant load, describes the steady state. */
+  readonly met: boolean;
+  readonly statistics: readonly Precision[];
+  readonly steadiness: Steadiness;
+  /** Recommended duration of each run, if more runs of this length would not help. */
+  readonly longer: Duration | undefined;
+}
+
+/** The predicted number of runs is multiplied by this margin, because the spread may turn out larger. */
+const MARGIN = 1.2;
+
+/** `loads` holds the load of each station as stated in the scenario; see `steadiness.ts`. */
+export function trackPrecision(
+  scenario: Scenario,
+  ratio: number,
+  loads: ReadonlyMap<string, StatedQueue> = new Map(),
+): PrecisionTracker {
+  const tracker = scenario.clients.length > 0 ? trackClients(scenario) : trackStations(scenario);
+  const steadiness = trackSteadiness(scenario, loads);
+  const { duration, warmUp } = scenario;
+  const span = duration - warmUp;
+  let [runs, nextCheckpoint] = [0, RUNS_MIN];
+  let over = false;
+  let longer: Duration | undefined;
+
+  const metrics = () => (runs === 0 ? [] : tracker.statistics());
+  const isMet = () => {
+    const { kind } = steadiness.steadiness;
+    const list = metrics();
+    const close = list.every(({ relative }) => relative !== null && relative <= ratio);
+    return runs >= RUNS_MIN && list.length > 0 && close && (kind === 'steady' || kind === 'changing');
+  };
+  const check = () => {
+    over = isMet() || steadiness.steadiness.kind === 'growing';
+    if (over) return;
+    // The width is proportional to 1 / sqrt(runs).
+    const off = metrics().reduce((most, { relative }) => Math.max(most, (relative ?? ratio) / ratio), 1);
+    const runsForSteadyState = steadiness.spans(1).steady / span;
+    const wanted = Math.ceil(MARGIN * Math.max(runs * off * off, runsForSteadyState));
+    if (steadiness.spans(wanted).start <= span) {
+      nextCheckpoint = Math.max(runs + 1, wanted);
+      return;
+    }
+    const each = Math.max((wanted * span) / LONGER_RUNS, steadiness.spans(LONGER_RUNS).start);
+    [over, longer] = [true, roundUp(warmUp + each)];
+  };
+  return {
+    add(run) {
+      runs += 1;
+      tracker.add(run);
+      steadiness.add(run.metrics, run.deployments);
+      if (runs === nextCheckpoint) check();
+    },
+    get over() {
+      return over;
+    },
+    get met() {
+      return isMet();
+    },
+    get statistics() {
+      return metrics();
+    },
+    get steadiness() {
+      return steadiness.steadiness;
+    },
+    get longer() {
+      return longer;
+    },
+  };
+}
+
+interface Tracker {
+  add(run: RunSummary): void;
+  statistics(): readonly Precision[];
+}
+
+function trackClients(scenario: Scenario): Tracker {
+  const merged = emptyMetrics(scenario);
+  const perRun = scenario.clients.map((): (number | undefined)[] => []);
+  return {
+    add({ metrics }) {
+      mergeMetrics(merged, metrics);
+      scenario.clients.forEach(({ name }, i) => {
+        perRun[i]!.push(meanLatency(metrics, name));
+      });
+    },
+    statistics: () =>
+      scenario.clients.map(({ name }, i): Precision => {
+        const [mean, values] = [meanLatency(merged, name), perRun[i]!];
+        const known = values.flatMap((value) => value ?? []);
+        const complete = mean !== undefined && known.length === values.length;
+        const interval = complete ? sectionedInterval(mean, known) : undefined;
+        return precisionOf(`mean latency of ${name}`, mean, interval?.high);
+      }),
+  };
+}
+
+function meanLatency(metrics: Metrics, client: string): number | undefined {
+  const { latency } = statsOf(metrics, client, undefined, 'always');
+  return meanOf(latency);
+}
+
+function trackStations(scenario: Scenario): Tracker {
+  const aggregate = createAggregate(scenario, '');
+  return {
+    add: (run) => aggregate.add(run),
+    statistics: () => precisionOfStations(aggregate.result().rows),
+  };
+}
+
+/** Reads the precision of each station from the rows that hold its mean over all customers. */
+export function precisionOfStations(rows: readonly Row[]): readonly Precision[] {
+  return rows
+    .filter((row) => row.metric === 'sojourn' && row.quantile === undefined && row.operation === 'all')
+    .map(({ of, value, ciHigh }) =>
+      precisionOf(`mean response time of ${of}`, value ?? undefined, ciHigh ?? undefined),
+    );
+}
+
+function precisionOf(what: string, mean: number | undefined, high: number | undefined): Precision {
+  if (mean === undefined || high === undefined) return { what, relative: null };
+  return { what, relative: high === mean ? 0 : (high - mean) / mean };
+}

@@ -1,0 +1,48 @@
+/** How long runs must be, and how many are needed, given the correlation time of their queues. */
+
+import { observationsFor } from '../../../analysis/stats/correlation.js';
+import { exp } from '../../../kernel/math.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
+
+/** Runs must be long enough for quantiles up to this one. */
+const QUANTILE = 0.99;
+/**
+ * Runs start with empty queues, which biases their metrics downwards. The bias is small compared with the confidence
+ * interval if each run lasts at least `START × runs` correlation times. The factor was measured for M/M/1 queues with
+ * 10 to 100 runs.
+ */
+const START = 0.75;
+/** Beyond this many correlation times, the bias is below one percent and does not matter. */
+const START_MAX = 100;
+
+export interface Memory {
+  /** Correlation time of the queue length. */
+  readonly correlation: Duration;
+  /** Number of independent queues. */
+  readonly queues: number;
+}
+
+/** Several runs with independent queues. */
+export interface Runs extends Memory {
+  readonly runs: number;
+  readonly warmUp: Instant;
+}
+
+/** Returns how long each run must last after the warm-up for the bias from empty initial queues to be negligible. */
+export const startSpan = ({ runs, queues, warmUp, correlation }: Runs): Duration =>
+  correlation === 0
+    ? 0
+    : Math.min(START * runs * queues, START_MAX) * correlation * exp(-warmUp / correlation);
+
+/** Relative bias of a metric in a run that starts empty, if the bias decays with the correlation time. */
+export function missingShare(correlation: Duration, warmUp: Instant, span: Duration): number {
+  if (correlation === 0 || correlation === Infinity) return correlation === 0 ? 0 : 1;
+  return (correlation / span) * (1 - exp(-span / correlation)) * exp(-warmUp / correlation);
+}
+
+/** The number of runs to use when runs must be lengthened. */
+export const LONGER_RUNS = 10;
+
+/** Returns how long each run must last after the warm-up for the pooled runs to estimate the steady state. */
+export const steadySpan = (of: Runs): Duration =>
+  Math.max((2 * of.correlation * observationsFor(QUANTILE)) / of.runs / of.queues, startSpan(of));

@@ -1,0 +1,205 @@
+/**
+ * Estimates the correlation time of a station's queue, and detects whether the queue grows. Both use the load that the
+ * scenario states or, failing that, the measured load.
+ */
+
+import { maxOf, meanOf } from '../../../analysis/metrics/histogram.js';
+import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { imbalanceOf, type StationMetrics } from '../../../analysis/metrics/station.js';
+import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
+import { addLevels, type Changes, growthOf, noChanges } from '../../../analysis/stats/growth.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
+import { GROWTH_MIN } from './backlog.js';
+import type { Memory } from './length.js';
+import { missingShare } from './length.js';
+
+/** What a scenario states about a group's queues. */
+export interface StatedQueue {
+  /** Load of each node's queue, or `undefined` if arrivals are unknown. */
+  readonly load: LoadedQueue | undefined;
+  /** Whether the queue length is limited. */
+  readonly bounded: boolean;
+  /** Groups that customers are passed on to. */
+  readonly next: readonly string[];
+}
+
+/** Sums over all runs of a station. */
+export interface StationSums
+  extends Pick<StationMetrics, 'group' | 'resource' | 'servers' | 'nodes' | 'isHeld' | 'queueLimit'> {
+  time: Duration;
+  busy: number;
+  /** The value that `busy` would have if every node were as busy as the busiest. */
+  busiest: number;
+  present: number;
+  arrivals: number;
+  /** Number of arrivals if every node had received as many as the busiest. */
+  atMost: number;
+  served: number;
+  dropped: number;
+  /** The largest mean response time of any run. */
+  sojourn: Duration;
+  /** The longest response time of each class of customers. */
+  readonly slowest: Map<string, Duration>;
+  /** Changes in the number of customers during the last two thirds of each run. */
+  readonly changes: Changes;
+  lateBusy: number;
+  lateTime: Duration;
+  /** The time integral of the number of servers in the same period. */
+  lateCapacity: number;
+}
+
+const NS_PER_S = 1e9;
+/** Minimum utilisation of a queue that grows permanently. */
+const BUSY_MIN = 0.98;
+/** Below this utilisation, a station clearly keeps up with its load. */
+const SPARE_MAX = 0.9;
+/**
+ * If growth exceeds this many standard errors, no further run is needed. A single run can contribute at most 6.2.
+ */
+const OVERRUN_MIN = 10;
+const MISSING_MAX = 0.01;
+/** Standard deviations by which the arrivals at one of many nodes must exceed the mean to count as uneven. */
+const UNEVEN_MIN = 4;
+
+export function createSums({
+  group,
+  resource,
+  servers,
+  nodes,
+  isHeld,
+  queueLimit,
+}: StationMetrics): StationSums {
+  const counts = { time: 0, busy: 0, present: 0, arrivals: 0, atMost: 0, served: 0, dropped: 0, sojourn: 0 };
+  return {
+    group,
+    resource,
+    servers,
+    nodes,
+    isHeld,
+    queueLimit,
+    ...counts,
+    busiest: 0,
+    changes: noChanges(),
+    slowest: new Map(),
+    lateBusy: 0,
+    lateTime: 0,
+    lateCapacity: 0,
+  };
+}
+
+/** Adds one run to the sums. Growth is measured between the time windows with the indices `from` and `to`. */
+export function addStation(
+  sums: StationSums,
+  station: StationMetrics,
+  { step }: Metrics,
+  [from, to]: readonly [number, number],
+): void {
+  const { arrivals, nodes, hottest } = station;
+  sums.time += station.time;
+  sums.busy += station.areas.busy;
+  sums.busiest += imbalanceOf(station) * station.areas.busy;
+  sums.present += station.areas.present;
+  sums.arrivals += arrivals;
+  sums.atMost += Math.max(arrivals, nodes * hottest - UNEVEN_MIN * Math.sqrt(nodes * arrivals));
+  sums.served += station.served;
+  for (const count of station.dropped.values()) sums.dropped += count;
+  sums.sojourn = Math.max(sums.sojourn, meanOf(station.all.sojourn) ?? 0);
+  for (const [name, { sojourn }] of station.classes)
+    sums.slowest.set(name, Math.max(sums.slowest.get(name) ?? 0, maxOf(sojourn) ?? 0));
+  const late = station.windows.slice(from, to);
+  addLevels(
+    sums.changes,
+    late.map(({ present }) => present / step),
+  );
+  for (const { busy } of late) sums.lateBusy += busy;
+  for (const { capacity = step * station.servers } of late) sums.lateCapacity += capacity;
+  sums.lateTime += late.length * step;
+}
+
+/** Mean time at the station, including customers who are not served yet. */
+export const stayOf = ({ sojourn, present, arrivals }: StationSums): Duration =>
+  Math.max(sojourn, present / Math.max(1, arrivals));
+
+/**
+ * Whether an operation is unaffected by the backlog. With priorities, one class may be served as usual while others
+ * queue up.
+ */
+export const isSpared = (sums: StationSums, operation: string | undefined): boolean =>
+  operation !== undefined && (sums.slowest.get(operation) ?? Infinity) < stayOf(sums);
+
+/**
+ * Estimates the queue's correlation time. `stated` is the load of each node's queue according to the scenario, if
+ * known. `roomMax` limits the number of jobs at one node.
+ */
+export function memoryOf(sums: StationSums, stated: StatedQueue | undefined, roomMax = Infinity): Memory {
+  if (stated?.load === undefined) return { correlation: correlationTime(measured(sums, roomMax)), queues: 1 };
+  // With random routing, the queues of several nodes are independent.
+  return { correlation: NS_PER_S * correlationTime(stated.load), queues: sums.nodes };
+}
+
+/** Whether nearly all servers were busy during the last two thirds of each run. */
+export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
+  lateBusy >= BUSY_MIN * lateTime * servers;
+
+/** Like {@link isBusy}, but for the busiest node. */
+export const hasBusyNode = (sums: StationSums): boolean =>
+  sums.busy > 0 && isBusy({ ...sums, lateBusy: (sums.lateBusy * sums.busiest) / sums.busy });
+
+/** Whether even the busiest node had spare servers in the examined period. */
+export const hasSpareServers = ({ lateBusy, lateCapacity, busiest, busy }: StationSums): boolean =>
+  lateBusy > 0 && lateBusy * busiest < SPARE_MAX * lateCapacity * busy;
+
+/** Whether the queues are limited, but can hold more than this number of jobs on all nodes together. */
+export const hasRoom = ({ queueLimit, nodes, servers }: StationSums, present: number): boolean =>
+  queueLimit < Infinity && present < nodes * queueLimit + servers;
+
+/**
+ * Whether the station's queue grows without bound. `demand` is the number of closed-loop clients; a queue that is no
+ * longer than that can be explained by those clients alone.
+ */
+export function grows(sums: StationSums, stated: StatedQueue | undefined, demand: number): boolean {
+  if (stated?.bounded === true || sums.servers === Infinity) return false;
+  if (stated?.load !== undefined) return stated.load.load >= 1;
+  const { changes } = sums;
+  const full = hasBusyNode(sums) || offered(sums) >= BUSY_MIN;
+  return full && growthOf(changes) > GROWTH_MIN && changes.last > demand * changes.runs;
+}
+
+/** Whether a growing queue grows so fast, and in more than one run, that further runs would agree. */
+export const isOverrun = ({ changes }: Pick<StationSums, 'changes'>): boolean =>
+  changes.runs > 1 && growthOf(changes) > OVERRUN_MIN;
+
+/**
+ * Whether the station has filled to its steady-state level. This is the case if starting empty lowers its throughput
+ * by less than 1 %, or by less than the sampling error.
+ */
+export function isFilled({ sojourn, served }: StationSums, warmUp: Instant, span: Duration): boolean {
+  if (sojourn === 0) return true;
+  const missing = missingShare(sojourn, warmUp, span);
+  return missing <= Math.max(MISSING_MAX, 2 / Math.sqrt(Math.max(1, served)));
+}
+
+/** Offered load of the busiest node, relative to its capacity. */
+const offered = ({ atMost, busy, served, time, servers }: StationSums): number =>
+  served === 0 ? 0 : (atMost * busy) / served / (time * servers);
+
+/**
+ * Describes one node's queue from measurements, with times in ns. Runs do not measure variability, so M/M/c is assumed.
+ */
+function measured(sums: StationSums, roomMax: number): LoadedQueue {
+  const { servers, nodes, busy, present, arrivals, atMost, served, dropped } = sums;
+  // A run that is stopped in its warm-up has measured no time.
+  const time = Math.max(1, sums.time);
+  const service = busy / Math.max(1, served);
+  const loses = dropped > 0;
+  const busiest = Math.max(sums.busiest, (busy * atMost) / Math.max(1, arrivals));
+  return {
+    load: loses ? offered(sums) : Math.min(1, busiest / (time * servers)),
+    service,
+    servers: servers / nodes,
+    variability: 1,
+    // If customers are refused or leave, the queue is assumed to be at least half full.
+    room: loses ? (2 * present) / (time * nodes) + servers / nodes : Math.max(roomMax, servers / nodes),
+    patience: Infinity,
+  };
+}

@@ -1,0 +1,370 @@
+/**
+ * Aggregates the runs of a scenario into one result and the data of its charts.
+ *
+ * Runs are added in the order of their seeds. Only summary values of each run are kept, so that thousands of runs fit
+ * in memory.
+ */
+
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import { groupRepeated } from '../../analysis/results/repeated.js';
+import type {
+  ExpectationResult,
+  FaultResult,
+  ReportData,
+  Result,
+  Row,
+  RunDetail,
+} from '../../analysis/results/result.js';
+import type { SizeCourse } from '../../analysis/results/sizes.js';
+import { isIdle } from '../../analysis/run-record.js';
+import { combineDigests } from '../../kernel/digest.js';
+import { invariant } from '../../kernel/invariant.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import type { Dataset, Scenario } from '../../scenario/scenario.js';
+import { behindBacklog } from '../evaluate/bounds/behind-backlog.js';
+import { boundedRows, metricResultOf } from '../evaluate/bounds/bounded.js';
+import { poolObserved } from '../evaluate/bounds/informational.js';
+import { poolExpectation } from '../evaluate/bounds/pool.js';
+import type { SeedEvaluation } from '../evaluate/bounds/pooled.js';
+import { windowSeriesOf, worstRun } from '../evaluate/bounds/windowed.js';
+import { trackFamilyNotes } from '../evaluate/family-notes.js';
+import { trackSizes } from '../evaluate/group-sizes.js';
+import { neverSucceeded } from '../evaluate/never-succeeded.js';
+import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
+import { costRows } from '../evaluate/statistics/costs.js';
+import { extensionOf } from '../evaluate/statistics/extension.js';
+import { failureRows } from '../evaluate/statistics/failures.js';
+import { maximumRows, measureRows, tableRows } from '../evaluate/statistics/measures.js';
+import { outageRows } from '../evaluate/statistics/outages.js';
+import { peakRows } from '../evaluate/statistics/peaks.js';
+import { countsOf, type RunMetrics, rowsOf } from '../evaluate/statistics/rows.js';
+import { createShares, isSteady } from '../evaluate/statistics/shares.js';
+import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
+import { createTails } from '../evaluate/statistics/tails.js';
+import {
+  backlogReasons,
+  describeSteadiness,
+  exemptText,
+  noteOnBacklog,
+} from '../evaluate/steadiness/text.js';
+import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
+import { trackSteadiness } from '../evaluate/steadiness.js';
+import { describeTraffic } from '../evaluate/traffic.js';
+import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
+import type { LostRun } from '../run/job.js';
+import type { RunSummary } from '../run/summary.js';
+import { chartsOf, throughputOverTime } from './charts.js';
+import { resourceResults } from './resources.js';
+import { stickyWarnings } from './sticky-clients.js';
+import type { InputEffects } from './uncertainty/effects.js';
+import { inputNotes, unknownNotes } from './uncertainty/notes.js';
+import { widen } from './uncertainty/widen.js';
+
+const INCOMPLETE = {
+  verdict: 'inconclusive',
+  text: 'the intervals leave out the uncertainty of the inputs, because a run with varied inputs did not finish',
+} as const;
+
+/** The run that a report shows in detail. */
+export interface Shown {
+  readonly seed: string;
+  /** Why the run was chosen, as a phrase that completes "this run is …". */
+  readonly why: string;
+}
+
+export interface Aggregate {
+  /** Adds the next run, in the order of seeds. Does not keep its metrics. */
+  add(run: RunSummary): void;
+  /** Adds a run that crashed, in the order of seeds. */
+  lose(run: LostRun): void;
+  /** Returns the result of all runs so far. At least one run must have been added. Intervals include `inputs`. */
+  result(inputs?: InputEffects | 'incomplete'): Result;
+  /** Combines the result, its chart data and the details of one run into the data of a report. */
+  report(result: Result, detail: RunDetail): ReportData;
+  /** Returns the rate of each outcome per time window, averaged over the runs so far. */
+  throughput(): ReportData['throughputOverTime'];
+  /** Returns load, group sizes and service level over time. */
+  sizeCourse(result: Pick<Result, 'expectations'>): SizeCourse;
+  /** The merged data of the given datasets, by name. Datasets without data are omitted. */
+  datasets(wanted: readonly Dataset[]): Readonly<Record<string, unknown>>;
+  /** The run to show in detail. */
+  runToShow(): Shown;
+}
+
+type Kept = RunFacts &
+  RunMetrics &
+  Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages' | 'costs'>;
+
+/** `theory` supplies the predictions that are added to the rows. `steadiness` decides which metrics are reliable. */
+export function createAggregate(
+  scenario: Scenario,
+  version: string,
+  theory: ScenarioTheory = NO_THEORY,
+  steadiness: SteadinessTracker = trackSteadiness(scenario, theory.loads),
+): Aggregate {
+  const merged = emptyMetrics(scenario);
+  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
+  let statistics: readonly Metric[] = [];
+  let tails = createTails([]);
+  let shares = createShares([]);
+  const runs: Kept[] = [];
+  const lost: LostRun[] = [];
+  const families = trackFamilyNotes(scenario);
+  const sizes = trackSizes(scenario);
+
+  const traffic = describeTraffic(scenario);
+  const measured = () =>
+    measureRows(
+      runs.map(({ measures }) => measures),
+      isSteady(steadiness),
+    );
+
+  const evaluationsOf = (i: number) =>
+    runs.map(({ seed, evaluations }): SeedEvaluation => ({ seed, evaluation: evaluations[i]! }));
+
+  const result: Aggregate['result'] = (inputs) => {
+    invariant(runs.length > 0, 'a result has at least one run');
+    const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
+    const isAborted = runs.some(({ aborted }) => aborted !== undefined);
+    const pooled = scenario.expect.map((expectation, i) => {
+      const own = poolExpectation(expectation, evaluationsOf(i), all);
+      // The metrics of an aborted run are incomplete, but a violation in another run still counts.
+      if (isAborted && (isMetric(withoutWindow(expectation)) || own.result.verdict !== 'fail'))
+        return {
+          result: { ...own.result, verdict: 'inconclusive', observed: 'not checked' } as const,
+          reason: undefined,
+        };
+      return behindBacklog(expectation, own, steadiness.steadiness, scenario);
+    });
+    const rows = rowsOf(estimate(statistics, runs, all), runs);
+    const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
+      const perRun = runs.map(({ evaluations }) => evaluations[i]!);
+      const metric = metricResultOf(scenario.expect[i]!, perRun, all, { statistics, rows });
+      const expectation = scenario.expect[i]!;
+      const worst =
+        expectation.kind === 'in every' && worstRun(expectation, evaluationsOf(i))?.evaluation.worst;
+      const window = worst && {
+        window: { from_s: worst.from / SECOND, to_s: worst.to / SECOND, text: worst.when },
+      };
+      return {
+        ...own,
+        ...(own.verdict !== 'pass' && { reason }),
+        ...(metric && { metric: { ...metric, ...window, population: own.checked } }),
+      };
+    });
+    const metrics = expectations.flatMap(({ metric }) => metric ?? []);
+    const ofMeasures = tableRows(measured(), runs.length);
+    const costs = costRows(scenario, runs);
+    const warnings = [
+      ...steadiness.exempt.map(exemptText),
+      ...(inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario)),
+    ];
+    const missesBound = expectations.some(
+      ({ verdict, metric }) => verdict === 'fail' && metric !== undefined,
+    );
+    const sticky = missesBound ? stickyWarnings(scenario).map((text) => ({ text })) : [];
+    const ofFamilies = families.notes([...ofMeasures, ...rows]);
+    const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
+    const notes = [
+      ...sticky,
+      ...ofFamilies.filter((note) => note !== onBacklog),
+      ...warnings.map((text) => ({ text: `${text}.` })),
+    ];
+    const nominal = {
+      expectations,
+      rows: [
+        ...rows,
+        ...peakRows(scenario, merged),
+        ...sizes.rows(),
+        ...failureRows(scenario, merged),
+        ...outageRows(scenario, runs),
+        ...ofMeasures,
+        ...tableRows(
+          maximumRows(
+            runs.map(({ measures }) => measures),
+            scenario.expect,
+          ),
+          runs.length,
+        ),
+        ...costs,
+        ...boundedRows(metrics, [...rows, ...costs], runs.length),
+        ...warmUpRow(scenario, runs.length),
+      ].map((row) => withTheory(row, theory)),
+    };
+    const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
+    const final = widened ?? nominal;
+    const { verdict, reasons } = outcomeOf(
+      scenario,
+      final.expectations.map((each) => ({ result: each, reason: each.reason })),
+      runs,
+      lost,
+      isAborted
+        ? []
+        : [
+            ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
+            ...neverSucceeded(scenario, pooled, merged),
+            ...(inputs === 'incomplete' ? [INCOMPLETE] : []),
+          ],
+    );
+    return {
+      scenario: scenario.name,
+      question: scenario.question,
+      version,
+      seeds: runs.map(({ seed }) => seed),
+      verdict,
+      reasons: reasons.map(({ text }) => text),
+      digest: combineDigests(runs.map(({ digest }) => digest)),
+      expectations: final.expectations,
+      informational: scenario.observe.map((expectation, i) => {
+        const perRun = runs.map(
+          ({ seed, informational }): SeedEvaluation => ({ seed, evaluation: informational[i]! }),
+        );
+        return poolObserved(expectation, perRun, all);
+      }),
+      rows: final.rows,
+      resources: resourceResults(scenario, merged),
+      steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
+      ...(notes.length > 0 && { notes }),
+      ...(traffic !== undefined && { traffic }),
+      ...(widened && { uncertainty: widened.uncertainty }),
+      ...sizes.fields(),
+      ...extensionOf(scenario, runs),
+      faults: faultsOf(runs),
+      files: {},
+    };
+  };
+
+  return {
+    add(run) {
+      const { seed, digest, stopped, faults, measures, outages, violations, evaluations, informational } =
+        run;
+      invariant(evaluations.length === scenario.expect.length, 'every expectation is evaluated in every run');
+      if (runs.length === 0) {
+        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
+        const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
+        const all = [...statistics.map(({ what }) => what), ...bounds];
+        tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
+        shares = createShares(all);
+      }
+      tails.add(run.metrics);
+      shares.add(run.metrics);
+      steadiness.add(run.metrics, run.deployments);
+      sizes.add(run);
+      families.add(run);
+      mergeMetrics(merged, run.metrics);
+      const own = readMetrics(statistics, run.metrics);
+      const counts = countsOf(scenario, run);
+      const facts = {
+        seed,
+        digest,
+        stopped,
+        faults,
+        measures,
+        outages,
+        violations,
+        evaluations,
+        informational,
+      };
+      const { aborted, endedAt, costs } = run;
+      runs.push({ ...facts, aborted, statistics: own, counts, endedAt, ...(costs && { costs }) });
+    },
+    throughput: () => throughputOverTime(scenario, merged),
+    sizeCourse: (of) => sizes.course(merged, of),
+    datasets: (wanted) =>
+      Object.fromEntries(
+        wanted.flatMap((dataset) => {
+          const own = families.collected.get(dataset.name);
+          const data = own && dataset.merge?.(own, scenario, merged);
+          return data === undefined ? [] : [[dataset.name, data]];
+        }),
+      ),
+    lose(run) {
+      lost.push(run);
+    },
+    result,
+    report(of, detail) {
+      const windows = windowSeriesOf(scenario, evaluationsOf);
+      const estimates = estimate(statistics, runs, { merged, tails, shares, steadiness });
+      return {
+        result: of,
+        detail,
+        ...chartsOf(scenario, estimates, merged, theory),
+        ...(windows.length > 0 && { windows }),
+        ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
+        tables: [],
+        measures: measured(),
+        theories: theory.theories,
+      };
+    },
+    runToShow() {
+      invariant(runs.length > 0, 'there is a run to show');
+      return mostInformative(scenario.expect, runs);
+    },
+  };
+}
+
+/** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
+function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[] {
+  if (warmUpBy.kind === 'time') return [];
+  const name = { metric: 'warm-up', of: 'run', operation: 'all' };
+  return [{ ...name, value: warmUp / 1e6, unit: 'ms', ciLow: null, ciHigh: null, runs }];
+}
+
+/** Adds the theoretical value to a row. */
+function withTheory(row: Row, { predict, holds }: ScenarioTheory): Row {
+  const theory = predict(row);
+  if (theory === undefined) return row;
+  const how = holds(row.of);
+  return how === undefined ? { ...row, theory } : { ...row, theory, theory_is: how };
+}
+
+/**
+ * Chooses the run to show. In order of priority, it is the first run with: a violated invariant or history, a fault
+ * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
+ * the longest outage, or the first run.
+ */
+function mostInformative(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
+  const broke = (run: Kept, bounds: boolean) =>
+    run.evaluations.some(
+      ({ verdict }, i) => verdict === 'fail' && isMetric(withoutWindow(expectations[i]!)) === bounds,
+    );
+  const failed =
+    runs.find((run) => run.violations.length > 0 || broke(run, false)) ??
+    runs.find(({ faults }) => faults.some(isIdle)) ??
+    runs.find((run) => broke(run, true)) ??
+    runs.find(({ stopped }) => stopped !== undefined);
+  if (failed !== undefined) return { seed: failed.seed, why: 'the first that did not pass' };
+  const violating = runs.find(({ informational }) =>
+    informational.some(({ verdict, window }) => verdict === 'fail' && window.length > 0),
+  );
+  if (violating !== undefined)
+    return { seed: violating.seed, why: 'the first that violates an observed expectation' };
+  const [first] = runs;
+  if (runs.length === 1) return { seed: first!.seed, why: 'the only one' };
+  const slowest = runs.reduce((worst, run) => (longestOf(run) > longestOf(worst) ? run : worst));
+  const hadOutage = slowest.faults.length > 0 && longestOf(slowest) > 0;
+  return hadOutage
+    ? { seed: slowest.seed, why: 'the one with the longest outage' }
+    : { seed: first!.seed, why: 'the first' };
+}
+
+/** The longest outage of any client group. */
+const longestOf = ({ outages }: Kept): number =>
+  Math.max(0, ...outages.map(({ operation, longest = 0 }) => (operation === undefined ? longest : 0)));
+
+/** Combines the fault results of all runs. Every run has the same faults in the same order. */
+function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
+  const perRun = runs.map(({ faults }) => groupRepeated(faults));
+  return (perRun[0] ?? []).map(({ text }, i) => {
+    const records = perRun.map((groups) => groups[i]!.occurrences);
+    const effective = records.flat().find(({ affected }) => affected > 0);
+    return {
+      text,
+      affected: records.flat().reduce((sum, { affected }) => sum + affected, 0),
+      unit: (effective ?? records[0]![0]!).unit,
+      idleSeeds: runs.filter((_, run) => records[run]!.some(isIdle)).map(({ seed }) => seed),
+    };
+  });
+}

@@ -1,0 +1,253 @@
+/**
+ * Tests which faults caused the symptom of a run, by repeating the run with the same seed and fewer faults.
+ *
+ * Every fault has its own random stream, so the remaining faults hit the same nodes unless the state of the system differs.
+ */
+
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { formatCount } from '../../analysis/format.js';
+import { type Cause, indirectText } from '../../analysis/results/cause.js';
+import { groupRepeated } from '../../analysis/results/repeated.js';
+import type { Result } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { firstFew, listed } from '../../kernel/text.js';
+import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { withoutFaults } from '../../sim/faults/schedule.js';
+import type { Followed } from '../../sim/spans/index.js';
+import type { Tested } from '../../sim/spans/timeline/relevance.js';
+import { disturbanceOf } from '../run/disturbance.js';
+import { simulateAndFollow } from '../run/follow.js';
+import { isSystem } from '../run/is-system.js';
+import type { RunOptions } from '../run/job.js';
+import { reliable, unreliabilityOf } from '../run/network-conditions.js';
+import { hasPrograms } from '../run/simulate/programs.js';
+import type { Models } from '../run/simulate.js';
+import { summarise } from '../run/summary.js';
+import { withOverload } from './cause/overload.js';
+import { type Suspects, smallestRemoval } from './cause/search.js';
+import { type Findings, ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { subjectOf } from './chain/subject.js';
+
+/** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
+const SEPARATE_MAX = 6;
+const NAMED_MAX = 4;
+
+/** The run that the report shows. */
+export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
+  readonly record: RunRecord;
+  readonly evaluations: readonly Evaluation[];
+}
+
+/** The cause of a symptom, and the run's data adjusted to that cause. */
+export interface Explained {
+  readonly cause: Cause;
+  /** The record, with the faults that are not the cause marked as incidental. */
+  readonly record: RunRecord;
+  /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
+  readonly evaluations: readonly Evaluation[];
+  /** Returns the findings in the form that the timeline needs. The first call simulates one more run. */
+  tested(): Tested;
+}
+
+/**
+ * Returns a function that explains a run. That function returns `undefined` if the run has no symptom, or neither
+ * faults nor an unreliable network that could cause it. It caches its last result.
+ */
+export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
+  const hasTimeline = isSystem(scenario, models);
+  let last: Explained | undefined;
+  return (run: ShownRun, result: Result): Explained | undefined => {
+    if (scenario.faults.length === 0 && unreliabilityOf(scenario.network).length === 0) return undefined;
+    const { record, evaluations, system } = run;
+    const timeline = () => (hasTimeline ? (system?.timeline ?? []) : []);
+    const isOverloaded = result.verdict === 'fail' && result.steadiness.kind === 'growing';
+    const seen = { record, timeline, evaluation: (i: number) => evaluations[i]! };
+    const findings = isOverloaded ? withOverload(scenario, models, seen) : seen;
+    const symptom = symptomOf(scenario.expect, result, findings);
+    if (symptom === undefined) return undefined;
+    if (last?.cause.seed !== record.seed || last.cause.symptom !== symptom.text)
+      last = explain({ scenario, models, options, isOverloaded }, run, symptom);
+    return scenario.faults.length + last.cause.network.length === 0 ? undefined : last;
+  };
+}
+
+export interface Setup {
+  readonly scenario: Scenario;
+  readonly models: Models;
+  readonly options: RunOptions;
+  /** Whether a backlog grows in the original runs. If so, each trial is examined for a growing backlog too. */
+  readonly isOverloaded?: boolean;
+}
+
+function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
+  const { faults, expect } = setup.scenario;
+  const indexed = faults.map(({ text }, index) => ({ text, index }));
+  const suspects =
+    faults.length > SEPARATE_MAX
+      ? groupRepeated(indexed)
+      : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
+  const indicesOf = (some: Suspects) =>
+    new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
+  const isOfTimeline = symptom.kind === 'timeline';
+  const trial = (removed: Suspects, follow: boolean) =>
+    trialOf(setup, run.record, indicesOf(removed), follow);
+  const expectations = expect.flatMap((each, i) =>
+    !isMetric(withoutWindow(each)) && run.evaluations[i]!.verdict === 'fail' ? i : [],
+  );
+  /** For each set of removed faults, the expectations that still fail. Whole records are too large to keep. */
+  const failing = new Map<string, readonly number[]>();
+  const { removed, alternatives, complete } = smallestRemoval(suspects.length, (some) => {
+    const seen = trial(some, isOfTimeline);
+    failing.set(
+      some.join(),
+      expectations.filter((i) => ofExpectation(expect[i]!, i, run.evaluations[i]!).isIn(seen)),
+    );
+    if (symptom.isIn(seen)) return false;
+    return seen.record.stopped === undefined ? true : undefined;
+  });
+  const textsOf = (some: Suspects) => some.map((i) => suspects[i]!.text);
+  const network = complete ? neededNetwork(setup, run, symptom, removed.length === 0) : [];
+  const found = {
+    seed: run.record.seed,
+    symptom: symptom.text,
+    faults: textsOf(removed),
+    alternatives: textsOf(alternatives),
+    network,
+    ...(isIndirect(setup.scenario, run, indicesOf([...removed, ...alternatives])) && { indirect: true }),
+    complete,
+    runs: failing.size,
+  };
+  const cause = { ...found, text: describe(found, symptom) };
+  const absent = removed.length > 0 ? removed : suspects.map((_, i) => i);
+  const blamed = indicesOf([...removed, ...alternatives]);
+  const marked = run.record.faults.map((fault, i) =>
+    complete && !blamed.has(i) ? { ...fault, incidental: true as const } : fault,
+  );
+  const record = { ...run.record, faults: marked };
+  // Another failed expectation has the same cause if it appears and disappears together with the symptom.
+  const still = failing.get(absent.join()) ?? [];
+  const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
+  const again = evaluationsOf(setup, record);
+  const isMarked = marked.some(({ incidental }) => incidental);
+  let without: Tested['without'] | undefined;
+  return {
+    cause,
+    record,
+    evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
+    tested() {
+      // Skip the trial if it would remove every fault: it would show only the events that began before the first fault.
+      without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).timeline();
+      return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
+    },
+  };
+}
+
+/**
+ * Whether all of the faults ended before the failing operations began. Any fault shifts a program's timers and
+ * `Math.random` values, so removing a fault can hide the failure even if that fault is unrelated to the bug.
+ */
+function isIndirect(
+  scenario: Scenario,
+  { record, evaluations }: ShownRun,
+  faults: ReadonlySet<number>,
+): boolean {
+  if (faults.size === 0 || !hasPrograms(scenario)) return false;
+  const { operations = [] } =
+    subjectOf(scenario.expect, evaluations.slice(0, scenario.expect.length), record) ?? {};
+  const end = Math.max(...[...faults].map((i) => record.faults[i]?.to ?? Infinity));
+  return operations.length > 0 && operations.every(({ operation }) => operation.invokedAt > end);
+}
+
+/** Lists the network's unreliable conditions, if the symptom disappears on a reliable network. */
+function neededNetwork(
+  setup: Setup,
+  run: ShownRun,
+  symptom: Symptom,
+  isWithoutFaults: boolean,
+): readonly string[] {
+  const { network, faults } = setup.scenario;
+  const conditions = unreliabilityOf(network);
+  if (conditions.length === 0 || symptom.kind === 'timeline') return [];
+  const scenario = { ...setup.scenario, network: reliable(network) };
+  const seen = trialOf(
+    { ...setup, scenario },
+    run.record,
+    new Set(isWithoutFaults ? faults.keys() : []),
+    false,
+  );
+  return symptom.isIn(seen) || seen.record.stopped !== undefined ? [] : conditions;
+}
+
+/** Repeats the run without the `removed` faults. The timeline keeps the baseline period of the original run. */
+export function trialOf(
+  setup: Setup,
+  original: RunRecord,
+  removed: ReadonlySet<number>,
+  follow: boolean,
+): Findings & { readonly record: RunRecord } {
+  const { models, options } = setup;
+  const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
+  const { seed, faults } = original;
+  const { record, withFocus } = simulateAndFollow(
+    scenario,
+    models,
+    { ...options, seed },
+    follow ? 'system' : undefined,
+  );
+  const seen = {
+    record,
+    evaluation: evaluationsOf({ ...setup, scenario }, record),
+    timeline: () => withFocus?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
+  };
+  return setup.isOverloaded ? withOverload(scenario, models, seen) : seen;
+}
+
+/** Evaluates single expectations on demand. */
+function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['evaluation'] {
+  const disturbance = disturbanceOf(scenario, record, models, options);
+  const known: Evaluation[] = [];
+  return (i) => {
+    const alone = { ...scenario, expect: [scenario.expect[i]!], observe: [] };
+    known[i] ??= summarise(alone, record, linearizableObject, disturbance).evaluations[0]!;
+    return known[i];
+  };
+}
+
+function describe(
+  { seed, faults, alternatives, network, indirect, complete, runs }: Omit<Cause, 'text'>,
+  symptom: Symptom,
+): string {
+  const named = (texts: readonly string[]) => firstFew(texts, NAMED_MAX);
+  if (faults.length === 0 && network.length > 0)
+    return `Cause: a network with ${listed(network)}. On a reliable network without faults, ${symptom.absent} (seed ${seed}).`;
+  if (faults.length === 0)
+    return complete
+      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'timeline' ? 'the symptom' : 'this failure'} also occurs without faults.`
+      : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
+  const [one, several] = network.length === 0 ? ['it', 'them'] : ['the fault', 'the faults'];
+  const them = faults.length === 1 ? one : several;
+  const others =
+    alternatives.length === 0
+      ? ''
+      : ` Removing ${alternatives.length === 1 ? '' : 'any one of '}${named(alternatives)} has the same effect.`;
+  const cut = complete
+    ? ''
+    : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
+  const lead = symptom.kind === 'timeline' ? 'The main symptom in this run is caused by' : 'Cause:';
+  const on = network.length === 0 ? '' : `, on a network with ${listed(network)}`;
+  const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
+  return `${lead} ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
+}
+
+/** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */
+export function withCause(result: Result, before: readonly Evaluation[], explained: Explained): Result {
+  const reasons = result.reasons.map((text) => {
+    const i = before.findIndex(({ reason }) => reason !== undefined && text.endsWith(reason));
+    return i < 0
+      ? text
+      : text.slice(0, text.length - before[i]!.reason!.length) + explained.evaluations[i]!.reason;
+  });
+  return { ...result, reasons, cause: explained.cause };
+}

@@ -1,0 +1,171 @@
+/**
+ * Scores how much each step contributes to a violation.
+ *
+ * Nearly every step happens before the violation in Lamport's sense, including all heartbeats. So relevance starts at
+ * the witnesses and at unusual steps, and flows backwards along the dependencies of data, weakening at each of them.
+ */
+
+import type { NodeId } from '../../../model/message.js';
+import { type Change, isLost, messageOf } from '../../../sim/journal/step.js';
+import type { Nodes } from '../../run/node-names.js';
+import { dependenciesOf, isNewRole } from './dependencies.js';
+import { movesOf, withheld } from './disputed.js';
+import type { Facts } from './facts.js';
+import { leavesIn, leavesOf } from './leaves.js';
+import type { Merged } from './merge.js';
+import type { Witnesses } from './witnesses.js';
+
+export interface Relevance {
+  /** The relevant steps, with scores of at most 1. */
+  readonly scores: ReadonlyMap<Merged, number>;
+  /** The scores of the steps that are relevant by themselves, and not only because others depend on them. */
+  readonly own: ReadonlyMap<Merged, number>;
+}
+
+/** The relevance of a step on its own. */
+const OWN = {
+  witness: 1,
+  related: 0.97,
+  restart: 0.95,
+  crash: 0.85,
+  forgets: 0.95,
+  delayed: 0.9,
+  stores: 0.85,
+  passesOn: 0.75,
+  regresses: 0.8,
+  withheld: 0.86,
+  lost: 0.7,
+};
+/** A kind of step is unusual if it occurs at most this often. More frequent kinds get a lower relevance. */
+const UNUSUAL_MAX = 6;
+/** The relevance is multiplied by this factor for steps that concern none of the disputed operations. */
+const OFF_TOPIC = 0.7;
+/** Less relevant steps are left out even if there is room. */
+const RELEVANCE_MIN = 0.6;
+
+export function relevanceOf(
+  all: readonly Merged[],
+  witnesses: Witnesses,
+  nodes: Nodes,
+  facts: Facts,
+): Relevance {
+  const flows = dependenciesOf(all, facts);
+  const own = ownScores(all, witnesses, facts);
+  const scores = new Map(own);
+  for (const step of all.toReversed()) {
+    const score = scores.get(step) ?? 0;
+    // A client's next request does not depend on the response before it.
+    for (const [earlier, share, isDirect] of score >= RELEVANCE_MIN ? flows.get(step)! : [])
+      if (nodes[earlier.node]!.group.model !== undefined && score * share > (scores.get(earlier) ?? 0)) {
+        const topic = !isDirect && isOffTopic(earlier, witnesses, facts) ? OFF_TOPIC : 1;
+        scores.set(earlier, Math.max(scores.get(earlier) ?? 0, score * share * topic));
+      }
+  }
+  const given = new Set([...witnesses.steps, ...witnesses.related]);
+  const delayedBy = new Set(
+    all.flatMap((step) => (isDelayed(step, facts) && facts.changesOf(step).length > 0 && step.source) || []),
+  );
+  for (const [step, score] of scores)
+    if (!given.has(step) && !delayedBy.has(step)) scores.set(step, score * interestOf(step, facts));
+  return { scores: new Map([...scores].filter(([, score]) => score >= RELEVANCE_MIN)), own };
+}
+
+const isDelayed = ({ event }: Merged, facts: Facts): boolean =>
+  event.kind === 'receive' && (event.flight.isDuplicate || facts.isDelayed(event.flight));
+
+/** Reduces the score of steps that change nothing, or only counters and queues. */
+function interestOf(step: Merged, facts: Facts): number {
+  const { kind } = step.event;
+  if (kind === 'crash' || kind === 'restart') return 1;
+  if (kind === 'start' || kind === 'send' || (kind === 'local' && step.source?.event.kind === 'start'))
+    return 0;
+  const changes = facts.changesOf(step);
+  const isNumeric = changes.every(
+    ({ before, after }) => typeof before === 'number' && typeof after === 'number',
+  );
+  if (kind === 'timer' && isNumeric && step.marks.length === 0 && facts.frequencyOf(step) > UNUSUAL_MAX)
+    return facts.hasMajorChange(step) ? 0.75 : 0;
+  if (
+    (kind === 'local' || kind === 'resume') &&
+    step.sent.every(({ message }) => message.kind !== 'reply') &&
+    changes.every((each) => facts.isTransient(each) || typeof each.before === 'number')
+  )
+    return 0.5;
+  const isFrequent = facts.frequencyOf(step) > 2 * UNUSUAL_MAX;
+  if (!facts.hasMajorChange(step)) return isFrequent ? 0.7 : 0.95;
+  return 1;
+}
+
+/** Whether a step concerns only operations other than the disputed ones. */
+function isOffTopic(step: Merged, { values }: Witnesses, facts: Facts): boolean {
+  const changes = facts.changesOf(step);
+  const carried = facts.valuesIn([
+    ...leavesOf(messageOf(step)),
+    ...leavesIn(changes, 'after'),
+    ...leavesIn(changes, 'before'),
+  ]);
+  return carried.length > 0 && !carried.some((each) => values.has(each)) && !changes.some(isNewRole);
+}
+
+function ownScores(all: readonly Merged[], witnesses: Witnesses, facts: Facts): Map<Merged, number> {
+  const scores = new Map<Merged, number>();
+  const give = (steps: readonly Merged[], score: number, most = UNUSUAL_MAX) => {
+    // If there are many such steps, the later ones get higher scores.
+    for (const [i, step] of [...new Set(steps)].toReversed().entries()) {
+      const [known, added] = [scores.get(step) ?? 0, score * Math.min(1, most / (i + 1))];
+      // A step that is unusual in several ways gets a higher score, closer to the witnesses' score.
+      const best = Math.max(known, added);
+      scores.set(step, best + ((1 - best) * Math.min(known, added)) / 2);
+    }
+  };
+  const past = pastOf(all, [...witnesses.steps, ...witnesses.related]);
+  const changing = past.filter(facts.hasMajorChange);
+  const onTopic = changing.filter((step) => !isOffTopic(step, witnesses, facts));
+  const isHeld = ({ event }: Merged) => event.kind === 'receive' && event.flight.wasHeld;
+  const delayed = changing.filter((step) => isDelayed(step, facts));
+  // Among many messages, some are always slow by chance.
+  const isBusy = delayed.length > UNUSUAL_MAX;
+  const { stores, passesOn, forgets } = movesOf(all, witnesses, facts);
+  give(witnesses.steps, OWN.witness, Infinity);
+  give(witnesses.related, OWN.related, Infinity);
+  give(stores, OWN.stores, Infinity);
+  give(passesOn, OWN.passesOn, Infinity);
+  give(forgets, OWN.forgets);
+  give(withheld(all, witnesses, facts), OWN.withheld);
+  for (const kind of ['crash', 'restart'] as const)
+    give(
+      past.filter(({ event }) => event.kind === kind),
+      OWN[kind],
+    );
+  give(
+    isBusy ? delayed.filter((step) => isHeld(step) || facts.changesOf(step).some(isNewRole)) : delayed,
+    OWN.delayed,
+  );
+  give(
+    onTopic.filter((step) => facts.changesOf(step).some((each) => regresses(each, facts))),
+    OWN.regresses,
+    UNUSUAL_MAX / 2,
+  );
+  const losing = onTopic.filter(({ sent }) => sent.some(isLost));
+  give(losing.length > 2 * UNUSUAL_MAX ? [] : losing, OWN.lost);
+  return scores;
+}
+
+/** Whether a change lowers a number. Ballots, terms and indexes normally only grow. */
+function regresses(change: Change, facts: Facts): boolean {
+  const { before, after } = change;
+  const isLower = typeof before === 'number' && typeof after === 'number' && after < before && after > 0;
+  return isLower && !facts.isTransient(change) && facts.valuesIn(leavesIn([change], 'after')).length === 0;
+}
+
+/** The steps that happen before one of `ends`, and all crashes. */
+function pastOf(all: readonly Merged[], ends: readonly Merged[]): Merged[] {
+  const [past, reached] = [new Set(ends), new Set<NodeId>()];
+  for (const step of all.toReversed()) {
+    if (!past.has(step) && !reached.has(step.node)) continue;
+    past.add(step);
+    reached.add(step.node);
+    if (step.source !== undefined) past.add(step.source);
+  }
+  return all.filter((step) => past.has(step) || step.event.kind === 'crash');
+}

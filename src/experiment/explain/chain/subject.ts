@@ -1,0 +1,65 @@
+/** What a causal chain explains: operations that contradict each other, or a violated invariant. */
+
+import type { Evaluation } from '../../../analysis/check/evaluation.js';
+import type { Operation } from '../../../analysis/history/history.js';
+import type { RunRecord, ViolationRecord } from '../../../analysis/run-record.js';
+import { type Instant, MILLISECOND } from '../../../kernel/time.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
+import type { Owned, Subject } from '../../run/job.js';
+import { operationOf } from '../detail/context.js';
+import { findStaleRead } from '../detail/stale-read.js';
+
+const OPERATIONS_MAX = 6;
+/** The usual number of events in the period, and the maximum if the operations span more events. */
+const EVENTS = { usual: 8_000, max: 40_000 };
+const MARGIN = 20 * MILLISECOND;
+
+/** Returns the subject of the first expectation that has a subject, or else the first invariant violation. */
+export function subjectOf(
+  expectations: readonly Expectation[],
+  evaluations: readonly Evaluation[],
+  record: RunRecord,
+): Subject | undefined {
+  const { violations } = record;
+  const thrown = violations.find(({ rule }) => rule === 'no-exception');
+  for (const [i, { verdict, window }] of evaluations.entries()) {
+    const expectation = expectations[i]!;
+    if (verdict === 'fail' && window.length > 0)
+      return { ...ofOperations(window, record), expectation: expectation.text };
+    if (verdict !== 'fail' || expectation.kind !== 'invariant') continue;
+    const { group, rule } = expectation;
+    const own = violations.find((each) => each.group === group && each.rule === (rule ?? each.rule));
+    if (own !== undefined && thrown === undefined)
+      return { ...ofViolation(own, record), expectation: expectation.text };
+  }
+  return violations[0] && ofViolation(thrown ?? violations[0], record);
+}
+
+const ofViolation = (violation: ViolationRecord, record: RunRecord): Subject => ({
+  operations: [],
+  window: [],
+  violation,
+  ...period(violation.at, violation.at, record),
+});
+
+function ofOperations(window: Evaluation['window'], record: RunRecord): Subject {
+  const all = window.map(({ client, id }): Owned => ({ client, operation: operationOf(record, client, id) }));
+  const stale = findStaleRead(record, all);
+  const operations =
+    stale === undefined
+      ? all.toSorted((a, b) => endOf(a.operation) - endOf(b.operation)).slice(-OPERATIONS_MAX)
+      : [...new Set([stale.overwrittenBy, stale.reportedBy, stale.read])];
+  const first = Math.min(...operations.map(({ operation }) => operation.invokedAt));
+  const last = Math.max(...operations.map(({ operation }) => endOf(operation)));
+  return { operations, window: all, violation: undefined, ...period(first, last, record) };
+}
+
+/** An operation without a result does not extend the period beyond its start. */
+const endOf = ({ outcome, invokedAt, completedAt = invokedAt }: Operation): Instant =>
+  outcome === 'info' ? invokedAt : completedAt;
+
+function period(first: Instant, to: Instant, { events, endedAt }: RunRecord) {
+  const before = (count: number) => to - (endedAt * count) / Math.max(1, events);
+  const from = Math.max(0, before(EVENTS.max), Math.min(first - MARGIN, before(EVENTS.usual)));
+  return { from: Math.floor(from), to };
+}

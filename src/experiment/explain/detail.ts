@@ -1,0 +1,89 @@
+/**
+ * Details of one run for the report: faults, operations, series, and the explanation of its failure.
+ *
+ * Converts times to seconds and latencies to milliseconds, and shortens long histories and series.
+ */
+
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { explainersOf } from '../../analysis/check/explainer.js';
+import { notableOutages, outagesOf } from '../../analysis/metrics/outages.js';
+import type { Chain } from '../../analysis/results/chain.js';
+import type { Failure, OutageRow, Result, RunDetail } from '../../analysis/results/result.js';
+import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type Flags, runCommand } from '../run/seeds.js';
+import { evidenceOf } from './detail/failure.js';
+import { leftBy } from './detail/lasting-effects.js';
+import { operationRows } from './detail/operations.js';
+import { seriesRows } from './detail/series.js';
+
+export interface DetailOptions {
+  /** Path of the scenario file, for the command that reproduces the failure. */
+  readonly file: string;
+  /** The run's evaluation of each expectation. */
+  readonly evaluations: readonly Evaluation[];
+  /** The run's evaluation of each `observe` expectation. */
+  readonly informational: readonly Evaluation[];
+  /** The result of all runs, whose verdict the explanation is about. */
+  readonly result: Result;
+  /** Why this run is shown. */
+  readonly why: string;
+  /** Options of the run, for the command that reproduces it. */
+  readonly flags?: Flags;
+  /** The traced messages and marks for the space-time diagram. */
+  readonly window: RunDetail['window'];
+  /** The causal chain of the violation of `expectation`, or else of the run's main failure. */
+  readonly chain?: { readonly steps: Chain; readonly expectation: string | undefined } | undefined;
+}
+
+const NS_PER_S = 1e9;
+
+export function detailOf(scenario: Scenario, record: RunRecord, options: DetailOptions): RunDetail {
+  const { file, evaluations, informational, result, flags = {} } = options;
+  const replay = runCommand(file, record.seed, 1, flags);
+  const { failure, failing, violated } = evidenceOf(scenario, record, {
+    evaluations,
+    informational,
+    result,
+    replay,
+  });
+  const { rows, sampled } = operationRows(record, failing, scenario.duration);
+  const { steps: chain = [], expectation = failure?.expectation } = options.chain ?? {};
+  const chained = <F extends Failure>(each: F): F =>
+    chain.length > 0 && each.expectation === expectation ? { ...each, chain } : each;
+  const tracked = seriesRows(record);
+  return {
+    seed: record.seed,
+    why: options.why,
+    rerun: runCommand(file, result.seeds[0]!, result.seeds.length, flags),
+    duration_s: Math.min(record.endedAt, scenario.duration) / NS_PER_S,
+    faults: record.faults.map(faultRow),
+    operations: rows,
+    sampled,
+    outages: outageRows(scenario, record),
+    ...tracked,
+    timeline: explainersOf(scenario).flatMap((each) => each.timeline?.(tracked.series) ?? []),
+    window: options.window,
+    failure: failure && chained(failure),
+    ...(violated.length > 0 && { violated: violated.map(chained) }),
+  };
+}
+
+function faultRow(fault: FaultRecord): RunDetail['faults'][number] {
+  const { text, kind, from, to, nodes, affected, unit } = fault;
+  const left = leftBy(fault);
+  const times = { from_s: from / NS_PER_S, to_s: to / NS_PER_S };
+  return { text, kind, ...times, nodes, affected, unit, ...(left.length > 0 && { left }) };
+}
+
+/** Sorted by start time. For equal times, outages of all operations come first. */
+function outageRows(scenario: Scenario, record: RunRecord): readonly OutageRow[] {
+  return outagesOf(record, scenario)
+    .flatMap((own) =>
+      notableOutages(own).map(({ from, to }): OutageRow => {
+        const { client, operation = 'all' } = own;
+        return { client, operation, from_s: from / NS_PER_S, to_s: to / NS_PER_S };
+      }),
+    )
+    .sort((a, b) => a.from_s - b.from_s);
+}

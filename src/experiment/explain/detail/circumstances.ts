@@ -1,0 +1,91 @@
+/** Describes the state of a run at one instant: the node concerned, its leader, and active faults. */
+
+import { formatInstant } from '../../../analysis/format.js';
+import { IN_CHARGE } from '../../../analysis/results/roles.js';
+import type { FaultRecord, RunRecord, SeriesPoint } from '../../../analysis/run-record.js';
+import { groupedBy } from '../../../kernel/collect.js';
+import { firstFew, listed } from '../../../kernel/text.js';
+import type { Instant } from '../../../kernel/time.js';
+import { aftermath, briefText } from './lasting-effects.js';
+
+const FAULTS_REPORTED_MAX = 3;
+const NODES_REPORTED_MAX = 4;
+
+/**
+ * Describes the state of the run around `node`, in sentences. The text is empty if the run has no series and no faults.
+ */
+export function circumstances(
+  { series, faults }: Pick<RunRecord, 'series' | 'faults'>,
+  at: Instant,
+  node: string | undefined,
+): string {
+  const held = valuesAt(series, at);
+  const own = held.filter((point) => point.node === node);
+  const states = own.map(stateText);
+  // Ignore the role of a node that is alone in its group.
+  const groups = groupedBy(new Set(series.map((point) => point.node)), groupOf);
+  const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
+  const leaders = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
+  const sentences = [
+    node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${listed(states)}.`,
+    leaders.length === 0
+      ? roles.some(({ value }) => typeof value === 'string')
+        ? 'No node considered itself leader at that time.'
+        : ''
+      : `${leaders.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
+    faultSentences(faults, at, node),
+  ];
+  return sentences.filter((sentence) => sentence !== '').join(' ');
+}
+
+/** Only a singular noun can stand before its value, as in `term 2`. */
+const stateText = ({ series, value }: SeriesPoint): string =>
+  /\W|s$/.test(series) ? `the value ${value} for "${series}"` : `${series} ${value}`;
+
+const groupOf = (node: string) => node.split('/')[0];
+
+/** The current value of each series. */
+function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesPoint[] {
+  const held = new Map<string, SeriesPoint>();
+  for (const point of series) {
+    if (point.at > at) continue;
+    const key = JSON.stringify([point.node, point.series]);
+    // If a series is set to its current value again, keep the time at which that value was first set.
+    if (held.get(key)?.value !== point.value) held.set(key, point);
+  }
+  return [...held.values()];
+}
+
+function faultSentences(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
+  if (faults.length === 0) return '';
+  const injected = faults.filter(
+    ({ from, nodes, affected }) => from <= at && (nodes.length > 0 || affected > 0),
+  );
+  const active = injected
+    .filter(({ to }) => at <= to)
+    .sort((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false));
+  const left = aftermath(faults, at, node);
+  if (active.length > 0) {
+    const shown = active.slice(0, FAULTS_REPORTED_MAX).map((fault) => named(fault, node));
+    const more = active.length - shown.length;
+    return `Active faults: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
+  }
+  const before = injected.toSorted((a, b) => b.to - a.to)[0];
+  if (before === undefined) return 'No fault had been injected yet.';
+  const last = named(before, node);
+  const over = `${before.from === before.to ? 'was injected' : 'had ended'} at ${formatInstant(before.to)}`;
+  if (left.endsWith(`(${briefText(before)}).`)) return `${left} That fault${hit(before, node)} ${over}.`;
+  if (left !== '') return `${left} The last fault, ${last}, ${over}.`;
+  return `No fault was active at that time. The last fault, ${last}, ${over}.`;
+}
+
+const named = (fault: FaultRecord, node: string | undefined): string =>
+  `${briefText(fault)}${fault.incidental ? ' (not the cause)' : hit(fault, node)}`;
+
+/** Lists the nodes that a fault affected, with `node` first. */
+function hit({ nodes }: FaultRecord, node: string | undefined): string {
+  if (nodes.length === 0) return '';
+  const ordered =
+    node !== undefined && nodes.includes(node) ? [node, ...nodes.filter((it) => it !== node)] : nodes;
+  return ` (hit ${firstFew(ordered, NODES_REPORTED_MAX)})`;
+}

@@ -1,0 +1,149 @@
+/**
+ * Explains a failure: what was violated, why, and what else was happening.
+ *
+ * The explanation is based on the failing run if possible, and otherwise on all runs together. It combines the
+ * checkers' explanations with context from faults and series.
+ */
+import type { Evaluation } from '../../../analysis/check/evaluation.js';
+import { formatInstant } from '../../../analysis/format.js';
+import type { Failure, Result, RunDetail } from '../../../analysis/results/result.js';
+import { isOvershadowed } from '../../../analysis/results/subject.js';
+import { isIdle, type RunRecord } from '../../../analysis/run-record.js';
+import { SECOND } from '../../../kernel/time.js';
+import { isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { seedList } from '../../run/seeds.js';
+import { circumstances } from './circumstances.js';
+import { contextOf, withClientNames } from './context.js';
+import { operationRows } from './operations.js';
+
+export interface FailureOptions {
+  /** The run's evaluation of each expectation. */
+  readonly evaluations: readonly Evaluation[];
+  /** The evaluations of the `observe` expectations. They are explained only if nothing else failed. */
+  readonly informational: readonly Evaluation[];
+  /** The result over all runs. */
+  readonly result: Result;
+  /** The command that reproduces the failure. */
+  readonly replay: string;
+}
+
+export function failureOf(
+  scenario: Scenario,
+  record: RunRecord,
+  options: FailureOptions,
+): Failure | undefined {
+  const { result, evaluations, replay } = options;
+  if (result.verdict !== 'fail') return ofEvaluated(scenario, record, options);
+  const timeline = (title: string, explanation: string, context = ''): Failure => ({
+    title,
+    explanation,
+    context,
+    operations: [],
+    replay,
+  });
+  const broken = scenario.expect.findIndex(
+    (expectation, i) =>
+      expectation.kind !== 'worst-key' &&
+      !isMetric(withoutWindow(expectation)) &&
+      !isOvershadowed(result.expectations, i) &&
+      evaluations[i]?.verdict === 'fail',
+  );
+  const evaluation = evaluations[broken];
+  // After an exception, all other failures of the run are its consequences.
+  const thrown = record.violations.find(({ rule }) => rule === 'no-exception');
+  const isProved = (evaluation?.window.length ?? 0) > 0;
+  if (evaluation !== undefined && (isProved || thrown === undefined))
+    return ofHistory(scenario.expect[broken]!.text, evaluation, record, replay);
+  const violation = thrown ?? record.violations[0];
+  if (violation !== undefined) {
+    const { group, rule, node, at, explanation } = violation;
+    const title = `${group}.${rule} violated on ${node} at ${formatInstant(at)}`;
+    return timeline(title, explanation, circumstances(record, at, node));
+  }
+  const bound = result.expectations.find(
+    ({ verdict }, i, all) => verdict === 'fail' && !isOvershadowed(all, i),
+  );
+  const idle = record.faults.find(isIdle);
+  if (bound === undefined && idle !== undefined)
+    return timeline(
+      `fault affected nothing: ${idle.text}`,
+      `The fault had no effect, so the run did not test it${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
+    );
+  // Only two reasons for a failure remain: a growing backlog, or clients without a successful operation.
+  if (bound === undefined) {
+    const grows = result.steadiness.kind === 'growing';
+    return timeline(
+      grows ? 'a backlog grows without bound' : 'no client operation succeeded',
+      result.reasons[0] ?? '',
+    );
+  }
+  const alone =
+    bound.seeds.length === 0
+      ? ''
+      : ` These runs also violate the bound individually: ${seedList(bound.seeds)}.`;
+  return {
+    ...timeline(bound.text, `Observed ${bound.observed} over all runs.${alone}`),
+    expectation: bound.text,
+  };
+}
+
+/** Returns the run's main failure, the operations that prove it, and the other expectations that the run violates. */
+export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
+  const failure = failureOf(scenario, record, options);
+  const evaluations = [...options.evaluations, ...options.informational];
+  const witnessed = [...scenario.expect, ...scenario.observe]
+    .map(({ text }, i) => ({ text, evaluation: evaluations[i]! }))
+    .filter(({ evaluation }) => hasWitness(evaluation));
+  const own = witnessed.find(({ text }) => text === failure?.expectation);
+  const violated: NonNullable<RunDetail['violated']> = witnessed
+    .filter((each) => each !== own)
+    .slice(0, VIOLATED_MAX)
+    .map(({ text, evaluation }) => ({
+      ...ofHistory(text, evaluation, record, options.replay),
+      rows: operationRows(record, evaluation.window, scenario.duration).rows.filter(({ failing }) => failing),
+    }));
+  return { failure, failing: own?.evaluation.window ?? [], violated };
+}
+
+/** Maximum number of further expectations that are explained. */
+const VIOLATED_MAX = 8;
+
+const hasWitness = ({ verdict, window, steps }: Evaluation): boolean =>
+  verdict === 'fail' && (window.length > 0 || steps !== undefined);
+
+/** Explains a violated `observe` expectation. */
+function ofEvaluated(
+  { observe: evaluate }: Scenario,
+  record: RunRecord,
+  { informational, replay }: FailureOptions,
+): Failure | undefined {
+  const at = informational.findIndex(hasWitness);
+  return at < 0 ? undefined : ofHistory(evaluate[at]!.text, informational[at]!, record, replay);
+}
+
+/**
+ * Explains an impossible history, a violated rule that an expectation names, or replicas that did not converge in time.
+ */
+function ofHistory(text: string, evaluation: Evaluation, record: RunRecord, replay: string): Failure {
+  const { window, reason, culprit, observed, at, steps } = evaluation;
+  const violation = window.length === 0 && at === undefined ? record.violations[0] : undefined;
+  const { context, isStale } = contextOf(record, {
+    window,
+    at: violation?.at ?? at,
+    node: violation?.node,
+    culprit,
+  });
+  const isLost = !isStale && text.startsWith('no-lost-updates');
+  const found = (culprit === undefined ? reason : reason?.slice(0, -culprit.length).trimEnd()) ?? observed;
+  return {
+    title: isStale ? `${text}: a stale read` : isLost ? `${text}: a lost update` : text,
+    expectation: text,
+    // The stale cache or replica is named in the context, because the overview shows only the context.
+    explanation: withClientNames(found, record, window),
+    context,
+    operations: window.map(({ id }) => id),
+    ...(steps && { steps: steps.map(({ at, text }) => ({ time_s: at / SECOND, text })) }),
+    replay,
+  };
+}

@@ -1,0 +1,174 @@
+/**
+ * Tracks a hunt, which runs one randomly generated scenario (a case) per seed until a case fails or all seeds are done.
+ *
+ * Failures are grouped by signature, which names the violated expectation or invariant.
+ */
+
+import { conditionName } from '../../analysis/format.js';
+import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
+import { sumDigests } from '../../kernel/digest.js';
+import { UsageError } from '../../kernel/thrown.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import { isCorrectness } from '../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { LostRun } from '../run/job.js';
+import type { Models } from '../run/simulate.js';
+import { NO_ACTIVITY } from './activity.js';
+import type { CaseOutcome } from './case.js';
+import type { OwnTime } from './own-times.js';
+import { type Counted, createTotals } from './totals.js';
+import { digestOfCase, huntResult, requiredOf } from './verdict.js';
+
+/** A kind of failure, and the seeds that had it. */
+export interface Found {
+  readonly signature: string;
+  readonly explanation: string;
+  /** The seeds that had this failure, in order. The failure of the first seed is explained and shrunk. */
+  readonly seeds: string[];
+  /** The time by which the failure had occurred in the run with the first seed. */
+  readonly at: Instant;
+}
+
+export interface HuntOptions {
+  /** Continue after the first failure. */
+  readonly all: boolean;
+  /** The conditions (`ctx.sometimes`) that the hunt must reach. `all` means every condition that a model declares. */
+  readonly required: 'all' | readonly string[];
+  /** The models' time parameters (timeouts, leases), with each length listed once. */
+  readonly ownTimes: readonly OwnTime[];
+}
+
+/** Parts of the result that the calling command provides. */
+export type Surroundings = Pick<
+  HuntResult,
+  'version' | 'file' | 'source' | 'shard' | 'regressions' | 'rerun' | 'files' | 'interrupted'
+> & {
+  readonly first: string;
+  readonly requested: number | null;
+  readonly minimals: ReadonlyMap<string, Minimal>;
+};
+
+/** The progress of a partly completed hunt, in a form that can be saved as JSON. */
+export interface Checkpoint {
+  readonly done: number;
+  readonly digest: string;
+  readonly counted: Counted;
+  /** The seeds of each kind of failure. */
+  readonly failed: readonly (readonly string[])[];
+}
+
+export interface Hunt {
+  /** Adds the next outcome, in the order of seeds. Returns true if no more are needed. */
+  take(outcome: CaseOutcome | LostRun): boolean;
+  readonly done: number;
+  readonly found: readonly Found[];
+  /** Digest of all cases so far. */
+  readonly digest: string;
+  checkpoint(): Checkpoint;
+  /** Resumes from a checkpoint, before any call of `take`. It calls `run` to repeat the first seed of each failure. */
+  restore(checkpoint: Checkpoint, run: (seed: string) => CaseOutcome): void;
+  result(around: Surroundings): HuntResult;
+}
+
+export function createHunt(scenario: Scenario, { all, required, ownTimes }: HuntOptions): Hunt {
+  let [done, digest] = [0, sumDigests([])];
+  const found: Found[] = [];
+  const totals = createTotals();
+  return {
+    take(outcome) {
+      const { seed } = outcome;
+      done += 1;
+      digest = sumDigests([digest, digestOfCase(seed, outcome.kind === 'lost' ? '' : outcome.digest)]);
+      if (outcome.kind === 'lost') {
+        totals.add({
+          ...NOTHING,
+          outlasted: ownTimes.map(() => 0),
+          inconclusive: [{ seed, why: outcome.why }],
+        });
+        return false;
+      }
+      totals.add(countedIn(outcome, ownTimes));
+      const [failure] = outcome.failures;
+      const known = found.find(({ signature }) => signature === failure?.signature);
+      if (known !== undefined) known.seeds.push(seed);
+      else if (failure !== undefined) found.push({ ...failure, seeds: [seed] });
+      return (found.length > 0 && !all) || outcome.isHung === true;
+    },
+    get done() {
+      return done;
+    },
+    found,
+    get digest() {
+      return digest;
+    },
+    checkpoint: () => ({ done, digest, counted: totals.sum(), failed: found.map(({ seeds }) => seeds) }),
+    restore(checkpoint, run) {
+      ({ done, digest } = checkpoint);
+      totals.add(checkpoint.counted);
+      for (const seeds of checkpoint.failed) {
+        const [failure] = run(seeds[0]!).failures;
+        if (failure === undefined)
+          throw new UsageError(
+            `seed ${seeds[0]} no longer fails as it did before; run the hunt without --resume`,
+          );
+        found.push({ ...failure, seeds: [...seeds] });
+      }
+    },
+    result({ first, requested, minimals, ...surroundings }) {
+      const { outlasted, ...counted } = totals.sum();
+      const { conditions } = counted;
+      const names = required === 'all' ? conditions.map(conditionName) : required;
+      const { name, question } = scenario;
+      const ignored = scenario.expect.filter((each) => !isCorrectness(each)).map(({ text }) => text);
+      return huntResult({
+        ...{ scenario: name, question, ...surroundings, ...counted },
+        ...(ignored.length > 0 && { ignored }),
+        seeds: { first, done, requested },
+        digest,
+        failures: found.map(({ signature, explanation, seeds }) => ({
+          ...{ signature, explanation, seeds: [...seeds] },
+          minimal: minimals.get(signature) ?? null,
+        })),
+        required: requiredOf(names, conditions),
+        ownTimes: ownTimes.map((time, i) => ({
+          ...{ name: time.name, length_s: time.length / SECOND, outlasted: outlasted[i] ?? 0 },
+        })),
+      });
+    },
+  };
+}
+
+const NOTHING = {
+  expectations: [],
+  conditions: [],
+  faults: [],
+  operations: 0,
+  events: 0,
+  activity: NO_ACTIVITY,
+};
+
+/** Converts the outcome of one case into counts that can be added to the totals of the hunt. */
+function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted {
+  const { seed, expectations, conditions, faults, unknown, operations, events, activity } = outcome;
+  const kinds = [...new Set(faults.map(({ kind }) => kind))];
+  return {
+    ...{ expectations, operations, events, activity },
+    conditions: conditions.map(({ group, condition, times, during }) => ({
+      ...{ group, condition, seeds: times > 0 ? 1 : 0, first: times > 0 ? seed : null },
+      during: times > 0 ? during.map((kind) => ({ kind, seeds: 1 })) : [],
+    })),
+    faults: kinds.map((kind) => {
+      const alike = faults.filter((fault) => fault.kind === kind);
+      return {
+        ...{ kind, drawn: 1, hit: alike.some(({ hit }) => hit) ? 1 : 0, count: alike.length },
+        longest_s: Math.max(...alike.map(({ length }) => length)) / SECOND,
+      };
+    }),
+    inconclusive: unknown === undefined ? [] : [{ seed, why: unknown }],
+    outlasted: ownTimes.map((time) => faults.filter(({ length }) => length >= time.length).length),
+  };
+}
+
+/** Whether there is anything to check: an expectation in the file, or a model with a monitor. */
+export const hasChecks = ({ expect, nodes }: Scenario, models: Models): boolean =>
+  expect.some(isCorrectness) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);

@@ -1,0 +1,162 @@
+/** `foretell estimate`: arithmetic on the means of a scenario, without a simulation. */
+
+import type { EstimateResult } from '../../../analysis/results/estimate.js';
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import { mean } from '../../../language/distributions/index.js';
+import type { AnyModel } from '../../../model/model.js';
+import { currencyIn } from '../../../scenario/price.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { downtimeOf, partOf } from './availability.js';
+import { groupOf } from './group-totals.js';
+import { endlessLoopIn } from './loop.js';
+import { covers } from './network.js';
+import { type Loaded, resourcesOf } from './resources.js';
+import { isClosed, type Started, settle, startSources } from './sources.js';
+import { System } from './system.js';
+import { merged, type Source, withShare } from './visit.js';
+
+/** `factor` is the multiple of the current load at which the resource saturates. */
+type Filling = { readonly each: Loaded; readonly factor: number };
+
+const ABOUT_EQUAL = 1.02;
+
+export function estimate(
+  scenario: Scenario,
+  models: ReadonlyMap<string, AnyModel>,
+  assumed: EstimateResult['assumed'],
+): EstimateResult {
+  const system = new System(scenario, models);
+  const sources = startSources(scenario, system);
+  const among = (holds: (each: Started) => boolean) => (source: Source) =>
+    sources.some((each) => each.root.source === source && holds(each));
+  let isStable = settle(system, sources, 1);
+  const loop = isStable ? undefined : endlessLoopIn(system);
+  if (loop !== undefined) {
+    const empty = { resources: [], clients: [], groups: [], availability: [], ignored: [] };
+    return { scenario: scenario.name, loop, load: 0, assumed, currency: null, ...empty };
+  }
+  let loaded = resourcesOf(system.visits, system.isRoot);
+  // Closed-loop clients cannot overload a resource: they wait for it, and so send less.
+  const slowed = Math.min(
+    1,
+    ...loaded.map((each) => headroomOf(each, among(isClosed))).filter((factor) => factor > 0),
+  );
+  if (slowed < 1) {
+    isStable = settle(system, sources, slowed);
+    loaded = resourcesOf(system.visits, system.isRoot);
+  }
+  if (!isStable) system.ignore('that the calculated rates did not converge', '');
+  const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
+  const resources = loaded
+    .map((each) => ({
+      each,
+      factor: Math.max(
+        0,
+        headroomOf(
+          each,
+          among(({ isScaled }) => isScaled),
+        ),
+      ),
+    }))
+    .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        Number(a.each.isHeld) - Number(b.each.isHeld) ||
+        a.factor - b.factor ||
+        b.each.utilisation - a.each.utilisation,
+    )
+    .map(({ each: { causedBy, nodesFor, isHeld, waitsFor, ...shown }, factor }) => ({
+      ...shown,
+      saturatesAt: factor < Infinity ? factor : null,
+      nodesNeeded: nodesFor(assumed.utilisation, 'peak'),
+    }));
+  const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
+    group === undefined ? [] : { group, parts },
+  );
+  const groups = [...system.members.values()].map((member) => groupOf(member, system, loaded, assumed));
+  return {
+    ...{ scenario: scenario.name, load, assumed, resources },
+    clients: clients.map(({ group: { name, count, arrivals }, parts }) => ({
+      name,
+      peak: sumOf(parts, ({ root }) => root.source.peak),
+      mean: sumOf(parts, ({ root }) => root.source.mean),
+      latency_s: sumOf(parts, ({ root, share }) => share * root.outcome.time) / SECOND,
+      ...(arrivals.kind === 'daily' && arrivals.users && { daily: arrivals.users }),
+      ...(arrivals.kind === 'closed' && {
+        closed: { count, think_s: mean(arrivals.think) / SECOND, isSlowed: slowed < 1 },
+      }),
+    })),
+    groups,
+    currency: currencyIn(scenario.nodes) ?? null,
+    availability: clients.map(({ group, parts: places }) => {
+      const needs = merged(
+        places.flatMap(({ root, share }) => withShare(root.outcome.needs, share)),
+        (a, b) => a + b,
+      );
+      const parts = needs.map((need) =>
+        partOf(need, system.member(need.group), scenario.faults, assumed.nodeAvailability),
+      );
+      const total = parts.reduce(
+        (product, { share, availability }) => product * (1 - share * (1 - availability)),
+        1,
+      );
+      return { clients: group.name, total, parts };
+    }),
+    ignored: ignoredIn(scenario, system, groups),
+  };
+}
+
+/** A pool is not the bottleneck if its holders wait for another resource that saturates at about the same load. */
+function rankOf({ each, factor }: Filling, all: readonly Filling[]): number {
+  const causes = all.filter(
+    (other) => !other.each.isHeld && each.waitsFor(other.each) && other.factor <= factor * ABOUT_EQUAL,
+  );
+  return Math.max(factor, ...causes.map((cause) => cause.factor));
+}
+
+/**
+ * The factor by which the selected sources can grow until the resource saturates. It is negative if the other sources
+ * already overload the resource.
+ */
+function headroomOf({ utilisation, causedBy }: Loaded, isGrowing: (source: Source) => boolean): number {
+  const growing = causedBy(isGrowing);
+  return growing > 0 ? (1 - (utilisation - growing)) / growing : utilisation > 1 ? -1 : Infinity;
+}
+
+function ignoredIn(
+  { faults, network, clients }: Scenario,
+  system: System,
+  groups: EstimateResult['groups'],
+): string[] {
+  const members = [...system.members.values()];
+  const isWhole = (rule: Scenario['network']['links'][number]) =>
+    [rule.from, rule.to].every(
+      (end) => end.kind === 'group' || members.some((member) => covers(end, member)),
+    );
+  for (const { name, isEstimated, isResized } of groups) {
+    if (!isEstimated) system.ignore('the work of groups without an estimate', name);
+    if (isResized) system.ignore('the time to scale out', name);
+  }
+  for (const { name, keys, arrivals, transactions, script, driver, maxOperations } of clients) {
+    if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name);
+    else if (maxOperations < Infinity) system.ignore('maxOperations', name);
+    if (['shifting', 'scan', 'trace'].includes(keys.kind))
+      system.ignore('the order and popularity of keys', name);
+    if ('keyword' in arrivals) system.ignore('custom arrivals', name);
+    if (transactions !== undefined) system.ignore('conflicts between transactions', name);
+  }
+  const others = faults.filter((fault) => downtimeOf(fault) === undefined);
+  return [
+    ...['queueing delay', 'bursts', 'errors from timeouts', 'failover time', 'correlated failures'],
+    ...(others.length > 0
+      ? [`faults (${[...new Set(others.map(({ action }) => action.kind))].join(', ')})`]
+      : []),
+    ...([network, ...network.links].some(({ loss }) => loss > 0) ? ['message loss'] : []),
+    ...(network.links.every(isWhole) ? [] : ['the latency of links between single nodes']),
+    ...[...system.ignored].map(([what, where]) =>
+      where.has('') ? what : `${what} (${[...where].join(', ')})`,
+    ),
+  ];
+}

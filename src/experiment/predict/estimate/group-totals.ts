@@ -1,0 +1,125 @@
+/** The totals of one node group: its requests, data, cache and cost. */
+
+import { SECONDS_PER_MONTH } from '../../../analysis/cost.js';
+import type { EstimateResult } from '../../../analysis/results/estimate.js';
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import { DAY } from '../../../language/arrivals/daily.js';
+import type { NodeGroup } from '../../../scenario/scenario.js';
+import type { Usage } from '../../../sim/world/usage.js';
+import { itemsOf } from '../../run/simulate/costs.js';
+import { fewestNodes, type Member } from './groups.js';
+import { entriesFor } from './keys.js';
+import type { Loaded } from './resources.js';
+import { totalOf } from './spread.js';
+import type { System } from './system.js';
+import type { Summed, Visit } from './visit.js';
+
+/** An autoscaler is assumed to keep its group at the target utilisation. */
+export function groupOf(
+  member: Member,
+  { visits, isRoot, kinds }: System,
+  loaded: readonly Loaded[],
+  { utilisation: target, recordSize = 0 }: EstimateResult['assumed'],
+): EstimateResult['groups'][number] {
+  const { name, nodes, nodesMin, model, stated } = member;
+  const own = visits.filter((visit) => visit.group === member && visit.ratio > 0 && !isRoot(visit));
+  const rateOf = (visit: Visit, at: 'peak' | 'mean') =>
+    visit.source[at] * visit.ratio * totalOf(visit.spread, nodes);
+  const bytes = (kind: Summed, at: 'peak' | 'mean') =>
+    sumOf(
+      visits,
+      ({ source, ratio, tally }) =>
+        source[at] *
+        ratio *
+        sumOf(tally.sums, ({ group, what, amount }) => (group === name && what === kind ? amount : 0)),
+    );
+  const needs = loaded
+    .filter(({ nodesOf }) => nodesOf === name)
+    .map((each) => each.nodesFor(target, 'mean') ?? nodes);
+  const nodesMean =
+    nodesMin === undefined
+      ? nodes
+      : Math.min(nodes, Math.max(nodesMin, ...(needs.length > 0 ? needs : [stated!.count])));
+  const usage = {
+    requests: sumOf(own, (visit) => rateOf(visit, 'mean')),
+    execution: sumOf(own, (visit) => rateOf(visit, 'mean') * visit.outcome.time),
+    ...{
+      bytes: bytes('sent', 'mean'),
+      betweenZones: bytes('betweenZones', 'mean'),
+      betweenRegions: bytes('betweenRegions', 'mean'),
+    },
+  };
+  const lookUps = own
+    .flatMap((visit) =>
+      visit.tally.caches.map((each) => ({
+        ...each,
+        keys: visit.source.keys,
+        rate: rateOf(visit, 'peak') * each.times,
+      })),
+    )
+    .sort((a, b) => b.rate - a.rate);
+  const [main, asked] = [lookUps[0], sumOf(lookUps, ({ rate }) => rate)];
+  const isStore = (typeof model!.kind === 'function' ? model!.kind(stated!.params) : model!.kind) === 'store';
+  // A store writes one record for each item of a batch.
+  const writes = sumOf(own, (visit) =>
+    kinds.isRead(visit.operation) ? 0 : rateOf(visit, 'mean') * (isStore ? visit.items : 1),
+  );
+  const declared = bytes('stored', 'mean');
+  const stored = declared > 0 || !isStore ? declared : writes * recordSize;
+  const retention = own.find(({ tally }) => tally.retention)?.tally.retention;
+  const retained = retention && Math.min((stored * retention.time) / SECOND, retention.bytes);
+  const finite = (value: number | undefined) => (value !== undefined && value < Infinity ? value : null);
+  return {
+    ...{
+      name,
+      nodes,
+      nodesMin: fewestNodes(member),
+      isResized: nodesMin !== undefined,
+      isEstimated: model!.demand !== undefined,
+    },
+    operations: [...groupedBy(own, ({ operation }) => operation)]
+      .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
+      .filter(({ rate }) => rate > 0)
+      .sort((a, b) => b.rate - a.rate),
+    sentPerSecond: bytes('sent', 'peak'),
+    responseSize: stated!.price?.responseSize ?? null,
+    storage:
+      stored === 0
+        ? null
+        : { writes, perDay: (stored * DAY) / SECOND, retained: finite(retained), hasReplicas: declared > 0 },
+    cache:
+      main === undefined || asked === 0
+        ? null
+        : {
+            hitRatio: sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
+            ...{
+              keys: main.keys.count,
+              entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
+              entries: finite(main.entries),
+              entryBytes: finite(main.entryBytes),
+            },
+          },
+    nodesMean,
+    costs: costsOf(stated!, nodesMean, usage),
+  };
+}
+
+/** `usage` is the usage in one second. */
+function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult['groups'][number]['costs'] {
+  return itemsOf(group, nodes, usage).map(({ item, perMonth }) => {
+    const { text, each } = group.price![PRICES[item]]!;
+    const months = item === 'nodes' || item === 'cores' ? SECONDS_PER_MONTH : 1;
+    return { item, price: text, amount: each === 0 ? 0 : perMonth / each / months, perMonth };
+  });
+}
+
+const PRICES = {
+  nodes: 'node',
+  cores: 'core',
+  requests: 'request',
+  execution: 'execution',
+  transfer: 'transfer',
+  'transfer between zones': 'betweenZones',
+  'transfer between regions': 'betweenRegions',
+} as const;

@@ -1,0 +1,101 @@
+/** The groups of a scenario as input to demand functions: their sizes, mean parameter values and steps. */
+import { mean } from '../../../language/distributions/index.js';
+import { hostsNodes } from '../../../model/control-plane.js';
+import { type Demand, demand, type Load, type Sized } from '../../../model/demand.js';
+import type { AnyModel } from '../../../model/model.js';
+import type { OperationKinds } from '../../../model/operations.js';
+import type { Policy } from '../../../model/policy.js';
+import { resizedBy } from '../../../scenario/resized.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import type { Placement } from '../../../sim/places/placement.js';
+import { type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
+import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
+import type { Step } from '../../../sim/steps/step.js';
+
+/** A group of nodes or of clients. `nodes` is the largest size of a group that an autoscaler resizes. */
+export interface Member extends Sized {
+  readonly placement: Placement | undefined;
+  readonly calls: Readonly<Record<string, Partial<Policy>>>;
+  /** The following fields are absent for client groups. */
+  readonly stated?: NodeGroup;
+  readonly model?: AnyModel;
+  /** The smallest size, if the group is resized. */
+  readonly nodesMin?: number;
+}
+
+/** The number of nodes that always run. Availability is computed from this number. */
+export const fewestNodes = ({ nodes, nodesMin = nodes }: Member): number =>
+  Math.max(1, Math.min(nodes, nodesMin));
+
+export function membersOf(
+  { nodes }: Scenario,
+  models: ReadonlyMap<string, AnyModel>,
+  kinds: OperationKinds,
+): ReadonlyMap<string, Member> {
+  const resized = nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
+  const rangeOf = (name: string) => resized.find(({ group, isRollout }) => group === name && !isRollout);
+  const largest = ({ name, count, lifecycle }: NodeGroup): number => {
+    const machines = nodes.find((each) => each.name === lifecycle?.machines);
+    const slots = machines && hostsNodes.of(models.get(machines.model))?.(machines.params);
+    const room = machines === undefined || slots === undefined ? Infinity : slots * largest(machines);
+    return Math.max(1, Math.min(room, rangeOf(name)?.max ?? count));
+  };
+  return new Map(
+    nodes.map((stated) => {
+      const { name, placement, calls } = stated;
+      const [model, range] = [models.get(stated.model)!, rangeOf(name)];
+      const means = Object.entries(stated.params).map(([key, setting]) => [
+        key,
+        model.params[key]?.kind === 'steps' ? setting : meanOf(setting, kinds),
+      ]);
+      const sizes = { nodes: largest(stated), ...(range && { nodesMin: range.min ?? 0 }) };
+      return [name, { name, placement, calls, stated, model, params: Object.fromEntries(means), ...sizes }];
+    }),
+  );
+}
+
+/** The parameters of a group for one kind of request. Steps become functions that return their demand. */
+export function paramsFor({ params, stated }: Member, load: Load, kinds: OperationKinds): Sized['params'] {
+  const withSteps = { ...params };
+  for (const [key, setting] of Object.entries(stated?.params ?? {}))
+    if (typeof setting === 'object' && 'steps' in setting) {
+      const demandOf = (operation: string) => {
+        const own = { operation, kind: kinds.kindOf(operation), isRead: kinds.isRead(operation) };
+        return demandOfSteps(entryFor(setting.steps, operation, kinds), { ...load, ...own });
+      };
+      withSteps[key] = Object.assign(demandOf, { listed: setting.steps.map(({ operation }) => operation) });
+    }
+  return withSteps;
+}
+
+const entryFor = <T extends { readonly operation: string }>(
+  all: readonly T[],
+  f: string,
+  kinds: OperationKinds,
+) => [f, kinds.kindOf(f), OTHER].flatMap((name) => all.find(({ operation }) => operation === name) ?? [])[0];
+
+function meanOf(setting: ParamSetting, kinds: OperationKinds): unknown {
+  if (typeof setting !== 'object') return setting;
+  if ('distribution' in setting) return mean(setting.distribution);
+  if ('delays' in setting)
+    return (operation: string) =>
+      mean(entryFor(setting.delays, operation, kinds)?.distribution ?? setting.other);
+  // Every other setting wraps one list.
+  return 'written' in setting ? setting.value : Object.values(setting)[0];
+}
+
+function demandOfSteps(listed: OperationSteps | undefined, load: Load): Demand {
+  if (listed === undefined) return [demand.ignores(`${load.operation}, which has no steps`), demand.fail];
+  const listedAs = listed.operation === OTHER ? undefined : listed.operation;
+  const seen = new Map<string, number>();
+  const of = (steps: readonly Step[]): Demand =>
+    steps.map((step) => {
+      const nth = (seen.get(step.kind) ?? 0) + 1;
+      seen.set(step.kind, nth);
+      const keyword = keywordOf(step);
+      if (keyword.demand !== undefined) return keyword.demand(step, { ...load, listedAs, nth, of });
+      const { how, ways } = insideOf(step);
+      return [demand.ignores(`the step ${step.kind}`), how === 'in turn' && ways.map(of)];
+    });
+  return of(listed.steps);
+}

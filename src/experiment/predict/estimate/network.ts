@@ -1,0 +1,82 @@
+/** The mean latency and the bandwidth between two groups. */
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { mean } from '../../../language/distributions/index.js';
+import type { Selector } from '../../../language/selectors/selector.js';
+import type { Prefer } from '../../../model/policy.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { placesOfNodes } from '../../../sim/places/placement.js';
+import { distanceBetween, type Site, topologyOf } from '../../../sim/places/regions.js';
+import type { Member } from './groups.js';
+
+/** The messages from one group to another. */
+export interface Path {
+  /** One way, in ns. */
+  readonly latency: number;
+  /** Bytes per second from one node to one other node. */
+  readonly bandwidth: number;
+  /** The shares of the messages that cross zones within a region, and that cross regions. */
+  readonly betweenZones: number;
+  readonly betweenRegions: number;
+}
+
+/** A rule for single nodes limits the bandwidth of their whole group, but does not change its latency. */
+export function pathBetween({ network, regions }: Scenario, from: Member, to: Member, prefer?: Prefer): Path {
+  const rulesFor = (matches: (selector: Selector, group: Member) => boolean) =>
+    network.links.find(
+      (rule) =>
+        (matches(rule.from, from) && matches(rule.to, to)) ||
+        (rule.both && matches(rule.from, to) && matches(rule.to, from)),
+    ) ?? network;
+  const topology = regions && topologyOf(regions, network.latency, network.zoneLatency);
+  const sitesOf = ({ placement, nodes }: Member) => {
+    const places = placement && regions ? placesOfNodes(placement, regions, nodes) : [''];
+    return [...groupedBy(places, (place) => place)].map(([place, { length }]) => ({
+      site: topology?.sites.get(place),
+      count: length,
+    }));
+  };
+  const [senders, receivers] = [sitesOf(from), sitesOf(to)];
+  const pairs = senders.flatMap(({ site: a, count }) => {
+    const others = receivers.map((b) => ({ ...b, count: b.count - (from === to && b.site === a ? 1 : 0) }));
+    const near = (kind: 'zone' | 'region') =>
+      others.filter(({ site }) => a?.[kind] && site?.[kind] === a[kind]);
+    const choices =
+      prefer?.kind === 'zone'
+        ? [near('zone'), near('region')]
+        : prefer?.kind === 'region'
+          ? [near('region')]
+          : [];
+    const chosen = choices.find(({ length }) => length > 0) ?? others;
+    const all =
+      sumOf(senders, (each) => each.count) *
+      Math.max(
+        1,
+        sumOf(chosen, (each) => each.count),
+      );
+    return chosen.map((b) => ({ a, b: b.site, share: (count * b.count) / all }));
+  });
+  const shareOf = (holds: (a: Site, b: Site) => unknown) =>
+    sumOf(pairs, ({ a, b, share }) => (a && b && to.model && holds(a, b) ? share : 0));
+  return {
+    latency:
+      mean(rulesFor(covers).latency) +
+      sumOf(pairs, ({ a, b, share }) => share * distanceBetween(topology, a, b)),
+    bandwidth: rulesFor(touches).bandwidth,
+    betweenZones: shareOf((a, b) => a.region === b.region && a.zone && b.zone && a.zone !== b.zone),
+    betweenRegions: shareOf((a, b) => a.region !== b.region),
+  };
+}
+
+/** Whether the selector matches all nodes of the group. */
+export const covers = (selector: Selector, group: Member): boolean =>
+  selector.kind === 'union'
+    ? selector.of.some((each) => covers(each, group))
+    : selector.kind === 'all' ||
+      ((selector.kind === 'group' || group.nodes === 1) && touches(selector, group));
+
+/** Whether the selector names the group or some of its nodes. */
+export function touches(selector: Selector, group: Member): boolean {
+  if (selector.kind === 'union') return selector.of.some((each) => touches(each, group));
+  if (selector.kind === 'random') return touches(selector.of, group);
+  return selector.kind === 'all' || ('group' in selector && selector.group === group.name);
+}

@@ -1,0 +1,96 @@
+/** The utilisation of each resource by the utilisation law, the load at which it saturates, and the nodes that it needs. */
+import type { EstimatedResource } from '../../../analysis/results/estimate.js';
+import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { MOST_NODES } from '../../../language/selectors/selector.js';
+import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
+import { type Awaited, nameOf, type Source, type Visit } from './visit.js';
+
+/** Absorbs rounding errors in comparisons. */
+const SLACK = 1 + 1e-9;
+/** With uneven keys, one more node can raise the load of the busiest node. Sizes up to this are tried one by one. */
+const SIZES_TRIED = 64;
+
+export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded'> {
+  readonly isHeld: boolean;
+  /** Whether the requests that hold this resource wait for the resource `other`. */
+  waitsFor(other: Loaded): boolean;
+  /** The part of the utilisation that these sources cause. */
+  causedBy(isCounted: (source: Source) => boolean): number;
+  /** The smallest group whose utilisation is at most the target, or `null` if more nodes do not achieve it. */
+  nodesFor(target: number, at: 'peak' | 'mean'): number | null;
+}
+
+export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
+  const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
+  const loaded = [...groupedBy(all, nameOf).values()].map((uses): Loaded => {
+    const { group, resource, capacity, unit, per, growsWith } = uses[0]!;
+    const { nodes } = group;
+    const isShared = per === 'group' || per === 'key';
+    const spreadOf = ({ spread, visit, busiest }: (typeof uses)[number], size = nodes) =>
+      isShared
+        ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
+        : withUneven(spread, busiest, size);
+    const work = (rateOf: (source: Source) => number, size = nodes) =>
+      uses.reduce(
+        (sum, use) =>
+          added(sum, spreadOf(use, size), rateOf(use.visit.source) * use.visit.ratio * use.times * use.each),
+        NOWHERE,
+      );
+    const peak = work((source) => source.peak);
+    const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
+    const isEven = per === 'node' && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
+    const at = first >= other ? atPrimary : atReplica;
+    // A request that uses a resource several times counts once, with the sum of its times.
+    const rate = sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
+      const shares = own.map((use) => at(spreadOf(use), nodes));
+      const times = sumOf(own, (use) => use.times * at(spreadOf(use), nodes));
+      return (
+        visit.source.peak *
+        visit.ratio *
+        (isRoot(visit) && visit.group.model ? times : Math.min(times, Math.max(...shares)))
+      );
+    });
+    const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
+    const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
+    const hasAffinity =
+      !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
+    return {
+      ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
+      ...{ group: group.name, resource, unit, nodesOf: growsWith?.group ?? group.name },
+      scope: isEven || per === 'group' ? 'group' : per === 'key at node' ? 'key' : per,
+      ...{ rate: rate * scale, each: used / rate, used: used * scale, capacity: capacity * scale },
+      utilisation: used / capacity,
+      isHeld: uses.some(({ isHeld }) => isHeld),
+      waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
+      causedBy: (isCounted) =>
+        at(
+          work((source) => (isCounted(source) ? source.peak : 0)),
+          nodes,
+        ) / capacity,
+      nodesFor(target, when) {
+        const busiest = (size: number) =>
+          atBusiest(
+            work((source) => source[when], size),
+            size,
+          );
+        const isTooFew = (size: number) =>
+          growsWith === undefined
+            ? busiest(size) > target * capacity * SLACK
+            : busiest(nodes) > target * growsWith.servers(size) * SLACK;
+        const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
+        const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
+        return tooFew === MOST_NODES ? null : tooFew + 1;
+      },
+    };
+  });
+  return loaded.filter(({ used, capacity }) => used > 0 && capacity > 0);
+}
+
+/** All resources and requests that a piece of work waits for, directly or through its calls. */
+function reached(awaited: Awaited): ReadonlySet<Awaited[number]> {
+  const all = new Set(awaited);
+  for (const each of all)
+    if (typeof each !== 'string')
+      for (const next of Array.isArray(each) ? each : each.tally.awaited) all.add(next);
+  return all;
+}

@@ -1,0 +1,118 @@
+/** The sources of requests and their rates at the peak load, which is the load that `foretell limit` scales. */
+import { numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import { mean } from '../../../language/distributions/index.js';
+import { demand } from '../../../model/demand.js';
+import { TXN } from '../../../model/transaction.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { policyOf } from '../../../sim/calls/defaults.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { isActive, loadOf, rateOf } from '../../run/load.js';
+import { hottestOf, popularityOf } from './keys.js';
+import type { System } from './system.js';
+import type { Visit } from './visit.js';
+
+/** A source with its first visit. `clients` is absent for the work that a node group starts by itself. */
+export interface Started {
+  readonly root: Visit;
+  readonly clients?: ClientGroup;
+  /** The share of the client group that is located in this source's zone or region. */
+  readonly share: number;
+  /** Whether its rate grows with the load. */
+  readonly isScaled: boolean;
+}
+
+/** The mean of a changing rate is taken over this many instants. */
+const INSTANTS = 1000;
+const PASSES_MAX = 500;
+const TOLERANCE = 1e-7;
+
+export function startSources(scenario: Scenario, system: System): readonly Started[] {
+  const load = loadOf(scenario);
+  const ofClients = scenario.clients.flatMap((clients) => {
+    const { name, count, target, placement, operations } = clients;
+    if (clients.script !== undefined) return [];
+    const rates = ratesOf(clients, scenario, load?.peakAt ?? scenario.warmUp);
+    const keys = popularityOf(clients.keys, count, scenario.keyClasses);
+    const calls = demand.oneOf(
+      operations.map(({ f, weight }) => [
+        weight,
+        demand.call(target, { operation: clients.transactions?.[f] ? TXN : f }),
+      ]),
+    );
+    return (placement?.places ?? [undefined]).map((place, i, { length }): Started => {
+      const share =
+        placement?.shares === undefined
+          ? 1 / length
+          : placement.shares[i]! / sumOf(placement.shares, (each) => each);
+      const own = place === undefined ? undefined : { ...placement, places: [place], shares: undefined };
+      const from = {
+        name,
+        nodes: Math.max(1, Math.round(count * share)),
+        params: {},
+        placement: own,
+        calls: { [target]: policyOf(clients) },
+      };
+      const source = {
+        from,
+        keys,
+        hottest: hottestOf(keys),
+        peak: rates.peak * share,
+        mean: rates.mean * share,
+      };
+      return {
+        root: system.start(source, calls),
+        clients,
+        share,
+        isScaled: load?.groups.includes(clients) ?? true,
+      };
+    });
+  });
+  const keys = popularityOf({ kind: 'uniform', count: 1 }, 1, scenario.keyClasses);
+  const ofNodes = [...system.members.values()]
+    .filter(({ model }) => model?.demand?.perSecond !== undefined)
+    .map((from) => system.start({ from, keys, hottest: 1, peak: 1, mean: 1 }));
+  return [...ofClients, ...ofNodes.map((root) => ({ root, share: 1, isScaled: ofClients.length === 0 }))];
+}
+
+export const isClosed = ({ clients }: Started): boolean => clients?.arrivals.kind === 'closed';
+
+/**
+ * Evaluates the system until its rates and times are stable. Closed-loop clients send at the rate that the response time
+ * law gives, multiplied by `slowed`. Returns whether they became stable.
+ */
+export function settle(system: System, sources: readonly Started[], slowed: number): boolean {
+  let before: readonly number[] = [];
+  for (let pass = 0; pass < PASSES_MAX; pass++) {
+    system.pass();
+    for (const { root, clients, share } of sources)
+      if (clients?.arrivals.kind === 'closed') {
+        const cycle = Math.max(1, mean(clients.arrivals.think) + root.outcome.time);
+        root.source.peak = (slowed * share * clients.count * SECOND) / cycle;
+        root.source.mean = root.source.peak;
+      }
+    const now = system.visits.flatMap(({ ratio, source, outcome }) => [ratio * source.peak, outcome.time]);
+    if (system.visits.some(({ ratio }) => !Number.isFinite(ratio))) break;
+    if (
+      now.length === before.length &&
+      now.every((value, i) => !(Math.abs(value - before[i]!) > TOLERANCE * value))
+    )
+      return true;
+    before = now;
+  }
+  return false;
+}
+
+function ratesOf(clients: ClientGroup, { warmUp, duration }: Scenario, peakAt: number) {
+  const { arrivals } = clients;
+  if (arrivals.kind === 'trace') {
+    const rate = (arrivals.at.length * SECOND) / duration;
+    return { peak: rate, mean: rate };
+  }
+  const at = (instant: number) => (isActive(clients, instant) ? (rateOf(arrivals, instant) ?? 0) : 0);
+  const instants = numbersFrom(0, INSTANTS).map((i) => warmUp + ((i + 0.5) * (duration - warmUp)) / INSTANTS);
+  return {
+    peak: at(peakAt),
+    mean: arrivals.kind === 'daily' ? arrivals.mean : sumOf(instants, at) / INSTANTS,
+  };
+}

@@ -1,0 +1,108 @@
+/** The data of an estimate: the kinds of request that arrive at each group, and what one request of each kind uses. */
+import type { DemandNode, Load } from '../../../model/demand.js';
+import type { Member } from './groups.js';
+import type { Skew, Spread } from './spread.js';
+
+/** The origin of requests: the clients of one group in one place, or the work that a node group starts by itself. */
+export interface Source {
+  readonly from: Member;
+  readonly keys: Load['keys'];
+  readonly hottest: number;
+  /** Requests per second at the peak, and on average. The rates of closed-loop clients follow from the latency. */
+  peak: number;
+  mean: number;
+}
+
+/** One kind of request at one group. Amounts in `tally` are for one such request. */
+export interface Visit {
+  readonly source: Source;
+  readonly group: Member;
+  readonly operation: string;
+  readonly spread: Spread;
+  /** Set if a hash of the key or the caller's affinity chooses the node. It overrides the spread. */
+  readonly busiest?: Skew | undefined;
+  readonly items: number;
+  /** The number of such requests for each request of the source. */
+  ratio: number;
+  tally: Tally;
+  outcome: Outcome;
+}
+
+export interface Tally {
+  readonly calls: { readonly to: Visit; readonly times: number }[];
+  readonly uses: Usage[];
+  /** Amounts that are summed for each group. */
+  readonly sums: { readonly group: string; readonly what: Summed; readonly amount: number }[];
+  readonly awaited: Awaited;
+  retention?: Extract<DemandNode, { kind: 'store' }>['retention'];
+  readonly caches: (Extract<DemandNode, { kind: 'cache' }> & { readonly times: number })[];
+}
+
+/** The resources (named by {@link nameOf}) and the requests that a piece of work waits for. */
+export type Awaited = (string | Visit | Awaited)[];
+
+/** Amounts of data, in bytes. */
+export type Summed = 'sent' | 'betweenZones' | 'betweenRegions' | 'stored';
+
+export interface Usage {
+  readonly group: Member;
+  readonly resource: string;
+  /** Servers, or units per second. */
+  readonly capacity: number;
+  readonly unit: 'servers' | 'requests' | 'bytes';
+  readonly per: 'node' | 'group' | 'key' | 'key at node' | 'link';
+  /** Whether a request keeps holding this resource while it uses other resources. */
+  readonly isHeld?: boolean;
+  readonly waitsFor?: Awaited;
+  /** Set if partitions, a hash or affinity divide the work among the nodes. It overrides the spread. */
+  readonly busiest?: Skew | undefined;
+  readonly growsWith?: Extract<DemandNode, { kind: 'use' }>['growsWith'];
+  readonly spread: Spread;
+  /** The number of uses per request, and the amount per use in server-seconds or units. */
+  readonly times: number;
+  readonly each: number;
+}
+
+/** The result of a demand, on average. */
+export interface Outcome {
+  /** The mean time without queueing, in ns. */
+  readonly time: number;
+  /** The probability that the request continues. */
+  readonly going: number;
+  /** The probability that the last result is null, and the size of the response, if the demand determines them. */
+  readonly missing?: number | undefined;
+  readonly bytes?: number | undefined;
+  readonly needs: readonly Need[];
+  /** The time of each alternative path through the demand, so that a timeout can cut off a rare, slow path. */
+  readonly ways?: readonly { readonly share: number; readonly time: number }[];
+  /** The probability that the request fails by itself. */
+  readonly fails?: number;
+}
+
+/** A share of the requests succeeds only if at least `nodes` of the group's `of` nodes are up. */
+export interface Need {
+  readonly group: string;
+  readonly nodes: number;
+  readonly of: number;
+  readonly share: number;
+}
+
+export const NOTHING: Outcome = { time: 0, going: 1, needs: [] };
+
+export const emptyTally = (): Tally => ({ calls: [], uses: [], sums: [], awaited: [], caches: [] });
+
+export const nameOf = ({ group, resource }: Pick<Usage, 'group' | 'resource'>): string =>
+  `${group.name} ${resource}`;
+
+/** Merges lists of needs. `combine` takes the larger share for parts of one request, and the sum for alternatives. */
+export function merged(needs: readonly Need[], combine: (a: number, b: number) => number): readonly Need[] {
+  const all = new Map<string, Need>();
+  for (const need of needs) {
+    const key = `${need.group} ${need.nodes} ${need.of}`;
+    all.set(key, { ...need, share: combine(all.get(key)?.share ?? 0, need.share) });
+  }
+  return [...all.values()];
+}
+
+export const withShare = (needs: readonly Need[], share: number): readonly Need[] =>
+  share > 0 ? needs.map((need) => ({ ...need, share: need.share * Math.min(1, share) })) : [];

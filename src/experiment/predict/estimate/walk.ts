@@ -1,0 +1,252 @@
+/** Evaluates the demand of one request: it tallies what the request uses, and returns its time without queueing. */
+import { sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Demand, DemandNode, Load } from '../../../model/demand.js';
+import type { Policy } from '../../../model/policy.js';
+import type { Member } from './groups.js';
+import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
+import {
+  type Awaited,
+  merged,
+  NOTHING,
+  nameOf,
+  type Outcome,
+  type Usage,
+  type Visit,
+  withShare,
+} from './visit.js';
+
+/** A position in the demand of a visit. */
+export interface At {
+  readonly visit: Visit;
+  /** How often one request reaches this position. */
+  readonly times: number;
+  readonly spread: Spread;
+  readonly busiest?: Skew | undefined;
+  readonly items: number;
+  /** Collects what the enclosing work waits for. */
+  readonly awaited: Awaited;
+  /** The probability that the last result is null. */
+  readonly missing: number;
+  /** Within a name service, the policy that the caller has for the name. */
+  readonly policy?: Partial<Policy> | undefined;
+  readonly system: Surroundings;
+}
+
+export interface Surroundings {
+  member(name: string): Member;
+  load(visit: Visit): Load;
+  call(node: Extract<DemandNode, { kind: 'call' }>, at: At): Outcome;
+  replicate(bytes: number, at: At): void;
+  ignore(what: string, group: string): void;
+}
+
+export function walk(node: Demand, at: At): Outcome {
+  if (node === false) return NOTHING;
+  if (!('kind' in node)) return inOrder(flat(node), at);
+  const { visit, system, times, spread, items } = at;
+  const { group, tally, source } = visit;
+  switch (node.kind) {
+    case 'use': {
+      const tallied = () => tally.uses.length + tally.calls.length;
+      const before = tallied();
+      const waitsFor: Awaited = [];
+      at.awaited.push(waitsFor);
+      const inner = walk(node.during ?? false, { ...at, awaited: waitsFor });
+      const time = node.time + (node.perItem ?? 0) * items + inner.time;
+      const owner = node.group === undefined ? group : system.member(node.group);
+      const per = node.per ?? (owner === group ? 'node' : 'group');
+      use(at, {
+        group: owner,
+        resource: node.resource,
+        capacity: node.servers,
+        unit: 'servers',
+        per,
+        each: time / SECOND,
+        isHeld: tallied() > before,
+        waitsFor,
+        growsWith: node.growsWith,
+      });
+      return { ...inner, time };
+    }
+    case 'limit': {
+      const { resource, perSecond: capacity, unit = 'requests', per = 'node', amount: each = 1 } = node;
+      const isMovable = node.rejects && (per === 'node' || per === 'key at node');
+      use(isMovable ? afterRejections(at, capacity) : at, { group, resource, capacity, unit, per, each });
+      return NOTHING;
+    }
+    case 'wait':
+      return { ...NOTHING, time: node.time + node.perItem * items };
+    case 'call':
+      return system.call(node, at);
+    case 'times': {
+      if (node.times <= 1) return oneOf([[node.times, node.each]], at);
+      const inner = walk(node.each, { ...at, times: times * node.times });
+      return { ...inner, time: inner.time * node.times };
+    }
+    case 'one of':
+      return oneOf(node.ways, at);
+    case 'together': {
+      const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
+      const { need = parts.length } = node;
+      const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
+      // If only some branches must succeed, no single group is required.
+      const needs =
+        need === parts.length && (need > 1 || node.need === undefined)
+          ? parts.flatMap((part) => part.needs)
+          : [];
+      return { ...(awaited.at(-1) ?? NOTHING), going: 1, needs: merged(needs, Math.max) };
+    }
+    case 'later':
+      walk(node.each, { ...at, awaited: [] });
+      return NOTHING;
+    case 'on':
+      if (node.nodes === 'every replica' && group.nodes === 1) return NOTHING;
+      if (node.nodes === 'key') noteRoughSpread(at, group);
+      return walk(node.each, { ...at, spread: spreadOf(node.nodes, source.hottest), busiest: undefined });
+    case 'partitioned':
+      return walk(node.each, { ...at, busiest: node.busiest });
+    case 'batch': {
+      const perNs =
+        (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
+      const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
+      walk(node.each, { ...at, times: times / node.size, items: items * node.size });
+      const usual = walk(node.each, { ...at, times: 0, items: items * Math.round(1 + perNs * wait) });
+      if (times > 0 && node.size > 1)
+        system.ignore('the extra work of batches that are not full', group.name);
+      return { ...usual, going: 1, time: usual.time + wait / 2 };
+    }
+    case 'if':
+      if (node.last === 'failed') return NOTHING;
+      return oneOf([[at.missing, node.each]], { ...at, missing: 0 });
+    case 'answer':
+      return { ...NOTHING, missing: node.missing, bytes: node.bytes };
+    case 'end':
+      return { ...NOTHING, going: 0, fails: node.fails ? 1 : 0 };
+    case 'replicate':
+      system.replicate(node.bytes, at);
+      return NOTHING;
+    case 'store':
+      tally.sums.push({
+        group: group.name,
+        what: 'stored',
+        amount: (node.bytes + (node.perItem ?? 0) * items) * times * totalOf(spread, group.nodes),
+      });
+      tally.retention = node.retention;
+      return NOTHING;
+    case 'cache':
+      tally.caches.push({ ...node, times });
+      return NOTHING;
+    case 'needs':
+      return {
+        ...NOTHING,
+        needs: [{ group: group.name, nodes: node.nodes, of: node.of ?? group.nodes, share: 1 }],
+      };
+    case 'ignores':
+      if (times > 0) system.ignore(node.what, group.name);
+      return NOTHING;
+  }
+}
+
+/** A sticky caller moves to the next node when it is rejected, so the limits of all nodes are available to it. */
+function afterRejections(at: At, capacity: number): At {
+  const { busiest, spread, times, visit, system } = at;
+  if (busiest?.affinity !== 'sticky') return at;
+  const { name, nodes } = visit.group;
+  // The note also applies to a single node that needs a second one.
+  const size = nodes === 1 && system.load(visit).rate() > capacity ? 2 : nodes;
+  if (times > 0 && busiest(size) > 1 / size)
+    system.ignore('the rejections that move a sticky caller to another node', name);
+  return { ...at, spread: added(NOWHERE, spreadOf('any', 0), totalOf(spread, nodes)), busiest: undefined };
+}
+
+/** Reports that the keys are too few for the assumption that they fall evenly on the nodes of the group. */
+export function noteRoughSpread(
+  { visit, times, system }: At,
+  { name, nodes }: Member,
+  hash?: Parameters<Load['keys']['spreadOver']>[1],
+): void {
+  if (times > 0 && visit.source.keys.spreadOver(nodes, hash).isRough)
+    system.ignore('the uneven spread of keys over nodes', name);
+}
+
+/** Tallies one use of a resource. Unlimited resources are left out. */
+export function use(
+  { visit, times, spread, busiest, awaited }: At,
+  usage: Omit<Usage, 'times' | 'spread'>,
+): void {
+  const share = usage.per === 'key' || usage.per === 'key at node' ? visit.source.hottest : 1;
+  if (!(usage.capacity < Infinity && times > 0)) return;
+  visit.tally.uses.push({ ...usage, spread, busiest, times: times * share });
+  awaited.push(nameOf(usage));
+}
+
+const flat = (node: Demand): readonly DemandNode[] =>
+  node === false ? [] : 'kind' in node ? [node] : node.flatMap(flat);
+
+function inOrder(nodes: readonly DemandNode[], at: At): Outcome {
+  let all = NOTHING;
+  for (const [i, node] of nodes.entries()) {
+    const { going } = all;
+    const handler = handlerAfter(nodes, i, at);
+    // If the preceding node is a condition, the failure handler applies only to the last step nested in it.
+    const handled = handler && node.kind === 'if' ? { ...node, each: [node.each, handler] } : node;
+    const part = walk(handled, { ...at, times: at.times * going, missing: all.missing ?? at.missing });
+    const needs = handler && node.kind !== 'if' ? [] : withShare(part.needs, going);
+    all = {
+      time: all.time + going * part.time,
+      going: going * part.going,
+      missing: part.missing ?? all.missing,
+      bytes: part.bytes ?? all.bytes,
+      needs: merged([...all.needs, ...needs], Math.max),
+      fails: (all.fails ?? 0) + going * (part.fails ?? 0),
+      ways: [...(all.ways ?? []), ...waysOf(part, going)],
+    };
+    if (all.going === 0) break;
+  }
+  return all;
+}
+
+/** Finds the `if failed` step that handles a failure of the node at `index`. A handler that always fails is ignored. */
+function handlerAfter(nodes: readonly DemandNode[], index: number, at: At): DemandNode | false {
+  for (const next of nodes.slice(index + 1)) {
+    if (next.kind === 'if' && next.last === 'failed')
+      return walk(next.each, { ...at, times: 0 }).fails !== 1 && next;
+    if (next.kind !== 'if' && next.kind !== 'ignores') break;
+  }
+  return false;
+}
+
+function oneOf(ways: readonly (readonly [number, Demand])[], at: At): Outcome {
+  const parts = ways.flatMap(([share, each]) =>
+    share > 0 ? { share, ...walk(each, { ...at, times: at.times * share }) } : [],
+  );
+  const rest = Math.max(0, 1 - sumOf(parts, ({ share }) => share));
+  const meanOf = (of: (part: Outcome) => number) => sumOf(parts, (part) => part.share * of(part));
+  const sized = parts.filter(({ bytes }) => bytes !== undefined);
+  return {
+    time: meanOf(({ time }) => time),
+    going: rest + meanOf(({ going }) => going),
+    missing: rest * at.missing + meanOf(({ missing }) => missing ?? at.missing),
+    bytes:
+      sized.length === 0
+        ? undefined
+        : sumOf(sized, ({ share, bytes }) => share * bytes!) / sumOf(sized, ({ share }) => share),
+    needs: merged(
+      parts.flatMap(({ needs, share }) => withShare(needs, share)),
+      (a, b) => a + b,
+    ),
+    fails: meanOf(({ fails }) => fails ?? 0),
+    ways: parts.flatMap((part) => waysOf(part, part.share)),
+  };
+}
+
+const waysOf = ({ time, ways = [{ share: 1, time }] }: Outcome, share: number) =>
+  ways.map((way) => ({ ...way, share: way.share * share }));
+
+/** The mean time for which a caller with this timeout waits for an outcome. */
+export const timeUntil = (outcome: Outcome, timeout: number): number =>
+  Math.min(
+    timeout,
+    outcome.time - sumOf(waysOf(outcome, 1), ({ share, time }) => share * Math.max(0, time - timeout)),
+  );

@@ -1,0 +1,83 @@
+/**
+ * Supplies what the expectation `recovers` needs: the time of the last fault or load peak, and a baseline run without
+ * faults and peaks.
+ *
+ * If a fault lasts until the end of the run, recovery is measured from the start of that fault. The baseline run uses
+ * the load that applies at the end of the scenario.
+ */
+
+import type { Disturbance } from '../../analysis/check/recovery.js';
+import { type FaultRecord, isIdle, type RunRecord } from '../../analysis/run-record.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Profile } from '../../language/arrivals/profile.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isPermanent } from '../../sim/faults/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { lastOfLoad } from './constant-load.js';
+import { type Models, type SimulateOptions, simulate } from './simulate.js';
+
+type Last = Pick<Disturbance, 'kind' | 'what' | 'over'>;
+
+/** Returns `undefined` if the scenario has no faults and no load peaks. The baseline run is simulated on demand. */
+export function disturbanceOf(
+  scenario: Scenario,
+  { seed, faults }: Pick<RunRecord, 'seed' | 'faults'>,
+  models: Models,
+  options: Omit<SimulateOptions, 'seed'>,
+): Disturbance | undefined {
+  const { clients, duration } = scenario;
+  const all = [
+    ...faults.filter((fault) => !isIdle(fault)).map((fault) => lastOfFault(fault, duration)),
+    ...clients.map((group) => lastOfPeak(group, scenario)).filter(({ over }) => over > 0),
+  ];
+  const [last] = all.toSorted((a, b) => b.over - a.over);
+  let calm: RunRecord | undefined;
+  return (
+    last && {
+      ...last,
+      without: () =>
+        (calm ??= simulate(calmed(scenario), models, { ...options, seed, histories: 'all' }).record),
+    }
+  );
+}
+
+function lastOfFault({ from, to, settledAt = to }: FaultRecord, end: Instant): Last {
+  if (to >= end) return { kind: 'fault', what: 'the last fault began', over: from };
+  return { kind: 'fault', what: 'the last fault ended', over: settledAt };
+}
+
+/** The end of the group's last peak, or 0 if its load is constant. */
+function lastOfPeak(group: ClientGroup, { clients, duration }: Scenario): Last {
+  const changes = group.arrivals.kind === 'profile' ? lastOfLoad(group.arrivals, duration) : 0;
+  const over = stopsEarly(group, clients) ? group.until : changes;
+  return { kind: 'peak', what: `the last load peak of ${group.name} ended`, over };
+}
+
+const stopsEarly = ({ until }: ClientGroup, clients: Scenario['clients']): boolean =>
+  clients.some((other) => other.until > until);
+
+function calmed(scenario: Scenario): Scenario {
+  const clients = scenario.clients.map((group): ClientGroup => {
+    if (stopsEarly(group, scenario.clients)) return { ...group, until: 0 };
+    const { arrivals } = group;
+    return arrivals.kind === 'profile'
+      ? { ...group, arrivals: { ...arrivals, points: withoutPeaks(arrivals.points, scenario) } }
+      : group;
+  });
+  // Permanent faults stay in the baseline, because the system can recover from a peak only to its degraded level.
+  const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
+  const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
+  return { ...scenario, clients, faults, expect: [], observe: [] };
+}
+
+/**
+ * Removes the peaks from a load profile. An initial ramp is kept if it ends during the warm-up or before all faults,
+ * because a cold cache may need it.
+ */
+function withoutPeaks(points: Profile['points'], { warmUp, faults }: Scenario): Profile['points'] {
+  const last = points.at(-1)!;
+  const top = points.findIndex(({ rate }) => rate >= last.rate);
+  const { at, rate } = points[top]!;
+  const isEarly = at <= warmUp || (faults.length > 0 && faults.every((fault) => at <= fault.at));
+  return top > 0 && rate === last.rate && isEarly ? points.slice(0, top + 1) : [last];
+}

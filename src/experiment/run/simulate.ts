@@ -1,0 +1,326 @@
+/**
+ * Simulates one run: builds a world from a scenario and a seed, and returns a run record.
+ *
+ * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
+ */
+
+import { LiveMetrics } from '../../analysis/metrics/live-metrics.js';
+import { emptyMetrics, type Metrics } from '../../analysis/metrics/metrics.js';
+import { createStationRecorders } from '../../analysis/metrics/station/recorder.js';
+import {
+  auditProblems,
+  type StationAudit,
+  type StationMetrics,
+  stationKey,
+} from '../../analysis/metrics/station.js';
+import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
+import { cached } from '../../kernel/cached.js';
+import { greatest, groupedBy, mapped } from '../../kernel/collect.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { EventWatch } from '../../kernel/watched.js';
+import type { NodeId } from '../../model/message.js';
+import type { Preparation, Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../../scenario/source.js';
+import { Control } from '../../sim/deployments/control-plane.js';
+import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
+import type { Journal } from '../../sim/journal/world.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { addClients } from '../../sim/workload/clients.js';
+import { PrefixRecorder } from '../../sim/workload/prefix-recorder.js';
+import { createRecorder, StreamingRecorder, type Watch } from '../../sim/workload/recorder.js';
+import { ScriptedClients } from '../../sim/workload/script.js';
+import { keyspacesOf } from '../../sim/workload/transactions.js';
+import { FamilyObservers, type Wanted } from '../../sim/world/family-observers.js';
+import type { Observer } from '../../sim/world/observer.js';
+import type { WorldView } from '../../sim/world/options.js';
+import type { WatchFor } from '../../sim/world/resource/watch.js';
+import { createTrace, type Trace } from '../../sim/world/trace.js';
+import type { World } from '../../sim/world/world.js';
+import type { Nodes } from './node-names.js';
+import { seedAt } from './seeds.js';
+import { buildWorld } from './simulate/build-world.js';
+import { alsoByClass } from './simulate/by-class.js';
+import { auditConservation } from './simulate/conservation.js';
+import { billingOf } from './simulate/costs.js';
+import { countersOf, rulesOf } from './simulate/counts.js';
+import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { momentsOf } from './simulate/moments.js';
+import { needsHistory, needsOf } from './simulate/needs.js';
+import { recordOrders } from './simulate/orders.js';
+import { preparationOf } from './simulate/preparation.js';
+import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
+import { type OnSend, watchMessages } from './simulate/sent-messages.js';
+import { createSliceRecorder } from './simulate/slices.js';
+import { withUnseenWriters } from './simulate/unseen-writers.js';
+
+export type { Models };
+
+import { storedValuesOf } from './simulate/stored-values.js';
+
+export interface SimulateOptions {
+  readonly seed: string;
+  /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
+  readonly queue?: 'fast' | 'heap';
+  readonly shuffleTies?: boolean;
+  /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
+  readonly histories?: 'all' | 'needed';
+  /** Freezes messages and disk records, to detect models that share state. */
+  readonly freeze?: boolean;
+  /** Records a trace of this window. */
+  readonly trace?: { readonly from: Instant; readonly to: Instant; readonly max?: number };
+  /** Receives the steps of the nodes. A run with a journal has no trace. */
+  readonly journal?: Journal;
+  /** Receives each operation as it happens. If a watcher is given, the run keeps no history. */
+  readonly watcher?: Watcher;
+  /** A callback before each event. It slows the run down. */
+  readonly onEvent?: EventWatch;
+  /** Called for every message that a node sends over the network. */
+  readonly onSend?: OnSend;
+  /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
+  readonly spans?: (world: WorldView) => Observer;
+  /** Called before the run starts. Shrinking uses it to decide the fate of each message. */
+  readonly steer?: (world: World) => void;
+  /** Replaces the initial state that the families would prepare. Their pilot runs use it. */
+  readonly preparation?: Preparation;
+}
+
+/** Receives operations as they happen. Instants in ns. */
+export interface Watcher {
+  /** Called with the intended start time of each operation. Returning true ends the run. */
+  began(intendedAt: Instant): boolean;
+  /** Called when an operation of that client group succeeds, or a customer of that station has been served. */
+  ended(of: string, latency: Duration, endedAt: Instant): void;
+}
+
+export interface Simulated {
+  readonly record: RunRecord;
+  readonly trace: Trace | undefined;
+  readonly nodes: Nodes;
+}
+
+/** Simulates the scenario once. `models` must contain every model that it names. */
+export function simulate(scenario: Scenario, models: Models, options: SimulateOptions): Simulated {
+  const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
+  const stations = createStationRecorders(scenario.duration);
+  const sliced = createSliceRecorder(scenario);
+  const recorded = sliced?.stations(stations.watch) ?? stations.watch;
+  const watch = scenario.clients.length === 0 ? watched(recorded, options.watcher, () => world) : recorded;
+  const needs = needsOf(scenario);
+  const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
+  const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
+  const control = new Control(world);
+  world.control = control;
+  control.deploy(deployedIn(scenario, models, world));
+  sliced?.measures(world.measures);
+  const positions = { next: 0 };
+  let sessions = 0;
+  const keyspaces = keyspacesOf(scenario.clients);
+  const live = emptyMetrics(scenario);
+  const byClass = scenario.keyClasses && emptyMetrics(scenario);
+  const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
+  const clients = mapped(scenario.clients, (group) => {
+    const { name } = group;
+    const { digest } = world.kernel;
+    const { watcher } = options;
+    const streaming = () => {
+      const into = (metrics: Metrics) => new LiveMetrics(metrics, name, faultySince, group.until);
+      const counted = byClass ? alsoByClass(into(live), into(byClass), world.keyClasses.of) : into(live);
+      const all = sliced?.clients(name, counted, faultySince) ?? counted;
+      return new StreamingRecorder(name, positions, digest, watchedClients(all, name, watcher, world));
+    };
+    const recorder =
+      !group.history || watcher !== undefined
+        ? streaming()
+        : options.histories === 'needed' && !needsHistory(scenario, group)
+          ? new PrefixRecorder(name, positions, scenario, streaming(), world.kinds)
+          : createRecorder(name, positions, digest, world.kinds);
+    if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
+    const active = group.until >= scenario.duration ? endless(group) : group;
+    return addClients(
+      world,
+      active,
+      recorder,
+      () => sessions++,
+      keyspaces.get(group.target),
+      needs.measures.get(name),
+    );
+  });
+  if (options.onSend !== undefined) watchMessages(world, options.onSend);
+  const faults: FaultPlan = scheduleFaults(world, scenario.faults);
+  options.steer?.(world);
+  warmUpUntil(world, scenario.warmUp);
+  recordOrders(world, scenario, needs);
+  world.storedValues = storedValuesOf(scenario.nodes, world);
+  const billing = billingOf(scenario, world);
+  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  world.observers = recordings && observersOf(world, recordings);
+  const { kernel } = world;
+  const driver = createRunDriver(scenario, world, needs);
+  driver.runTo(scenario.duration);
+  const audits = world.stations.audits();
+  const counters = countersOf(world);
+  world.stations.endMeasuring();
+  awaitResponses(scenario, { driver, clients, stations });
+  const contents = driver.finish();
+  for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
+  const deployments = control.records();
+  const metrics = withBusiest(stations.metrics(), audits).map((each) =>
+    withChangingSize(each, audits, deployments),
+  );
+  const histories = mapped(clients, (group) => group.record());
+  const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
+  const record: RunRecord = {
+    seed: options.seed,
+    digest: kernel.digest.hex(),
+    events: kernel.events,
+    endedAt: kernel.now,
+    stopped: world.stopped,
+    ...(world.programs?.aborted && { aborted: world.programs.aborted }),
+    clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
+    unrecorded: live.clients,
+    ...(byClass && { unrecordedByClass: byClass.clients }),
+    faults: faults.records(kernel.now),
+    series: world.series,
+    counters,
+    measures: world.measures.records(),
+    violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
+    rules: rulesOf(world),
+    conditions: world.conditions.records(),
+    orders: [...world.orders.values()],
+    contents,
+    observed,
+    stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
+    meters: world.meters.results(),
+    audits,
+    ...(deployments.length > 0 && { deployments }),
+    ...(preparation && { prepared: preparation.facts }),
+    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
+  };
+  return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+}
+
+const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
+
+function observersOf(world: World, wanted: Wanted): FamilyObservers {
+  const { kernel, nodes, groups, kinds, callers, measures } = world;
+  const [timing, measure] = [measures.timing!, measures.note.bind(measures)];
+  const now = () => kernel.now;
+  const operationSeedOf = (sender: NodeId, id: number) =>
+    callers.calls.attemptOf(sender, id)?.operation.outgoing.operationSeed;
+  return new FamilyObservers(wanted, { nodes, groups, kinds, now, timing, measure, operationSeedOf }, (why) =>
+    world.giveUp(why),
+  );
+}
+
+/**
+ * Removes a client group's end time. It then keeps the load constant until the last measured operation has finished.
+ */
+const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
+
+/** The seeds of `runs` runs, by {@link seedAt}. */
+export const seedsOf = (seed: string, runs: number): readonly string[] =>
+  Array.from({ length: runs }, (_, i) => seedAt(seed, i));
+
+/** Records for each station which statistical moments (mean, variance, …) of its times are finite. */
+function withMoments(
+  stations: readonly StationMetrics[],
+  scenario: Scenario,
+  models: Models,
+): readonly StationMetrics[] {
+  const known = momentsOf(scenario, models);
+  return stations.map((station) => ({ ...station, moments: known.get(station.group) ?? station.moments }));
+}
+
+/** Adds to each station the load of its busiest node, and the highest number of arrivals at one node. */
+function withBusiest(
+  stations: readonly StationMetrics[],
+  audits: readonly StationAudit[],
+): readonly StationMetrics[] {
+  const byStation = groupedBy(audits, ({ node, resource }) =>
+    stationKey(node.slice(0, node.lastIndexOf('/')), resource),
+  );
+  return stations.map((station): StationMetrics => {
+    const nodes = byStation.get(stationKey(station.group, station.resource));
+    if (nodes === undefined) return station;
+    const busiest = greatest(nodes, ({ present }) => present)!;
+    return {
+      ...station,
+      busiest: busiest.present * station.time,
+      busiestBusy: busiest.busy * station.time,
+      busiestNodes: new Map([[busiest.node, 1]]),
+      idleNodes: nodes.filter(({ arrivals, busy }) => arrivals + busy === 0).length,
+      hottest: nodes.reduce((most, { arrivals }) => Math.max(most, arrivals), 0),
+    };
+  });
+}
+
+/** Reports inconsistent station counters as violations. They indicate a bug in Foretell. */
+function audited(world: World, audits: readonly StationAudit[]): readonly ViolationRecord[] {
+  return audits.flatMap((audit) =>
+    auditProblems(audit).map((explanation): ViolationRecord => {
+      const group = world.nodes.find(({ name }) => name === audit.node)!.group.name;
+      return { group, rule: 'station-audit', at: audit.to, node: audit.node, explanation };
+    }),
+  );
+}
+
+/** Schedules the start of measurement, for stations and counters, at the end of the warm-up. */
+function warmUpUntil(world: World, warmUp: Instant): void {
+  const { kernel } = world;
+  if (warmUp === 0) {
+    world.stations.beginMeasuring();
+    return;
+  }
+  const over = kernel.handler(() => {
+    world.stations.beginMeasuring();
+    for (const { counters } of world.nodes) counters.clear();
+  });
+  kernel.describe(over, { describe: () => 'the warm-up is over' });
+  kernel.schedule(warmUp, over, 0, 0, undefined);
+}
+
+/** If the scenario has no clients, reports the customers of all stations to the watcher. */
+function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => World): WatchFor {
+  if (watcher === undefined) return watchFor;
+  return (clock, group, members, resource) => {
+    const watch = watchFor(clock, group, members, resource);
+    const name = `${group}.${resource}`;
+    return {
+      get window() {
+        return watch.window;
+      },
+      join: (...node) => watch.join(...node),
+      begin: () => watch.begin(),
+      end: () => watch.end(),
+      shift: (waiting, busy, present) => watch.shift(waiting, busy, present),
+      foundFull: () => watch.foundFull(),
+      refused: (why) => watch.refused(why),
+      arrived() {
+        watch.arrived();
+        if (watcher.began(clock.now)) world().giveUp(ENOUGH);
+      },
+      left(visit, why) {
+        watch.left(visit, why);
+        if (why === undefined) watcher.ended(name, clock.now - visit.arrivedAt, clock.now);
+      },
+    };
+  };
+}
+
+const ENOUGH = 'the watcher ended the run';
+
+/** Reports the operations of a client group to the watcher too. */
+function watchedClients(live: Watch, name: string, watcher: Watcher | undefined, world: World): Watch {
+  if (watcher === undefined) return live;
+  return {
+    began(intendedAt) {
+      if (watcher.began(intendedAt)) world.giveUp(ENOUGH);
+    },
+    ok(f, from, now, key) {
+      live.ok(f, from, now, key);
+      watcher.ended(name, now - from, now);
+    },
+    other: (operation, now) => live.other(operation, now),
+    flush: () => live.flush(),
+  };
+}

@@ -1,0 +1,111 @@
+/** Builds the world of a run from a scenario. */
+
+import { windowStep } from '../../../analysis/metrics/windows.js';
+import { numbersFrom } from '../../../kernel/collect.js';
+import { invariant } from '../../../kernel/invariant.js';
+import { createFastQueue } from '../../../kernel/queue/fast.js';
+import { createReferenceQueue } from '../../../kernel/queue/reference.js';
+import type { EventQueue } from '../../../kernel/queue.js';
+import type { NodeId } from '../../../model/message.js';
+import { conditionsOf } from '../../../model/model.js';
+import type { ParamSpec } from '../../../model/params.js';
+import { stepsOf, versionsOf } from '../../../scenario/node-group.js';
+import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
+import type { Models } from '../../../scenario/source.js';
+import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
+import { topologyOf } from '../../../sim/places/regions.js';
+import { measuresOfSteps } from '../../../sim/steps/measures.js';
+import { compileLink } from '../../../sim/world/network.js';
+import type { WorldOptions } from '../../../sim/world/options.js';
+import { partMeasures } from '../../../sim/world/part-measures.js';
+import type { WatchFor } from '../../../sim/world/resource/watch.js';
+import type { Trace } from '../../../sim/world/trace.js';
+import { World } from '../../../sim/world/world.js';
+import { slotsIn } from './deployments.js';
+import { linkRules } from './link-rules.js';
+import type { Needs } from './needs.js';
+import { compileParams } from './params.js';
+import { programsOf } from './programs.js';
+
+export function buildWorld(
+  scenario: Scenario,
+  models: Models,
+  options: Pick<WorldOptions, 'seed' | 'onEvent' | 'spans' | 'freeze' | 'shuffleTies'> & {
+    readonly queue?: 'fast' | 'heap';
+    readonly journal?: Journal;
+  },
+  observers: {
+    readonly trace: Trace | undefined;
+    readonly watch: WatchFor;
+    readonly needs: Needs;
+    readonly preparation: Preparation | undefined;
+  },
+): World {
+  const { trace, watch, needs, preparation } = observers;
+  const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
+  const settings: WorldOptions = {
+    seed: options.seed,
+    onEvent: options.onEvent,
+    spans: options.spans,
+    queue,
+    operations: scenario.operations,
+    keyClasses: scenario.keyClasses,
+    link: compileLink(scenario.network),
+    topology:
+      scenario.regions &&
+      topologyOf(scenario.regions, scenario.network.latency, scenario.network.zoneLatency),
+    linkRules: linkRules(scenario, () => world),
+    freeze: options.freeze ?? false,
+    shuffleTies: options.shuffleTies ?? false,
+    trace,
+    watch,
+    byOperation: needs.byOperation,
+  };
+  const world: World = options.journal ? new JournalledWorld(settings, options.journal) : new World(settings);
+  const { duration, warmUp } = scenario;
+  world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
+  world.measures.keyClasses = world.keyClasses;
+  world.meters.timing = world.measures.timing;
+  const programs = programsOf(world, scenario, models, options.journal);
+  const slots = slotsIn(scenario.nodes, models);
+  const numbers = numberNodes(scenario.nodes, slots);
+  for (const group of scenario.nodes) {
+    const model = models.get(group.model);
+    invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
+    const [versions, bounded] = [versionsOf(group), needs.measures.get(group.name) ?? []];
+    world.addGroup({
+      name: group.name,
+      count: slots.get(group.name) ?? group.count,
+      placement: group.placement,
+      model: programs?.hosting(model) ?? model,
+      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
+      conditions: conditionsOf(model, group.params, group.count),
+      prepared:
+        preparation &&
+        ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
+      bounded,
+      measures: { ...measuresOfSteps(stepsOf(group)), ...(versions && partMeasures(versions, bounded)) },
+      calls: group.calls,
+      clock: group.clock,
+      disk: group.disk,
+      responseSize: group.price?.responseSize,
+    });
+  }
+  return world;
+}
+
+/** Numbers of the nodes in each group, in the order of the groups. */
+function numberNodes(
+  groups: readonly NodeGroup[],
+  slots: ReadonlyMap<string, number>,
+): ReadonlyMap<string, readonly NodeId[]> {
+  const numbers = new Map<string, readonly NodeId[]>();
+  let next = 0;
+  for (const group of groups) {
+    const { name } = group;
+    const count = slots.get(name) ?? group.count;
+    numbers.set(name, numbersFrom(next, count));
+    next += count;
+  }
+  return numbers;
+}

@@ -1,0 +1,29 @@
+/**
+ * Lets a command follow the simulated time of the runs in this thread, in order to show progress.
+ *
+ * The listener is called between events and cannot change a run. It may throw to abandon the run.
+ */
+import type { Instant } from '../../../kernel/time.js';
+
+/** How far a run has advanced. `now` never exceeds `duration`. */
+export interface RunClock {
+  readonly now: Instant;
+  readonly duration: Instant;
+}
+
+export type ClockListener = (clock: RunClock) => void;
+
+let current: ClockListener | undefined;
+
+export const clockListener = (): ClockListener | undefined => current;
+
+/** Calls `work`, and reports the simulated time of every run that it performs. Short runs report nothing. */
+export function withClockListener<T>(listener: ClockListener, work: () => T): T {
+  const outer = current;
+  current = listener;
+  try {
+    return work();
+  } finally {
+    current = outer;
+  }
+}

@@ -1,0 +1,77 @@
+/** Computes the bill of a run from the prices of its node groups. A run without prices meters nothing. */
+import { type CostRecord, SECONDS_PER_MONTH } from '../../../analysis/cost.js';
+import { resultOf } from '../../../analysis/observed.js';
+import type { RunRecord } from '../../../analysis/run-record.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Money } from '../../../scenario/money.js';
+import { currencyIn } from '../../../scenario/price.js';
+import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import type { Wanted } from '../../../sim/world/family-observers.js';
+import { type Usage, usageObserver } from '../../../sim/world/usage.js';
+import type { World } from '../../../sim/world/world.js';
+
+export interface Billing {
+  /** Adds the metering of usage to what the run observes, if a price depends on usage. */
+  observing(wanted: Wanted | undefined): Wanted | undefined;
+  /** Adds the costs to the record, unless the run ended during its warm-up. */
+  billed(record: RunRecord): RunRecord;
+}
+
+/** Returns `undefined` if the scenario has no prices. */
+export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): Billing | undefined {
+  if (currencyIn(nodes) === undefined) return undefined;
+  const metered = nodes.flatMap(({ name: group, price }) => {
+    const { request, execution } = price ?? {};
+    const transfer = price?.transfer ?? price?.betweenZones ?? price?.betweenRegions;
+    const has = { hasExecution: execution !== undefined, hasTransfer: transfer !== undefined };
+    return (request ?? execution ?? transfer) ? { group, ...has } : [];
+  });
+  const observer = metered.length > 0 && usageObserver(world, metered, { from: warmUp, to: duration });
+  return {
+    observing: (wanted) =>
+      observer
+        ? {
+            channels: [],
+            ...wanted,
+            observers: [...(wanted?.observers ?? []), { observer, expectations: [] }],
+          }
+        : wanted,
+    billed(record) {
+      const period = Math.min(record.endedAt, duration) - warmUp;
+      if (period <= 0) return record;
+      const usage = observer ? resultOf(record, observer) : undefined;
+      const costs = nodes.flatMap((group) => {
+        const sizes = record.deployments?.find((each) => each.group === group.name)?.measured;
+        const size = sizes === undefined ? group.count : sizes.billed / period;
+        return itemsOf(group, size, usage?.get(group.name), period / SECOND);
+      });
+      return { ...record, costs };
+    },
+  };
+}
+
+/** The costs that are known without a run: the prices of nodes and cores in groups of a fixed size. */
+export const fixedCostsOf = ({ nodes }: Scenario): readonly CostRecord[] =>
+  nodes.flatMap((group) => (group.lifecycle === undefined ? itemsOf(group, group.count) : []));
+
+const UNUSED: Usage = { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 };
+
+/** `size` is the mean number of nodes, and `usage` was measured over `seconds`. */
+export function itemsOf(
+  { name: group, price, params }: NodeGroup,
+  size: number,
+  usage = UNUSED,
+  seconds = 1,
+) {
+  const item = (item: CostRecord['item'], money: Money | undefined, perSecond: number): CostRecord[] =>
+    money === undefined ? [] : [{ group, item, perMonth: money.each * perSecond * SECONDS_PER_MONTH }];
+  return [
+    ...item('nodes', price?.node, size),
+    ...item('cores', price?.core, size * Number(params.cores)),
+    ...item('requests', price?.request, usage.requests / seconds),
+    ...item('execution', price?.execution, usage.execution / SECOND / seconds),
+    ...item('transfer', price?.transfer, usage.bytes / seconds),
+    ...item('transfer between zones', price?.betweenZones, usage.betweenZones / seconds),
+    ...item('transfer between regions', price?.betweenRegions, usage.betweenRegions / seconds),
+  ];
+}

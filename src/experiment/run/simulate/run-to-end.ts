@@ -1,0 +1,122 @@
+/**
+ * Continues a run past its duration until all measured operations have ended, and samples the contents of replicas if
+ * an expectation needs them.
+ */
+
+import type { StationRecorders } from '../../../analysis/metrics/station/recorder.js';
+import type { ContentsRecord } from '../../../analysis/run-record.js';
+import { END_OF_TIME, type Instant, SECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Clients } from '../../../sim/workload/clients.js';
+import { createCheckpoints } from '../../../sim/world/contents.js';
+import type { World } from '../../../sim/world/world.js';
+import { clockListener } from './clock-listener.js';
+import { type Needs, needsOf } from './needs.js';
+
+/** Number of samples within the shortest convergence time limit. */
+const CHECKPOINTS_WITHIN = 20;
+/** The maximum number of samples per run, over all replicas. Each replica still gets at least `CHECKPOINTS_MIN`. */
+const CHECKPOINTS_MAX = 200_000;
+const CHECKPOINTS_MIN = 10;
+
+/** With a clock listener, a run advances in this many steps. It reports after a step if enough events have passed. */
+const LISTENED_STEPS = 2000;
+const EVENTS_PER_REPORT = 10_000;
+/** With programs, each step starts a thread that watches for endless loops. */
+const STEP_WITH_PROGRAMS = 10 * SECOND;
+
+/** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
+const WAIT_MAX = 10;
+/** After all operations have ended, the run waits for customers at stations until this multiple of the duration. */
+const WAIT_MAX_WITH_STATIONS = 2;
+
+/**
+ * Continues the run until all measured operations and customers have finished. Ignoring the unfinished ones would bias
+ * latencies downwards. If the scenario has clients, the run waits for a station only if an expectation refers to it,
+ * so that background work does not extend the run.
+ */
+export function awaitResponses(
+  scenario: Scenario,
+  {
+    driver,
+    clients,
+    stations,
+  }: {
+    readonly driver: RunDriver;
+    readonly clients: readonly Clients[];
+    readonly stations: StationRecorders;
+  },
+): void {
+  const { duration, clients: groups } = scenario;
+  const wait = (limit: number, close: (ended: () => void) => number) => {
+    let open = close(() => {
+      open--;
+      if (open === 0) driver.stop();
+    });
+    if (open > 0) driver.runTo(Math.min(limit * duration, END_OF_TIME));
+  };
+  wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
+  if (groups.length === 0) wait(WAIT_MAX, stations.close);
+  else wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
+}
+
+export interface RunDriver {
+  /**
+   * Runs until the instant `until`, which may already have passed. If replicas are sampled, the run advances in steps.
+   * Does nothing if the world or a watcher has ended the run.
+   */
+  runTo(until: Instant): void;
+  /** Ends {@link runTo} after the current event. */
+  stop(): void;
+  /** Takes a last sample of the replicas, and returns all samples. */
+  finish(): readonly ContentsRecord[];
+}
+
+export function createRunDriver(scenario: Scenario, world: World, needs: Needs): RunDriver {
+  const { duration, maxEvents } = scenario;
+  const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
+  let members = 0;
+  for (const name of needs.contents) {
+    const group = world.groups.get(name)!;
+    checkpoints.push(createCheckpoints(world, group));
+    members += group.members.length;
+  }
+  const most = Math.max(CHECKPOINTS_MIN, Math.floor(CHECKPOINTS_MAX / members));
+  const every = Math.max(
+    1,
+    Math.ceil(needs.convergesWithin / CHECKPOINTS_WITHIN),
+    Math.ceil(duration / most),
+  );
+  const { kernel } = world;
+  let nextCheckpoint = checkpoints.length === 0 ? Infinity : every;
+  let arrived = false;
+  let over = false;
+  const listener = clockListener();
+  const stepMin = world.programs === undefined ? 0 : STEP_WITH_PROGRAMS;
+  const step = listener === undefined ? Infinity : Math.max(stepMin, Math.ceil(duration / LISTENED_STEPS));
+  let nextReport = EVENTS_PER_REPORT;
+  return {
+    runTo(until) {
+      arrived = false;
+      while (kernel.now < until && !arrived && !over) {
+        const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents);
+        over = !done && !arrived;
+        if (kernel.events >= nextReport) {
+          nextReport = kernel.events + EVENTS_PER_REPORT;
+          listener?.({ now: Math.min(kernel.now, duration), duration });
+        }
+        if (!done || kernel.now < nextCheckpoint) continue;
+        for (const each of checkpoints) each.sample();
+        nextCheckpoint += every;
+      }
+    },
+    stop() {
+      arrived = true;
+      kernel.stop();
+    },
+    finish() {
+      for (const each of checkpoints) each.sample();
+      return checkpoints.map((each) => each.record(every));
+    },
+  };
+}

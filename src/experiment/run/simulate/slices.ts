@@ -1,0 +1,154 @@
+/**
+ * Records the time slices for per-window bounds, from clients, resources and the measures of models.
+ *
+ * It also records the counts for per-key bounds.
+ *
+ * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
+ */
+import { KeyTally } from '../../../analysis/metrics/key-tally.js';
+import type { Observed } from '../../../analysis/metrics/metrics.js';
+import { Slices } from '../../../analysis/metrics/slices.js';
+import type { ClientRecord, FaultRecord, RunRecord } from '../../../analysis/run-record.js';
+import { isAbort } from '../../../kernel/error-code.js';
+import type { Instant } from '../../../kernel/time.js';
+import { type Classifier, classifier } from '../../../language/keys/classes.js';
+import type { Bound } from '../../../scenario/expectations/bound.js';
+import { holds } from '../../../scenario/expectations/holds.js';
+import { statisticOf, type Windowed } from '../../../scenario/expectations/windowed.js';
+import { isBadFor, type WorstKey } from '../../../scenario/expectations/worst-key.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Watch } from '../../../sim/workload/recorder.js';
+import type { MeasureRegistry } from '../../../sim/world/measures.js';
+import type { WatchFor } from '../../../sim/world/resource/watch.js';
+import { type StationFeed, stationFeed } from './station-slices.js';
+
+export interface SliceRecorder {
+  /** Wraps the observers of stations and of a client group without a history. */
+  stations(watchFor: WatchFor): WatchFor;
+  clients(name: string, watch: Watch, faultySince: ((from: Instant) => boolean) | undefined): Watch;
+  measures(registry: MeasureRegistry): void;
+  /** Adds the operations of the histories, and returns the slices and tallies by the text of their expectation. */
+  finish(
+    clients: readonly ClientRecord[],
+    faults: readonly FaultRecord[],
+    now: Instant,
+  ): Pick<RunRecord, 'slices' | 'keyTallies'>;
+}
+
+/** Returns `undefined` if the scenario has no such bound. */
+export function createSliceRecorder({
+  expect,
+  observe,
+  warmUp,
+  duration,
+  keyClasses = [],
+}: Scenario): SliceRecorder | undefined {
+  const windowed = [...expect, ...observe].filter((each) => each.kind === 'in every');
+  const ofKeys = [...expect, ...observe].filter((each) => each.kind === 'worst-key');
+  if (windowed.length + ofKeys.length === 0) return undefined;
+  const classOf = classifier(keyClasses);
+  const tallyOf = (bound: WorstKey['inner']) =>
+    new KeyTally({
+      ...{ from: warmUp, to: duration, hasHistograms: bound.metric.kind === 'quantile' },
+      isBad: (value) => isBadFor(bound, value),
+    });
+  const tallies = new Map(ofKeys.map(({ text, inner }) => [text, { inner, slices: tallyOf(inner) }]));
+  const slicesOf = ({ inner, window }: Windowed) => {
+    const around = statisticOf(inner).kind === 'quantile' ? inner.bound : undefined;
+    return new Slices({
+      from: warmUp,
+      to: duration,
+      window,
+      around,
+      isBeyond: (value) => !holds(inner, value),
+    });
+  };
+  const all = new Map(windowed.map((each) => [each.text, { inner: each.inner, slices: slicesOf(each) }]));
+  const bounds = [...all.values()].flatMap(({ inner, slices }) =>
+    inner.kind === 'bound' ? { bound: inner, slices } : [],
+  );
+  const tallied = [...tallies.values()].flatMap(({ inner, slices }) =>
+    inner.kind === 'bound' ? { bound: inner, slices } : [],
+  );
+  const ofClients = (name: string) =>
+    [...bounds, ...tallied].filter(({ bound }) => bound.of === name && bound.station === undefined);
+  const feeds: StationFeed[] = [];
+  return {
+    stations: (watchFor) => (clock, group, members, resource) =>
+      bounds
+        .filter(({ bound }) => bound.of === group && bound.station?.resource === resource)
+        .reduce(
+          (watch, { bound, slices }) => feeds[feeds.push(stationFeed(watch, clock, bound, slices)) - 1]!,
+          watchFor(clock, group, members, resource),
+        ),
+    clients(name, watch, faultySince) {
+      const own = ofClients(name);
+      if (own.length === 0) return watch;
+      const add = (operation: Observed) => {
+        for (const { bound, slices } of own) addOperation(slices, bound, operation, classOf, faultySince);
+      };
+      return {
+        ok(f, from, now, key) {
+          watch.ok(f, from, now, key);
+          add({ f, key, outcome: 'ok', invokedAt: from, completedAt: now });
+        },
+        other(operation, now) {
+          watch.other(operation, now);
+          add(operation);
+        },
+        flush: () => watch.flush(),
+      };
+    },
+    measures(registry) {
+      for (const { inner, slices } of all.values())
+        if (inner.kind === 'measured')
+          registry.listen(inner.group, inner.measure, (at, value) => slices.add(at, value));
+      for (const { inner, slices } of tallies.values())
+        if (inner.kind === 'measured')
+          registry.listen(inner.group, inner.measure, (at, value, key) => slices.add(at, value, key));
+    },
+    finish(clients, faults, now) {
+      for (const feed of feeds) feed.finish();
+      // Skip groups that report `outages`. Their history is truncated, and they were already observed during the run.
+      for (const { name, operations } of clients.filter(({ outages }) => outages === undefined))
+        for (const { bound, slices } of ofClients(name))
+          for (const operation of operations) {
+            const end = operation.completedAt ?? now;
+            addOperation(slices, bound, operation, classOf, (from) =>
+              faults.some((each) => each.from <= end && from <= each.to),
+            );
+          }
+      return {
+        slices: new Map([...all].map(([text, { slices }]) => [text, slices])),
+        keyTallies: new Map([...tallies].map(([text, { slices }]) => [text, slices])),
+      };
+    },
+  };
+}
+
+/** Follows the definitions in `metrics/metrics.ts`. */
+function addOperation(
+  sink: Pick<KeyTally, 'add'>,
+  { metric: { kind }, operation: wanted, during }: Bound,
+  operation: Observed,
+  classOf: Classifier,
+  faultySince: ((from: Instant) => boolean) | undefined,
+): void {
+  const { f, name = f, key, outcome, completedAt, code } = operation;
+  if (wanted !== undefined && name !== wanted && classOf(key) !== wanted) return;
+  const from = operation.intendedAt ?? operation.invokedAt;
+  const isAnswered = outcome === 'ok' || operation.no === true || operation.degraded === true;
+  if (kind === 'throughput') {
+    if (isAnswered) sink.add(completedAt!, 1, key);
+    return;
+  }
+  if (during !== 'always' && (faultySince?.(from) ?? false) !== (during === 'during faults')) return;
+  const isAborted = outcome === 'fail' && isAbort(code);
+  if (kind === 'aborted' || kind === 'deadlocks')
+    sink.add(from, Number(isAborted && (kind === 'aborted' || code === 'deadlock')), key);
+  else if (isAborted && operation.restarted) return;
+  else if (kind === 'availability' || kind === 'errors')
+    sink.add(from, Number(isAnswered === (kind === 'availability')), key);
+  else if (kind === 'degraded') sink.add(from, Number(operation.degraded === true), key);
+  else sink.add(from, isAnswered ? completedAt! - from : Infinity, key);
+}

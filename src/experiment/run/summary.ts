@@ -1,0 +1,133 @@
+/**
+ * Summarises a run as the metrics and evaluations that aggregation needs.
+ *
+ * The summary is computed in the worker thread, so that runs are evaluated in parallel and histories need not be
+ * transferred. It must therefore survive a structured clone.
+ */
+
+import type { Evaluation, LinearizabilityCheck } from '../../analysis/check/evaluation.js';
+import type { Disturbance } from '../../analysis/check/recovery.js';
+import { createMetrics } from '../../analysis/metrics/count.js';
+import type { Metrics, Observed } from '../../analysis/metrics/metrics.js';
+import { longestOutage, outagesOf } from '../../analysis/metrics/outages.js';
+import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
+import type { Outages, RunRecord } from '../../analysis/run-record.js';
+import type { Duration } from '../../kernel/time.js';
+import { classifier } from '../../language/keys/classes.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { evaluate } from '../../scenario/expectations/index.js';
+import { datasetsIn } from '../../scenario/family.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+export interface RunSummary
+  extends Pick<
+    RunRecord,
+    | 'seed'
+    | 'digest'
+    | 'events'
+    | 'endedAt'
+    | 'stopped'
+    | 'faults'
+    | 'counters'
+    | 'measures'
+    | 'violations'
+    | 'prepared'
+    | 'deployments'
+    | 'aborted'
+    | 'costs'
+  > {
+  readonly metrics: Metrics;
+  readonly outages: LongestOutages;
+  /** The data that the datasets of model families collected from the run, by dataset name. */
+  readonly collected: ReadonlyMap<string, unknown>;
+  /** The evaluations of the scenario's expectations, in the scenario's order. */
+  readonly evaluations: readonly Evaluation[];
+  /** Evaluations of the `observe` expectations, in the scenario's order. */
+  readonly informational: readonly Evaluation[];
+}
+
+/** A text that is equal for two runs if they have the same events, costs and results. */
+export const fingerprintOf = ({ digest, costs, evaluations }: RunSummary): string =>
+  JSON.stringify([digest, costs, evaluations.map(({ observed }) => observed)]);
+
+/** Measures and evaluates one run. */
+export function summarise(
+  scenario: Scenario,
+  record: RunRecord,
+  linearizable: LinearizabilityCheck,
+  disturbance?: Disturbance,
+): RunSummary {
+  const { seed, digest, events, endedAt, stopped, faults, counters, measures, violations } = record;
+  const metrics = metricsOfRun(scenario, record);
+  const all = (expectations: readonly Expectation[]) =>
+    expectations.map((expectation) =>
+      evaluate(expectation, { scenario, record, metrics, linearizable, disturbance }),
+    );
+  const [evaluations, informational] = [all(scenario.expect), all(scenario.observe)];
+  const outages = outagesOf(record, scenario).map((own) => {
+    const { client, operation } = own;
+    return { client, operation, longest: longestOutage(own) };
+  });
+  const facts = { seed, digest, events, endedAt, stopped, faults, counters, measures, violations };
+  const collected = new Map<string, unknown>();
+  for (const dataset of datasetsIn(scenario.families, record)) {
+    const data = dataset.collect?.({ scenario, record, metrics });
+    if (data !== undefined) collected.set(dataset.name, data);
+  }
+  return {
+    ...facts,
+    ...(record.aborted && { aborted: record.aborted }),
+    ...(record.prepared && { prepared: record.prepared }),
+    ...(record.deployments && { deployments: record.deployments }),
+    ...(record.costs && { costs: record.costs }),
+    metrics,
+    outages,
+    collected,
+    evaluations,
+    informational,
+  };
+}
+
+export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
+  const metrics = countOperations(scenario, record, record.unrecorded, (operation) => operation);
+  if (scenario.keyClasses !== undefined) {
+    const classOf = classifier(scenario.keyClasses);
+    metrics.byClass = countOperations(scenario, record, record.unrecordedByClass, (operation) => {
+      const name = classOf(operation.key);
+      return name === undefined ? undefined : { ...operation, name };
+    });
+  }
+  for (const station of record.stations)
+    metrics.stations.set(stationKey(station.group, station.resource), station);
+  for (const meter of record.meters) metrics.meters.set(stationKey(meter.group, meter.name), meter);
+  for (const { name, target } of scenario.clients) {
+    const { sojourn } = record.stations.find(({ group }) => group === target)?.moments ?? ALL_MOMENTS;
+    if (sojourn < Infinity) metrics.moments.set(name, sojourn);
+  }
+  return metrics;
+}
+
+/**
+ * Combines the operations in the histories (as `counted` returns them) with the metrics of groups without a history.
+ */
+function countOperations(
+  { duration, warmUp, clients }: Scenario,
+  { endedAt, faults, clients: histories }: RunRecord,
+  unrecorded: Metrics['clients'] | undefined,
+  counted: (operation: Observed) => Observed | undefined,
+): Metrics {
+  const { metrics, record } = createMetrics({ duration, warmUp, endedAt, faults, clients });
+  for (const { name, outages, operations } of histories)
+    for (const operation of outages === undefined ? operations : []) {
+      const own = counted(operation);
+      if (own !== undefined) record(name, own);
+    }
+  for (const [client, operations] of unrecorded ?? []) metrics.clients.set(client, operations);
+  return metrics;
+}
+
+/** The longest outage of a run, by client group and operation. */
+export type LongestOutages = readonly (Pick<Outages, 'client' | 'operation'> & {
+  /** The length of the longest outage, or `undefined` if there were no operations. */
+  readonly longest: Duration | undefined;
+})[];

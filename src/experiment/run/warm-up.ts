@@ -1,0 +1,104 @@
+/**
+ * Detects the end of the warm-up with a few pilot runs, if the scenario does not state it.
+ *
+ * All runs discard the same warm-up. If each run chose its own, it would discard busy periods as transients, and the
+ * results would be too optimistic (see `stats/warm-up.ts`). Pilot runs use the first seeds, so the warm-up depends only
+ * on the scenario and its seeds.
+ */
+
+import { type BatchSeries, createBatchSeries, recordObservation } from '../../analysis/stats/batch-series.js';
+import { commonTruncation } from '../../analysis/stats/warm-up.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
+import { type Models, simulate } from './simulate.js';
+
+/** Number of pilot runs: enough for a smooth average. */
+export const PILOTS = 5;
+
+/** The data of one pilot run, which can be sent between threads. */
+export interface Pilot {
+  /** The latencies of each client group, or the response times of each station, in order of completion. */
+  readonly series: ReadonlyMap<string, BatchSeries>;
+  /**
+   * If the warm-up is a number of operations, the time at which the last of them arrived, or `undefined` if it never did.
+   */
+  readonly reachedAt: Instant | undefined;
+}
+
+/** Whether the scenario needs pilot runs. */
+export const needsPilots = ({ warmUpBy }: Scenario): boolean =>
+  warmUpBy.kind !== 'time' && warmUpBy.found === 'not yet';
+
+export function pilot(scenario: Scenario, models: Models, seed: string): Pilot {
+  const { warmUpBy } = scenario;
+  const enough = warmUpBy.kind === 'operations' ? warmUpBy.count : Infinity;
+  const series = new Map<string, BatchSeries>();
+  let seen = 0;
+  let reachedAt: Instant | undefined;
+  simulate(scenario, models, {
+    seed,
+    watcher: {
+      began(intendedAt) {
+        if (++seen < enough) return false;
+        reachedAt ??= intendedAt;
+        return true;
+      },
+      ended(of, latency, endedAt) {
+        const own = series.get(of) ?? createBatchSeries();
+        series.set(of, own);
+        recordObservation(own, latency, endedAt);
+      },
+    },
+  });
+  return { series, reachedAt };
+}
+
+/**
+ * Returns the scenario with the warm-up that the pilot runs determine. `pilots` holds the runs of the first seeds, in
+ * order, without lost runs.
+ */
+export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scenario {
+  const { warmUpBy, duration } = scenario;
+  invariant(needsPilots(scenario), 'pilots are for a warm-up that is not known');
+  const cut = warmUpBy.kind === 'operations' ? cutByCount(pilots) : cutByMser(pilots);
+  const late = cut.at > duration / 2;
+  const found: WarmUpFound = cut.found === 'found' && late ? 'late' : cut.found;
+  const at = found === 'late' ? Math.floor(duration / 2) : cut.at;
+  return { ...scenario, warmUp: at, warmUpBy: { ...warmUpBy, found } as Scenario['warmUpBy'] };
+}
+
+/** Like {@link settleWarmUp}, but first executes the pilot runs in this thread. */
+export function withWarmUp(scenario: Scenario, models: Models, seeds: readonly string[]): Scenario {
+  if (!needsPilots(scenario)) return scenario;
+  return settleWarmUp(
+    scenario,
+    seeds.slice(0, PILOTS).map((seed) => pilot(scenario, models, seed)),
+  );
+}
+
+interface Cut {
+  readonly at: Instant;
+  readonly found: WarmUpFound;
+}
+
+/** Ends the warm-up when the slowest pilot run reached the required number of operations. */
+function cutByCount(pilots: readonly Pilot[]): Cut {
+  const instants = pilots.flatMap(({ reachedAt }) => reachedAt ?? []);
+  if (instants.length === 0 || instants.length < pilots.length) return { at: 0, found: 'too few' };
+  return { at: instants.reduce((latest, at) => Math.max(latest, at), 0), found: 'found' };
+}
+
+/** Ends the warm-up at the latest MSER truncation point of any client group or station. */
+function cutByMser(pilots: readonly Pilot[]): Cut {
+  const names = [...new Set(pilots.flatMap(({ series }) => [...series.keys()]))];
+  const cuts = names.map((name): Cut => {
+    const runs = pilots.flatMap(({ series }) => series.get(name) ?? []);
+    const truncation = commonTruncation(runs);
+    if (truncation.kind === 'converged') return { at: truncation.at, found: 'found' };
+    return { at: 0, found: truncation.kind === 'too few' ? 'too few' : 'late' };
+  });
+  const at = cuts.reduce((latest, cut) => Math.max(latest, cut.at), 0);
+  const found = (['late', 'too few'] as const).find((kind) => cuts.some((cut) => cut.found === kind));
+  return { at, found: found ?? (cuts.length === 0 ? 'too few' : 'found') };
+}

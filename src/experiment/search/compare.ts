@@ -1,0 +1,236 @@
+/**
+ * Compares two scenarios over the same seeds, with the difference of each row.
+ *
+ * The two runs of a pair share their random numbers as far as the scenarios allow, so their difference varies less than
+ * either run does. The confidence interval of a difference is computed from the pairs (`stats/paired.ts`). A pair with
+ * a lost run is ignored.
+ */
+
+import type { Result, Row } from '../../analysis/results/result.js';
+import type { SizeCourse } from '../../analysis/results/sizes.js';
+import { isRowOf } from '../../analysis/results/subject.js';
+import type { ComparedRow } from '../../analysis/results/sweep.js';
+import { pairedComparison } from '../../analysis/stats/paired.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type Precision, trackPrecision } from '../evaluate/precision.js';
+import { ANY_LENGTH } from '../evaluate/steadiness.js';
+import { createAggregate } from '../explain/aggregate.js';
+import { NO_THEORY } from '../predict/theory.js';
+import type { RunOutcome } from '../run/job.js';
+import type { RunSummary } from '../run/summary.js';
+import { borrowingOf, withBorrowed } from './compare/borrowed.js';
+import { meteredRows, rowsWithMetered } from './compare/metered.js';
+
+/** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
+export type Both<T> = readonly [T, T];
+
+export interface ComparisonOptions {
+  readonly version: string;
+  /**
+   * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
+   */
+  readonly untilCi: number | undefined;
+}
+
+export interface Comparison {
+  /** Adds the next pair, in the order of seeds. Returns true if no more pairs are needed. */
+  take(pair: Both<RunOutcome>): boolean;
+  /** Seeds of the complete pairs. */
+  readonly seeds: readonly string[];
+  /** Precision of both sides' means, if `untilCi` is set. */
+  readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
+  /** Results of both sides; at least one pair must be complete. */
+  result(): {
+    readonly results: Both<Result>;
+    readonly rows: readonly ComparedRow[];
+    /** The group sizes over time for each scenario, if either scenario has a group that changes size. */
+    readonly courses: readonly SizeCourse[];
+  };
+}
+
+/** Values by row and seed. */
+type PerRun = Map<string, Map<string, number>>;
+
+export function createComparison(
+  scenarios: Both<Scenario>,
+  { version, untilCi }: ComparisonOptions,
+): Comparison {
+  const aggregates = scenarios.map((scenario) => createAggregate(scenario, version));
+  const borrowings = scenarios.map((scenario, side) => borrowingOf(scenario, scenarios[1 - side]!));
+  const extended = borrowings.map((each) => each && createAggregate(each.scenario, version));
+  const trackers = scenarios.map((scenario) =>
+    untilCi === undefined ? undefined : trackPrecision(scenario, untilCi),
+  );
+  const perRun: Both<PerRun> = [new Map(), new Map()];
+  const paired: string[] = [];
+  return {
+    take([a, b]) {
+      for (const [side, outcome] of [a, b].entries())
+        if (outcome.kind === 'lost') aggregates[side]!.lose(outcome);
+      if (a.kind === 'lost' || b.kind === 'lost') return false;
+      for (const [side, run] of [a, b].entries()) {
+        aggregates[side]!.add(run.summary);
+        trackers[side]?.add(run.summary);
+        const borrowing = borrowings[side];
+        const summary = borrowing?.checked(run.summary) ?? run.summary;
+        extended[side]?.add(summary);
+        note(perRun[side]!, run.seed, alone(borrowing?.scenario ?? scenarios[side]!, version, summary));
+      }
+      paired.push(a.seed);
+      return trackers.every((tracker) => tracker?.over ?? false);
+    },
+    seeds: paired,
+    get precision() {
+      if (untilCi === undefined) return undefined;
+      const metrics = trackers.flatMap((tracker, side) =>
+        (tracker?.statistics ?? []).map((each) => ({ ...each, what: `${each.what} in ${'AB'[side]}` })),
+      );
+      return { met: trackers.every((tracker) => tracker?.met ?? false), statistics: metrics };
+    },
+    result() {
+      invariant(paired.length > 0, 'a comparison has at least one pair');
+      const results = aggregates.map((own, side) => withBorrowed(own.result(), extended[side]?.result())) as [
+        Result,
+        Result,
+      ];
+      const names = new Set(results.flatMap(({ sizes = [] }) => sizes.map(({ group }) => group)));
+      const courses = (names.size === 0 ? [] : aggregates).map((own, side) =>
+        withFixedGroups(own.sizeCourse(results[side]!), scenarios[side]!, names),
+      );
+      return { results, rows: comparedRows(results, perRun, paired), courses };
+    },
+  };
+}
+
+/** Adds the groups that have a fixed size in this design but change size in the other design. */
+function withFixedGroups(course: SizeCourse, { nodes }: Scenario, names: ReadonlySet<string>): SizeCourse {
+  const fixed = nodes
+    .filter(({ name, lifecycle }) => names.has(name) && lifecycle === undefined)
+    .map(({ name, count }) => ({
+      name,
+      desired: course.load.map(() => count),
+      ready: course.load.map(() => count),
+    }));
+  return { ...course, groups: [...course.groups, ...fixed] };
+}
+
+/** All metrics of a single run, as rows. */
+function alone(scenario: Scenario, version: string, run: RunSummary): readonly Row[] {
+  const aggregate = createAggregate(scenario, version, NO_THEORY, ANY_LENGTH);
+  aggregate.add(run);
+  const result = aggregate.result();
+  return [...result.rows, ...meteredRows(result)];
+}
+
+function note(perRun: PerRun, seed: string, rows: readonly Row[]): void {
+  for (const row of rows) {
+    if (row.value === null) continue;
+    const key = keyOf(row);
+    const values = perRun.get(key) ?? new Map<string, number>();
+    perRun.set(key, values.set(seed, row.value));
+  }
+}
+
+const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
+  JSON.stringify([metric, of, operation, quantile ?? null, unit]);
+
+/** Lists the rows of the first scenario in their order, followed by the rows that only the second scenario has. */
+function comparedRows(
+  results: Both<Result>,
+  perRun: Both<PerRun>,
+  seeds: readonly string[],
+): readonly ComparedRow[] {
+  const [first = [], second = []] = rowsWithMetered(results);
+  const bounded = results.flatMap(({ expectations }) => expectations.flatMap(({ metric }) => metric ?? []));
+  const isKept = (row: Row) => isDrawn(row) || bounded.some((metric) => isRowOf(metric, row));
+  const others = new Map(second.map((row) => [keyOf(row), row]));
+  const known = new Set(first.map(keyOf));
+  const pairs = [
+    ...first.map((row) => [row, others.get(keyOf(row))] as const),
+    ...second.filter((row) => !known.has(keyOf(row))).map((row) => [undefined, row] as const),
+  ];
+  const compare = (a: Row | undefined, b: Row | undefined) => comparedRow(a, b, perRun, seeds, isKept);
+  return pairs.map(([a, b]): ComparedRow => {
+    const compared = compare(a, b);
+    if (a?.at_least_ms === undefined && b?.at_least_ms === undefined) return compared;
+    if ((a?.value ?? a?.at_least_ms) === undefined || (b?.value ?? b?.at_least_ms) === undefined)
+      return compared;
+    // A percentile that falls on a failed operation counts as larger than any value.
+    const isErrors = (row: Row) =>
+      row.metric === 'errors' && row.of === a!.of && row.operation === a!.operation;
+    const errors = first.find(isErrors);
+    const { verdict } = errors ? compare(errors, second.find(isErrors)) : byRuns(a!, perRun, seeds);
+    const both = a!.value === null && b!.value === null;
+    return { ...compared, verdict: both && verdict !== 'too few' ? 'no difference shown' : verdict };
+  });
+}
+
+/** Compares an infinite value with a finite value, based on which runs of each scenario have a value. */
+function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<ComparedRow, 'verdict'> {
+  const [a, b] = perRun.map((side) => seeds.map((seed) => (side.get(keyOf(row))?.has(seed) ? 0 : 1)));
+  return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
+}
+
+/** Returns a row's optional fields, such as `missing`, with the prefix of its side. */
+function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
+  const { missing, at_least_ms, succeeded } = row ?? {};
+  return {
+    ...(missing !== undefined && { [`${side}_missing`]: missing }),
+    ...(at_least_ms !== undefined && { [`${side}_at_least_ms`]: at_least_ms }),
+    ...(succeeded !== undefined && { [`${side}_succeeded`]: succeeded }),
+  };
+}
+
+function comparedRow(
+  a: Row | undefined,
+  b: Row | undefined,
+  perRun: Both<PerRun>,
+  seeds: readonly string[],
+  isKept: (row: Row) => boolean,
+): ComparedRow {
+  const row = a ?? b;
+  invariant(row !== undefined, 'a row belongs to at least one design');
+  const { metric, of, operation, quantile, unit } = row;
+  const name = {
+    metric,
+    of,
+    operation,
+    ...(quantile !== undefined && { quantile }),
+    unit,
+    ...(row.isKeyClass && { isKeyClass: row.isKeyClass }),
+  };
+  const [base, other] = [a?.value ?? null, b?.value ?? null];
+  const values = { ...name, a: base, b: other, ...optionalFields(a, 'a'), ...optionalFields(b, 'b') };
+  const none = { difference: null, ciLow: null, ciHigh: null, pairs: [] };
+  if (base === null || other === null) return { ...values, ...none, verdict: 'too few' };
+  const difference = other - base;
+  const key = keyOf(row);
+  const pairs = seeds.flatMap((seed) => {
+    const [one, two] = [perRun[0].get(key)?.get(seed), perRun[1].get(key)?.get(seed)];
+    return one === undefined || two === undefined ? [] : [{ seed, a: one, b: two }];
+  });
+  // Give no interval if some runs have no value, because the remaining pairs are a biased sample.
+  if (pairs.length < seeds.length || pairs.length < 2)
+    return { ...values, ...none, difference, verdict: 'too few' };
+  // A metric without its own interval, such as a maximum, has no interval for the difference either.
+  if (a?.ciLow == null || b?.ciLow == null)
+    return { ...values, ...none, difference, verdict: 'no difference shown' };
+  const comparison = pairedComparison(
+    pairs.map((pair) => pair.a),
+    pairs.map((pair) => pair.b),
+    { pooled: { base, other } },
+  )!;
+  const { interval, verdict } = comparison;
+  const kept = isKept(row) ? pairs : [];
+  return { ...values, difference, ciLow: interval.low, ciHigh: interval.high, verdict, pairs: kept };
+}
+
+const DRAWN: readonly string[] = ['latency mean', 'throughput', 'errors'];
+const DRAWN_QUANTILES: readonly number[] = [0.5, 0.99];
+
+/** Whether the charts show this row's value for every pair of runs. */
+const isDrawn = ({ metric, operation, quantile }: Row): boolean =>
+  operation === 'all' &&
+  (DRAWN.includes(metric) ||
+    (metric === 'latency' && quantile !== undefined && DRAWN_QUANTILES.includes(quantile)));

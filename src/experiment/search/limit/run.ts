@@ -1,0 +1,218 @@
+/**
+ * Finds the limit of a design: searches along the load or another parameter, then ranks the resources at the limit
+ * and runs two overloads.
+ *
+ * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
+ * highest load that is proven to be sustained.
+ */
+
+import type { LimitResult } from '../../../analysis/results/limit.js';
+import { UsageError } from '../../../kernel/thrown.js';
+import { SECOND } from '../../../kernel/time.js';
+import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { type Setting, withInherited } from '../../../scenario/settings.js';
+import { accepts } from '../../../scenario/source.js';
+import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
+import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { resourcesOf } from '../../explain/bottleneck.js';
+import { changeOf } from '../../run/constant-load.js';
+import { burstOf, type Load, loadOf } from '../../run/load.js';
+import type { Runner } from '../../run/runs.js';
+import type { Axis } from '../size/axis.js';
+import { loadAxis } from '../size/axis.js';
+import type { SizeEvaluation } from '../size/evaluate.js';
+import { faultCauseOf } from '../size/faults.js';
+import type { Tried } from '../size/outcome.js';
+import { runSizing, type Sizing } from '../size/run.js';
+import { needsOf } from './needs.js';
+import { runOverloads } from './overload.js';
+
+export interface Limited {
+  readonly result: LimitResult;
+  /** True if the search found no limit, but at least one value was inconclusive. */
+  readonly undecided: boolean;
+  readonly interrupted: boolean;
+}
+
+/** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
+export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
+
+const CUT_SHORT =
+  'The limit was found, but --for or an interrupt stopped the tests of overload and of the required size. The exit code therefore does not report a pass';
+
+/** Default maximum number of runs per value. */
+const RUNS_MAX = 20;
+/** Below this utilisation, queues hardly add to latency. */
+const IDLE = 0.05;
+
+/**
+ * Finds the limit. Returns `undefined` if it was interrupted before the first value was evaluated. Throws {@link
+ * UsageError} if there is no load to vary.
+ */
+export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
+  const { source } = search;
+  const { scenario } = await source.load(search.fixed);
+  const load = loadOf(scenario);
+  const ofLoad = search.axis === undefined;
+  const axis = search.axis ?? (load && loadAxis(load));
+  if (axis === undefined)
+    throw new UsageError(
+      `${source.file} has no load to scale, because no clients have a rate, a profile or a closed loop. Use --vary to search over another parameter`,
+    );
+  const fixed = [...search.fixed, ...underLoad(search, scenario)];
+  const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
+  const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
+  const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless }) }, runner);
+  if (sized === undefined) return undefined;
+  const { chosen, result: found } = sized;
+  let result: LimitResult = {
+    ...found,
+    ...(await faultCauseOf(sizing, sized, runner)),
+    kind: 'limit',
+    rerun: found.rerun.replace('foretell size', 'foretell limit'),
+    notes: [...(found.notes ?? []), ...(ofLoad ? loadNotes(scenario, load!) : [])],
+    load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
+    resources: [],
+    overloads: [],
+  };
+  if (chosen !== undefined) {
+    const { metrics } = chosen.evaluation;
+    const settings = [...fixed, ...axis.settingsAt(chosen.number)];
+    const loaded = source.loadAgain(settings);
+    const held = loadOf(loaded.scenario);
+    const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
+      evaluated.verdict === 'fail' ? evaluated.metrics : [],
+    );
+    const next = sized.tried.find(({ number }) => axis.describe(number).text === found.nextCheaper?.text);
+    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, slowClients(next?.evaluation));
+    result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
+    const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
+    if (daily) result = { ...result, daily };
+    // The overload tests need a load that the design sustains indefinitely.
+    const burst = held && burstOf(held.groups, loaded.scenario.duration);
+    if (burst !== undefined) result = { ...result, burst_s: burst / SECOND };
+    if (
+      burst === undefined &&
+      load !== undefined &&
+      held !== undefined &&
+      !sized.interrupted &&
+      (found.nextCheaper !== null || !ofLoad)
+    ) {
+      const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
+      const overloads = await runOverloads(atLimit, load.stated, runner);
+      const [first] = resources;
+      const needs =
+        ofLoad && first && !runner.stopped && (await needsOf(sizing, load, held.stated, first.group, runner));
+      result = { ...result, overloads, ...(needs && { needs }) };
+      if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
+    }
+  }
+  // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
+  const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
+  return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
+}
+
+/**
+ * The client groups that miss a latency bound just beyond the limit. Empty if any other kind of expectation is missed.
+ */
+function slowClients(beyond: SizeEvaluation | undefined): readonly string[] {
+  if (beyond === undefined || beyond.violated !== undefined) return [];
+  const missed = beyond.bounds.filter(({ verdict }) => verdict !== 'pass');
+  const slow = missed.flatMap(({ bound, qualifiers }) =>
+    bound.kind === 'bound' &&
+    bound.station === undefined &&
+    boundedBy(bound)!.unit === 'duration' &&
+    qualifiers.missing === undefined
+      ? bound.of
+      : [],
+  );
+  return slow.length === missed.length ? slow : [];
+}
+
+/**
+ * Returns the settings for running under high load. They switch off client histories that no expectation needs. They
+ * also lift the default `maxInFlight`, which would otherwise be mistaken for the limit of the design.
+ */
+function underLoad(
+  { source, fixed }: LimitRequest,
+  { clients, expect, observe: evaluate }: Scenario,
+): readonly Setting[] {
+  const stated = new Set(withInherited(source.values(fixed), source.copies(fixed)).map(({ path }) => path));
+  const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
+  const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
+  const needsHistory = keywords.some(
+    ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
+  );
+  // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
+  const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
+  const observed = { path: 'observe', value: JSON.stringify(tolerated) };
+  const unrecorded = clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }));
+  // An expectation about a node group may need the histories too. The file is then invalid without them.
+  const keepsHistory = needsHistory || !accepts(source, [...fixed, observed, ...unrecorded]);
+  return [
+    observed,
+    ...(keepsHistory ? [] : unrecorded),
+    ...unlimited.filter(({ path }) => !stated.has(path)),
+  ];
+}
+
+/** The daily mean and peak of all scaled clients, or `undefined` if there is no daily traffic. */
+function dailyLoadOf({ clients }: Scenario, load: Load | undefined): LimitResult['daily'] {
+  const all = dailyIn(clients);
+  if (all.length === 0 || load === undefined) return undefined;
+  const others = load.stated - totalRate(all, load.peakAt);
+  const [, peak] = rateRange(all, 0, all[0]!.day!);
+  const rounded = (rate: number) => Number((others + rate).toPrecision(4));
+  return { mean: rounded(all.reduce((sum, { mean }) => sum + mean, 0)), peak: rounded(peak) };
+}
+
+function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
+  const names = (of: Scenario['clients']) => of.map(({ name }) => name).join(', ');
+  const others = scenario.clients.filter((group) => !groups.includes(group));
+  return [
+    groups.length > 1 && `The load is the sum of ${names(groups)}, in the proportions of the file`,
+    others.length > 0 && `These clients are not scaled and do not count towards the load: ${names(others)}`,
+    changeOf({ ...scenario, clients: groups, faults: [], nodes: [] }) !== undefined &&
+      'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
+    scenario.nodes.some(({ lifecycle }) => lifecycle) &&
+      'Groups that change size begin every run at their initial count. If they must still grow after the warm-up, that period counts towards the SLO',
+    scenario.faults.some(({ at }) => at > 0) &&
+      'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run. Use --set faults=[] to omit all faults',
+  ].filter((note) => note !== false);
+}
+
+const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
+  totalOf(goodputOf(metrics, []), 'offered') / Math.max(1, metrics.runs);
+
+/** Number of operations in a run that takes one or two seconds to simulate. */
+const MANY = 200_000;
+
+/** At or above this utilisation, queues settle so slowly that even the longest runs rarely give a verdict. */
+const SATURATED = 0.99;
+/** A bracket counts as narrow if it is at most this many times as wide as the precision. */
+const NARROW = 2.5;
+
+/**
+ * Runs may be lengthened by a factor of 3, or more if that gives at most `MANY` operations. Saturated runs are not
+ * lengthened if a passing and a failing value already bracket the limit narrowly.
+ */
+const farthestFor =
+  (precision: number) =>
+  (evaluated: SizeEvaluation, tried: readonly Tried[]): number => {
+    const withVerdict = (wanted: string) =>
+      tried.flatMap(({ number, evaluation: { verdict } }) => (verdict === wanted ? number : []));
+    const isBracketed = withVerdict('pass').some((passed) =>
+      withVerdict('fail').some((failed) => Math.abs(failed - passed) <= NARROW * precision * passed),
+    );
+    if (isBracketed && (evaluated.load ?? 0) >= SATURATED) return 1;
+    return Math.max(3, MANY / operationsPerRun(evaluated));
+  };
+
+/** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
+function isEndless(tried: readonly Tried[]): boolean {
+  const { evaluation: evaluated, isForShares, requestedDuration, duration } = tried.at(-1)!;
+  const operations = operationsPerRun(evaluated) * (isForShares ? requestedDuration / duration : 1);
+  return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
+}

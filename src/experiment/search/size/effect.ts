@@ -1,0 +1,72 @@
+/**
+ * Detects when the varied parameter had no effect: the answer passes, but the neighbouring value gives identical runs.
+ */
+import type { Duration } from '../../../kernel/time.js';
+import type { AnyModel } from '../../../model/model.js';
+import { resizedBy } from '../../../scenario/resized.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { RunOutcome } from '../../run/job.js';
+import { fingerprintOf } from '../../run/summary.js';
+import type { Values } from './batches.js';
+import type { SizingOutcome } from './outcome.js';
+import type { Range } from './search.js';
+
+/** The part of the options of a sizing search that is needed to run one more value. */
+interface Search {
+  readonly range: Range;
+  readonly seeds: readonly string[];
+  readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
+  readonly runsOf: (
+    scenario: Scenario,
+    seeds: readonly string[],
+    value: { readonly number: number } & Values,
+  ) => AsyncIterable<RunOutcome>;
+}
+
+/**
+ * Returns the answer's neighbour if both values give identical runs. The neighbour is the next whole number, or else
+ * the nearest tested value. If a cheaper value does not pass, the parameter is known to have an effect.
+ */
+export async function identicalNeighbour(
+  { chosen, nextCheaper, tried, goal }: SizingOutcome,
+  { range, scenarioAt, runsOf, seeds }: Search,
+): Promise<number | undefined> {
+  if (chosen === undefined || nextCheaper !== null) return undefined;
+  const distance = (number: number) => Math.abs(number - chosen.number);
+  const [nearest] = tried
+    .filter((each) => each !== chosen)
+    .sort((a, b) => distance(a.number) - distance(b.number));
+  const number = range.whole ? chosen.number + (goal === 'smallest' ? 1 : -1) : nearest?.number;
+  if (number === undefined || number < range.from || number > range.to) return undefined;
+  const own = chosen.evaluation.fingerprints;
+  if (nearest?.number === number)
+    return nearest.evaluation.fingerprints.every((each, i) => each === own[i]) ? number : undefined;
+  const scenario = scenarioAt(
+    number,
+    chosen.duration > chosen.requestedDuration ? chosen.duration : undefined,
+  );
+  const value = { number, tried: tried.length, left: 0 };
+  // Compare one run at a time, because the first run usually differs already.
+  for (const [i, fingerprint] of own.entries()) {
+    let isSame = false;
+    for await (const outcome of runsOf(scenario, [seeds[i]!], value))
+      isSame = outcome.kind === 'finished' && fingerprintOf(outcome.summary) === fingerprint;
+    if (!isSame) return undefined;
+  }
+  return number;
+}
+
+/** If the varied value is the minimum size of a group that starts with more nodes, advises how to test that minimum. */
+export function adviceOnMinimum(
+  answer: Scenario,
+  neighbour: Scenario,
+  models: ReadonlyMap<string, AnyModel>,
+): string | undefined {
+  const rangesOf = ({ nodes }: Scenario) =>
+    nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
+  const others = rangesOf(neighbour);
+  const { group, min = Infinity } = rangesOf(answer).find(({ min }, i) => min !== others[i]?.min) ?? {};
+  const { count = 0 } = answer.nodes.find(({ name }) => name === group) ?? {};
+  if (count <= min) return undefined;
+  return `${group} starts with ${count} nodes and never shrinks to the minimum. To test the minimum, set the group's count to ${min}`;
+}

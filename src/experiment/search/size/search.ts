@@ -1,0 +1,311 @@
+/**
+ * Searches a range for the smallest or largest value that meets the bounds.
+ *
+ * The search first tries both ends of the range, or doubles the value if the range is open-ended. It then bisects
+ * until the answer and the next cheaper value are consecutive whole numbers, or within the precision. An inconclusive
+ * value counts as not meeting the bounds. Finally, the search tries one distant value on each side of the answer, or the
+ * middle of the range if there is no answer, to detect results that are not monotonic. If a cheaper value passes, the
+ * search continues from there.
+ *
+ * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
+ *
+ * If the runs of a value predict where the bottleneck saturates, the search continues just short of that point.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+
+export type SizeVerdict = 'pass' | 'fail' | 'inconclusive';
+
+/** Which passing value to find. A value that lies further in the direction of the goal is called "cheaper". */
+export type Goal = 'smallest' | 'largest';
+
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+  /** Whether only whole numbers are allowed. */
+  readonly whole: boolean;
+  /** Values with a smaller relative difference count as neighbours. */
+  readonly precision: number;
+  /** Whether the range is open-ended, so that `to` is only a safety limit and may be far above the answer. */
+  readonly open: boolean;
+  /** An estimate of the answer, and the factor of the first step from there. Steps grow up to a factor of two. */
+  readonly near?: { readonly value: number; readonly stride: number };
+}
+
+export interface Found {
+  readonly goal: Goal;
+  /** `null` if no value meets the bounds. */
+  readonly answer: number | null;
+  /** The next cheaper value that fails, or `null` if there is none in the range. */
+  readonly nextCheaper: number | null;
+  /** A distant value on the safe side that the search has not tried. If it fails, the results are not monotonic. */
+  readonly distant?: number | undefined;
+}
+
+/** Returns the value at which the bottleneck saturates, according to the runs of a value that has been tried. */
+export type Predict = (tried: number) => number | undefined;
+
+/** Maximum number of values to try. This is a safeguard: bisection always needs fewer. */
+const MOST_TRIES = 200;
+
+/**
+ * Yields the next value to evaluate, and receives the verdict. Never yields a value twice.
+ *
+ * @param goal determined from the results at both ends if omitted
+ * @param byDefault goal if every value meets the bounds
+ */
+export function* searchSize(
+  range: Range,
+  goal: Goal | undefined,
+  byDefault: Goal,
+  predict: Predict = () => undefined,
+): Generator<number, Found, SizeVerdict> {
+  const known = new Map<number, SizeVerdict>();
+  function* request(value: number): Generator<number, SizeVerdict, SizeVerdict> {
+    invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
+    const verdict = known.get(value) ?? (yield value);
+    known.set(value, verdict);
+    return verdict;
+  }
+  if (range.near === undefined && range.open && goal !== 'largest') {
+    const predicted = yield* fromOverload(range, request, predict);
+    if (predicted !== undefined) return predicted;
+  }
+  const wanted = goal ?? (yield* goalOf(range, request, byDefault));
+  if (range.near !== undefined) {
+    if (wanted === 'smallest' || range.whole) return yield* fromEstimate(range, range.near, request, wanted);
+    return yield* towardsSaturation(range, range.near, request, predict);
+  }
+  const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
+  yield* probeAround(range, request, found);
+  const tried = Array.from(known, ([number, verdict]) => ({ number, verdict }));
+  const best = bestSoFar(tried, wanted, byDefault);
+  return best.answer === found.answer ? found : yield* bisect(range, request, best);
+}
+
+/** The values tried, in the order of the search. */
+export type Verdicts = readonly { readonly number: number; readonly verdict: SizeVerdict }[];
+
+/** The cheapest value that has passed, and the nearest cheaper value that has not. */
+export function bestSoFar(tried: Verdicts, wanted: Goal | undefined, byDefault: Goal): Found {
+  const passed = tried.find(({ verdict }) => verdict === 'pass');
+  const failed = tried.find(({ verdict }) => verdict === 'fail');
+  const goal =
+    wanted ?? (passed && failed ? (failed.number < passed.number ? 'smallest' : 'largest') : byDefault);
+  const sorted = cheapestFirst(goal, tried);
+  const at = sorted.findIndex(({ verdict }) => verdict === 'pass');
+  return { goal, answer: sorted[at]?.number ?? null, nextCheaper: sorted[at - 1]?.number ?? null };
+}
+
+export const cheapestFirst = (goal: Goal, tried: Verdicts): Verdicts =>
+  tried.toSorted((a, b) => (goal === 'smallest' ? a.number - b.number : b.number - a.number));
+
+type Probe = (value: number) => Generator<number, SizeVerdict, SizeVerdict>;
+
+/** The first values to try: both ends, or successive doublings in an open range. */
+function* ladder({ from, to, open }: Range): Generator<number, void, void> {
+  for (let value = from; value < to; value = open ? value * 2 : to) yield value;
+  yield to;
+}
+
+/** Determines whether larger values are better, using the first two values that have different verdicts. */
+function* goalOf(range: Range, request: Probe, byDefault: Goal): Generator<number, Goal, SizeVerdict> {
+  let first: SizeVerdict = 'inconclusive';
+  for (const value of ladder(range)) {
+    const verdict = yield* request(value);
+    if (first === 'pass' && verdict !== 'pass') return 'largest';
+    if (first === 'fail' && verdict === 'pass') return 'smallest';
+    if (first === 'inconclusive') first = verdict;
+  }
+  return first === 'fail' ? 'smallest' : byDefault;
+}
+
+function* smallest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
+  let below: number | null = null;
+  let answer: number | null = null;
+  for (const value of ladder(range)) {
+    if ((yield* request(value)) === 'pass') {
+      answer = value;
+      break;
+    }
+    below = value;
+  }
+  return yield* bisect(range, request, { goal: 'smallest', answer, nextCheaper: below });
+}
+
+/** Narrows the gap between a value that meets the bounds and a cheaper one that does not. */
+function* bisect(
+  range: Range,
+  request: Probe,
+  { goal, answer, nextCheaper }: Found,
+): Generator<number, Found, SizeVerdict> {
+  while (answer !== null && nextCheaper !== null) {
+    const middle = between(range, Math.min(answer, nextCheaper), Math.max(answer, nextCheaper));
+    if (middle === undefined) break;
+    if ((yield* request(middle)) === 'pass') answer = middle;
+    else nextCheaper = middle;
+  }
+  return { goal, answer, nextCheaper: answer === null ? null : nextCheaper };
+}
+
+type Near = NonNullable<Range['near']>;
+
+/** The search first tries the value with this predicted utilisation. A higher one would need much longer runs. */
+const BUSY = 0.97;
+/** The factor for the next step. It lands equally far above saturation, where a growing backlog is obvious. */
+const ACROSS = 1.06;
+/** A prediction is trusted only up to this factor, because another bottleneck may be reached first. */
+const TRUSTED = 4;
+
+/**
+ * If the smallest value is overloaded, searches around the capacity that its load needs. Returns `undefined` if there
+ * is no prediction or no value near it passes.
+ */
+function* fromOverload(
+  range: Range,
+  request: Probe,
+  predict: Predict,
+): Generator<number, Found | undefined, SizeVerdict> {
+  const { from, to, whole } = range;
+  if ((yield* request(from)) !== 'fail') return undefined;
+  const needed = predict(from) ?? from;
+  const value = whole ? Math.ceil(needed / BUSY) : roundest(needed / BUSY, needed / 200);
+  if (needed <= from || value >= to) return undefined;
+  const around = { ...range, to: Math.min(to, 2 * value) };
+  const found = yield* fromEstimate(around, { value, stride: ACROSS }, request, 'smallest');
+  if (found.answer === null) return undefined;
+  return { ...found, distant: between(range, found.answer, Math.min(to, found.answer * WIDE)) };
+}
+
+/** Finds the largest load. It raises the load until the predicted saturation is within reach, and continues there. */
+function* towardsSaturation(
+  range: Range,
+  near: Near,
+  request: Probe,
+  predict: Predict,
+): Generator<number, Found, SizeVerdict> {
+  let passed: number | null = null;
+  for (const value of strides(range, near, range.to)) {
+    const verdict = yield* request(value);
+    const saturation = predict(value);
+    if (saturation === undefined || verdict === 'inconclusive') break;
+    const busy = roundest(BUSY * saturation, saturation / 200);
+    const start = { value: busy, stride: ACROSS };
+    if (verdict === 'fail') {
+      if (saturation >= value || busy <= (passed ?? range.from)) break;
+      return yield* fromEstimate({ ...range, to: value }, start, request, 'largest', passed);
+    }
+    passed = value;
+    if (busy > TRUSTED * value || busy >= range.to) continue;
+    const isThere = busy <= value * (1 + range.precision);
+    return yield* fromEstimate(range, isThere ? { ...start, value } : start, request, 'largest', passed);
+  }
+  return yield* fromEstimate(range, near, request, 'largest');
+}
+
+/** @param answer a value on the safe side of the estimate that is known to pass */
+function* fromEstimate(
+  range: Range,
+  near: Near,
+  request: Probe,
+  goal: Goal,
+  answer: number | null = null,
+): Generator<number, Found, SizeVerdict> {
+  const [cheapest, safest] = goal === 'smallest' ? [range.from, range.to] : [range.to, range.from];
+  let nextCheaper: number | null = null;
+  // Continue past inconclusive values, because a light load may simply have too few operations for a verdict.
+  for (const value of strides(range, near, cheapest)) {
+    const verdict = yield* request(value);
+    if (verdict === 'pass') [answer, nextCheaper] = [value, null];
+    else nextCheaper ??= value;
+    if (verdict === 'fail') break;
+  }
+  for (const value of strides(range, near, safest)) {
+    if (answer !== null) break;
+    if ((yield* request(value)) === 'pass') answer = value;
+    else nextCheaper = value;
+  }
+  return yield* bisect(range, request, { goal, answer, nextCheaper });
+}
+
+/** Yields the estimate, and then values at increasing distances from it until one end of the range is reached. */
+function* strides(
+  { whole, precision }: Range,
+  { value, stride }: Near,
+  end: number,
+): Generator<number, void, void> {
+  const up = end > value;
+  // Multiplying can neither leave zero nor reach it, so steps towards zero stop at this value.
+  const least = end > 0 ? 0 : precision * value;
+  for (; up ? value < end : value > end; stride = Math.min(2, stride * stride)) {
+    yield value;
+    if (value <= least) break;
+    const step = up ? value * (stride - 1) : value - value / stride;
+    if (whole) value += (up ? 1 : -1) * Math.max(1, Math.round(step));
+    else value = roundest(up ? value + step : value - step, step / 10);
+  }
+  yield end;
+}
+
+function* largest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
+  let answer: number | null = null;
+  let above: number | null = null;
+  for (const value of ladder(range)) {
+    const verdict = yield* request(value);
+    if (verdict === 'pass') [answer, above] = [value, null];
+    else if (answer !== null || (verdict === 'fail' && range.open)) {
+      above = value;
+      break;
+    } else above = value;
+  }
+  // Even if no value has passed so far, a value between the lower end and the first failure may pass.
+  let low = answer ?? ((yield* request(range.from)) === 'fail' ? null : range.from);
+  while (low !== null && above !== null) {
+    const middle = between(range, low, above);
+    if (middle === undefined) break;
+    const verdict = yield* request(middle);
+    if (verdict === 'pass') [low, answer] = [middle, middle];
+    else above = middle;
+  }
+  return { goal: 'largest', answer, nextCheaper: answer === null ? null : above };
+}
+
+/** Tries one value on each side, well away from the answer. Without an answer, tries the middle of a stated range. */
+function* probeAround(
+  range: Range,
+  request: Probe,
+  { goal, answer, nextCheaper }: Found,
+): Generator<number, void, SizeVerdict> {
+  const { from, to, open } = range;
+  const [low, high] = goal === 'smallest' ? [nextCheaper, answer] : [answer, nextCheaper];
+  const far = (value: number) => (open ? Math.min(to, value * WIDE) : to);
+  const probes = [
+    low === null ? undefined : between(range, from, low),
+    high === null ? undefined : between(range, high, far(high)),
+    answer === null && !open ? between(range, from, to) : undefined,
+  ];
+  for (const probe of probes) if (probe !== undefined) yield* request(probe);
+}
+
+/** If the ends differ by at least this factor, bisection uses their geometric mean instead of their arithmetic mean. */
+const WIDE = 4;
+
+/** A value strictly between two others, or `undefined` if they are neighbours. */
+export function between(
+  { whole, precision }: Pick<Range, 'whole' | 'precision'>,
+  low: number,
+  high: number,
+): number | undefined {
+  if (high - low <= precision * Math.abs(high)) return undefined;
+  const middle = low > 0 && high / low > WIDE ? Math.sqrt(low * high) : (low + high) / 2;
+  if (whole) return high - low <= 1 ? undefined : Math.min(high - 1, Math.max(low + 1, Math.round(middle)));
+  return roundest(middle, (Math.min(middle - low, high - middle) * 2) / 3);
+}
+
+/** The number with the fewest digits within `slack` of a value. */
+function roundest(value: number, slack: number): number {
+  for (let digits = 1; digits <= 15; digits++) {
+    const rounded = Number(value.toPrecision(digits));
+    if (Math.abs(rounded - value) <= slack) return rounded;
+  }
+  return value;
+}

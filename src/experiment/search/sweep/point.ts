@@ -1,0 +1,117 @@
+/**
+ * One point of a sweep: runs its scenario with the shared seeds and aggregates the outcomes.
+ *
+ * Individual runs are not kept.
+ */
+
+import type { SweepPoint } from '../../../analysis/results/sweep.js';
+import { groupedBy } from '../../../kernel/collect.js';
+import { combineDigests } from '../../../kernel/digest.js';
+import { datasetsOf } from '../../../scenario/family.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { type PrecisionTracker, trackPrecision } from '../../evaluate/precision.js';
+import { createAggregate } from '../../explain/aggregate.js';
+import { withDatasets } from '../../explain/datasets.js';
+import type { ScenarioTheory } from '../../predict/theory.js';
+import type { LostRun, RunOutcome } from '../../run/job.js';
+import { seedList } from '../../run/seeds.js';
+
+export interface PointOptions {
+  readonly version: string;
+  /** The command that runs this point with a single seed. */
+  readonly replay: (seed: string) => string;
+  /** The theoretical predictions to add to the point's rows. */
+  readonly theory?: ScenarioTheory;
+  /**
+   * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
+   */
+  readonly untilCi: number | undefined;
+}
+
+export interface PointRuns {
+  /** Adds the next outcome, in the order of seeds. Returns true if no more are needed. */
+  take(outcome: RunOutcome): boolean;
+  /** Number of outcomes so far. */
+  readonly done: number;
+  /** Precision of the means, if `untilCi` is set. */
+  readonly precision: PrecisionTracker | undefined;
+  /** The result of the runs so far. */
+  result(at: readonly number[]): SweepPoint;
+}
+
+export function createPointRuns(
+  scenario: Scenario,
+  { version, untilCi, theory, replay }: PointOptions,
+): PointRuns {
+  const aggregate = createAggregate(scenario, version, theory);
+  const tracker = untilCi === undefined ? undefined : trackPrecision(scenario, untilCi, theory?.loads);
+  const lost: LostRun[] = [];
+  let finished = 0;
+  let system: SweepPoint['system'];
+  return {
+    take(outcome) {
+      if (outcome.kind === 'lost') {
+        aggregate.lose(outcome);
+        lost.push(outcome);
+        return false;
+      }
+      aggregate.add(outcome.summary);
+      finished += 1;
+      system ??= outcome.system;
+      tracker?.add(outcome.summary);
+      return tracker?.over ?? false;
+    },
+    get done() {
+      return finished + lost.length;
+    },
+    precision: tracker,
+    result(at) {
+      const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
+      if (finished === 0) {
+        const [reasons, digest] = [reasonsOf(lost), combineDigests([])];
+        return {
+          at,
+          verdict: 'inconclusive',
+          reasons,
+          digest,
+          seeds: [],
+          lost: lostRuns,
+          informational: [],
+          rows: [],
+        };
+      }
+      const { verdict, reasons, digest, seeds: counted, rows, steadiness, ...result } = aggregate.result();
+      const informational = result.informational.map((each) => {
+        const [seed] = each.seeds;
+        return each.finding === 'fail' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
+      });
+      const point = {
+        at,
+        verdict,
+        reasons,
+        digest,
+        seeds: counted,
+        lost: lostRuns,
+        ...(result.expectations.length > 0 && { expectations: result.expectations }),
+        informational,
+        rows,
+        steadiness,
+        ...(result.notes && { notes: result.notes }),
+        ...(system && { system }),
+      };
+      return {
+        ...withDatasets(point, aggregate.datasets(datasetsOf(scenario.families, scenario.report))),
+        ...((scenario.report?.includes('throughput-by-variant') ||
+          scenario.expect.some(({ kind }) => kind === 'recovers')) && {
+          throughputOverTime: aggregate.throughput(),
+        }),
+      };
+    },
+  };
+}
+
+/** If all runs were lost, their errors are the only reasons. */
+const reasonsOf = (lost: readonly LostRun[]): readonly string[] =>
+  [...groupedBy(lost, ({ why }) => why)].map(
+    ([why, runs]) => `lost: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
+  );

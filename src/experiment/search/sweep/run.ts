@@ -1,0 +1,127 @@
+/** Runs the points of a sweep concurrently, and aggregates each of them. */
+
+import { formatCount } from '../../../analysis/format.js';
+import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
+import { quoted } from '../../../kernel/text.js';
+import { MILLISECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { ROW_QUANTILES } from '../../evaluate/statistics/statistics.js';
+import { trafficOf } from '../../evaluate/traffic.js';
+import { precisionNote, seedsText } from '../../evaluate/until-ci.js';
+import { theoryOf } from '../../predict/theory.js';
+import type { Point } from '../../run/job.js';
+import { warmedUp } from '../../run/pilots.js';
+import { type Job, type Runner, runAll } from '../../run/runs.js';
+import { flagsText, runCommand, settingText } from '../../run/seeds.js';
+import { describePoint, sweepResult } from '../sweep.js';
+import { POINTS_HELD } from './grid.js';
+import type { PlannedPoint, SweepPlan } from './plan.js';
+import { createPointRuns, type PointRuns } from './point.js';
+
+interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'> {}
+
+/** The completed points, including those from before `--resume`. Iterates in the order of the grid. */
+export interface PointStore extends Iterable<SweepPoint> {
+  readonly size: number;
+  has(index: number): boolean;
+  add(point: SweepPoint): void;
+}
+
+/** Runs the sweep. Returns `undefined` if it was interrupted before the first point was complete. */
+export async function runSweep(
+  plan: SweepPlan,
+  store: PointStore,
+  runner: Runner,
+): Promise<SweepResult | undefined> {
+  const { file, parameters, size, seeds, followed } = plan;
+  for (let index = 0; index < size && !runner.stopped; ) {
+    const batch: GridPoint[] = [];
+    for (; index < size && batch.length < POINTS_HELD; index++) {
+      if (store.has(index)) continue;
+      const { loaded, ...point } = await plan.point(index);
+      batch.push({ ...loaded, ...point, followed, name: `${file}: ${describePoint(parameters, point.at)}` });
+    }
+    if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
+  }
+  if (store.size < size)
+    runner.report(
+      `interrupted after ${store.size} of ${formatCount(size, 'point')}; use --resume to continue`,
+    );
+  return store.size === 0 ? undefined : resultOf(plan, store, runner);
+}
+
+async function runPoints(
+  points: readonly GridPoint[],
+  { file, size, seeds, untilCi }: SweepPlan,
+  store: PointStore,
+  runner: Runner,
+): Promise<void> {
+  const open = new Set(points);
+  const start = ({ scenario, models, settings }: GridPoint): PointRuns => {
+    const flags = { settings: settings.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
+    const replay = (seed: string) => runCommand(file, seed, 1, flags);
+    const theory = theoryOf(scenario, models, ROW_QUANTILES);
+    return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });
+  };
+  const jobs = function* (): Generator<Job<GridPoint>, void, void> {
+    for (const point of points) for (const seed of seeds) if (open.has(point)) yield { point, seed };
+  };
+  const work = {
+    label: file,
+    jobs: jobs(),
+    runs: (size - store.size) * seeds.length,
+    atMost: untilCi !== undefined,
+    before: () => `${store.size} of ${size} points, `,
+  };
+  /** Outcomes come in order, so one point is aggregated at a time. */
+  let runs: PointRuns | undefined;
+  for await (const { outcome, job } of runAll('finished', work, runner)) {
+    const { point } = job;
+    if (!open.has(point)) continue; // ignore surplus runs of a completed point
+    runs ??= start(point);
+    if (!runs.take(outcome) && runs.done < seeds.length) continue;
+    open.delete(point);
+    store.add(runs.result(point.at));
+    const { precision } = runs;
+    if (untilCi !== undefined && precision !== undefined && !precision.met)
+      runner.report(precisionNote(point.name, runs.done, untilCi, precision));
+    runs = undefined;
+  }
+}
+
+async function resultOf(
+  { file, scenario, set, parameters, point, size, seeds, untilCi }: SweepPlan,
+  points: PointStore,
+  { version, options }: Runner,
+): Promise<SweepResult> {
+  const flags = flagsText({ settings: set, shuffleTies: options.shuffleTies ?? false });
+  const rerun = `foretell sweep ${quoted(file)}${flags}${seedsText(seeds, untilCi)}`;
+  const first = (await point(0)).loaded.scenario;
+  const last = (await point(size - 1)).loaded.scenario;
+  const { clients } = first;
+  const closed = clients.filter(({ arrivals }) => arrivals.kind === 'closed').map(({ name }) => name);
+  const { name: title, question } = scenario;
+  const limits = limitsOf(scenario);
+  const result = sweepResult({
+    ...{ scenario: title, question, version, file, rerun, seeds, closed, parameters, points },
+    ...(limits.length > 0 && { limits }),
+  });
+  return { ...result, ...trafficOf(first, last) };
+}
+
+/** The strictest bound on each client group's p99 latency. */
+export function limitsOf({ clients, expect }: Scenario): NonNullable<SweepResult['limits']> {
+  return clients.flatMap(({ name }) => {
+    const limits = expect.flatMap((each) =>
+      each.kind === 'bound' &&
+      each.of === name &&
+      each.operation === undefined &&
+      each.metric.kind === 'quantile' &&
+      each.metric.quantile === 0.99 &&
+      each.comparison.startsWith('<')
+        ? [each.bound / MILLISECOND]
+        : [],
+    );
+    return limits.length === 0 ? [] : [{ client: name, limit_ms: Math.min(...limits) }];
+  });
+}
