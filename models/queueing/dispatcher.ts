@@ -56,7 +56,6 @@ export const dispatcher = defineModel({
   ],
   queue: {
     kind: 'front',
-    to: 'upstream',
     spread({ balance, choices: of, cancel }) {
       if (balance === 'random') return { kind: 'random' };
       if (balance === 'round-robin') return { kind: 'in turn' };

@@ -9,6 +9,7 @@ import {
   type Callee,
   count,
   defineModel,
+  demand,
   duration,
   flag,
   type NodeId,
@@ -18,6 +19,7 @@ import {
   shuffleFront,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
+import { callOneOf } from '../kit/routing-demand.js';
 import { rule } from '../kit/rule.js';
 
 const params = {
@@ -100,11 +102,22 @@ export const forkJoin = defineModel({
   resources: () => ({ join: { servers: Infinity, queueLimit: 0 } }),
   queue: {
     kind: 'front',
-    to: 'upstream',
     spread: ({ fanOut, quorum, hedgeAfter }) =>
       quorum === 0 && hedgeAfter === Infinity
         ? { kind: 'last', of: fanOut === 0 ? Infinity : fanOut }
         : undefined,
+  },
+  demand: {
+    request({ upstream, fanOut, hedgeAfter, timeout }, load) {
+      const leaves = upstream.reduce((sum, name) => sum + load.group(name).nodes, 0);
+      const call = callOneOf(upstream, load, { to: 'any', policy: { timeout } });
+      return [
+        demand.ignores('the effect of the fan-out on latency and availability'),
+        hedgeAfter < Infinity && demand.ignores('hedged requests'),
+        demand.later(demand.times(Math.min(fanOut || leaves, leaves) - 1, call)),
+        call,
+      ];
+    },
   },
   init(_durable, { params: { upstream, hedgeAfter, cancelLosers, timeout } }): State {
     const hedges = hedgeAfter !== Infinity;

@@ -63,7 +63,7 @@ export const loadBalancer: Model<LoadBalancer> = {
     ...(given.maxConnections < Infinity && { queue: OWN_QUEUE }),
     ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
   }),
-  queue: { kind: 'front', to: 'upstream', spread: spreadOf },
+  queue: { kind: 'front', spread: spreadOf },
   demand: { request: balancerDemand },
   init(_durable, ctx) {
     const state = createState(ctx);

@@ -83,7 +83,8 @@ export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: 
 /**
  * Maps the parameters of a model to queueing theory, so that results can be compared with formulas. A `station` serves
  * jobs at its first resource, a `source` generates arrivals, and a `front` distributes requests to other nodes.
- * `plain` returns whether the remaining parameters meet the assumptions of the theory.
+ * `plain` returns whether the remaining parameters meet the assumptions of the theory. Rates come from `demand`, so a
+ * model that sends or forwards requests also needs a demand whose calls do not depend on the load.
  */
 export type Queue<P extends ParamsSpec = ParamsSpec> =
   | {
@@ -113,7 +114,6 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
   | {
       /** Takes no time itself, and forwards requests to nodes of other groups. */
       readonly kind: 'front';
-      readonly to: keyof P & string;
       readonly spread: (settings: SettingsOf<P>) => Spread | undefined;
     };
 

@@ -97,3 +97,16 @@ test.each([1, 2])('more than %i nodes do not help one sticky client, and the out
     'no number of nodes is enough for cores, now at 90 %. With balance: sticky',
   );
 });
+
+test.each([
+  [0, 4],
+  [1, 1],
+  [3, 3],
+])('a fork-join with fanOut %i calls %i of 4 leaves', (fanOut, calls) => {
+  const leaf = { model: 'queueing/station', count: 4, params: { service: '1ms' } };
+  const { load, resources } = of({
+    api: { model: 'queueing/fork-join', params: { upstream: 'leaf', fanOut } },
+    leaf,
+  });
+  expect(resources[0]!.utilisation).toBeCloseTo((load * calls * 0.001) / 4, 9);
+});

@@ -13,12 +13,13 @@ import type { StatedQueue } from '../evaluate/steadiness/station.js';
 import type { Models } from '../run/simulate.js';
 import { stationsOf, type TheoryStation } from '../run/stated-stations.js';
 import { clientRows } from './theory/clients.js';
-import { closedTheories } from './theory/closed.js';
+import { closedNetworkOf, closedTheories } from './theory/closed.js';
 import { type Flows, flowsOf } from './theory/flows.js';
-import { type Behind, behindFront } from './theory/fronts.js';
-import { knownOf } from './theory/known.js';
+import { type Behind, behindFront, frontOf } from './theory/fronts.js';
+import { knownOf, type StationTheory } from './theory/known.js';
 import { statedQueues } from './theory/loads.js';
 import { openTheories } from './theory/open.js';
+import { arrivalProcessesOf } from './theory/processes.js';
 import { theoryResultsOf } from './theory/results.js';
 import { type RowName, rowKey } from './theory/row-key.js';
 
@@ -54,7 +55,7 @@ export function theoryOf(stated: Scenario, models: Models, quantiles: readonly n
     network.duplicate === 0 &&
     network.links.length === 0 &&
     scenario.regions === undefined;
-  if (!perfect) return { ...NO_THEORY, loads: statedQueues(stationsOf(scenario, models), undefined) };
+  if (!perfect) return { ...NO_THEORY, loads: statedQueues(stationsOf(scenario, models)) };
   const queues = ofQueues(scenario, models, quantiles);
   const predicted = new Map(
     scenario.families
@@ -66,13 +67,20 @@ export function theoryOf(stated: Scenario, models: Models, quantiles: readonly n
 
 function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number[]): ScenarioTheory {
   const stations = stationsOf(scenario, models);
-  const flows = flowsOf(scenario, models, stations);
-  const loads = statedQueues(stations, flows?.kind === 'open' ? flows.flows : undefined);
+  const open = arrivalProcessesOf(scenario, models, stations);
+  const closed = closedNetworkOf(scenario, stations);
+  const front = frontOf(scenario, models, stations);
+  const flows =
+    (open || closed || front) && areCallsKnown(scenario, models, stations) && flowsOf(scenario, models);
+  if (!flows) return { ...NO_THEORY, loads: statedQueues(stations) };
+  const loads = open ? statedQueues(stations, flows, [...open.values()]) : statedQueues(stations);
   const isTooLarge = stations.some(({ servers }) => servers > SERVERS_MAX && servers < Infinity);
   if (isTooLarge || hasClientPriorities(scenario, stations)) return { ...NO_THEORY, loads };
-  const theory =
-    behindFront(scenario, models, stations, quantiles) ??
-    (flows && ofStations(scenario, stations, flows, quantiles));
+  const theories = (at: readonly number[]) =>
+    open ? openTheories(stations, flows, open, at) : closedTheories(closed!, flows, at);
+  const theory = front
+    ? behindFront(front, flows, quantiles)
+    : ofStations(scenario, stations, flows, theories, quantiles);
   if (theory === undefined || theory.found.length === 0) return { ...NO_THEORY, loads };
   const { found, known, responseTimes } = theory;
   const all = new Map([...known.rows, ...clientRows(scenario, responseTimes, quantiles)]);
@@ -94,6 +102,14 @@ function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number
   };
 }
 
+/** Whether every group that sends requests has a demand. Otherwise its calls are missing from the graph. */
+const areCallsKnown = ({ nodes }: Scenario, models: Models, stations: readonly TheoryStation[]): boolean =>
+  nodes.every(
+    ({ name, model }) =>
+      models.get(model)?.demand !== undefined ||
+      stations.some((each) => each.name === name && each.next.length === 0),
+  );
+
 /**
  * Whether priorities are assigned per client group. The closed forms support only priorities per operation.
  */
@@ -109,21 +125,19 @@ function ofStations(
   scenario: Scenario,
   stations: readonly TheoryStation[],
   flows: Flows,
+  theories: (quantiles: readonly number[]) => readonly StationTheory[],
   quantiles: readonly number[],
 ): Behind {
   const nodes = new Map(stations.map((station) => [station.name, station.nodes]));
-  const theories = (quantiles: readonly number[]) =>
-    flows.kind === 'open'
-      ? openTheories(stations, flows.flows, quantiles)
-      : closedTheories(stations, flows, quantiles);
-  const at = (quantiles: readonly number[]) => knownOf(theories(quantiles), nodes, flows.kind === 'open');
+  const isOpen = scenario.clients[0]?.arrivals.kind !== 'closed';
+  const at = (quantiles: readonly number[]) => knownOf(theories(quantiles), nodes, isOpen);
   const found = theories(quantiles);
-  const known = knownOf(found, nodes, flows.kind === 'open');
+  const known = knownOf(found, nodes, isOpen);
   const results = stations.flatMap((station) => {
+    const [first, second] = scenario.clients.filter(({ target }) => target === station.name);
     // With priorities, each client group sees different times.
-    const several = scenario.clients.filter(({ target }) => target === station.name).length > 1;
-    const seen =
-      several && station.discipline !== 'fifo' ? undefined : theoryResultsOf(station, stations, known, at);
+    if (first === undefined || (second !== undefined && station.discipline !== 'fifo')) return [];
+    const seen = theoryResultsOf(first, stations, flows, known, at);
     return seen === undefined ? [] : [[station.name, seen] as const];
   });
   return { found, known, responseTimes: new Map(results) };

@@ -28,7 +28,16 @@ export interface Route {
 
 /** Returns `Unstable` if a station is overloaded, or if customers never leave. */
 export function jackson(stations: readonly OpenStation[], routes: readonly Route[]): Steady {
-  const flows = trafficEquations(stations, routes);
+  const at = new Map(stations.map(({ name }, i) => [name, i]));
+  const edges = routes.map((route) => {
+    const [from, to] = [at.get(route.from), at.get(route.to)];
+    invariant(from !== undefined && to !== undefined, 'a route joins stations');
+    return { from, to, times: route.probability };
+  });
+  const flows = trafficEquations(
+    stations.map(({ arrivals }) => arrivals),
+    edges,
+  );
   const outside = stations.reduce((sum, { arrivals }) => sum + arrivals, 0);
   if (flows === undefined)
     return {
@@ -57,26 +66,14 @@ export function jackson(stations: readonly OpenStation[], routes: readonly Route
   };
 }
 
-/**
- * Solves flow(j) = arrivals(j) + sum of flow(i) p(i, j) for each station. Returns `undefined` if there is no solution.
- */
+/** Solves flow(to) = arrivals(to) + sum of flow(from) × times. Returns `undefined` if there is no solution. */
 export function trafficEquations(
-  stations: readonly OpenStation[],
-  routes: readonly Route[],
+  arrivals: readonly number[],
+  edges: readonly { readonly from: number; readonly to: number; readonly times: number }[],
 ): readonly number[] | undefined {
-  const at = new Map(stations.map(({ name }, i) => [name, i]));
-  const n = stations.length;
-  const matrix = stations.map((_, i) => stations.map((__, j): number => (i === j ? 1 : 0)));
-  for (const { from, to, probability } of routes) {
-    const [i, j] = [at.get(from), at.get(to)];
-    invariant(i !== undefined && j !== undefined, 'a route joins stations');
-    matrix[j]![i] = matrix[j]![i]! - probability;
-  }
-  const solved = solve(
-    matrix,
-    stations.map(({ arrivals }) => arrivals),
-  );
-  invariant(solved === undefined || solved.length === n, 'every station has a flow');
+  const matrix = arrivals.map((_, i) => arrivals.map((__, j): number => (i === j ? 1 : 0)));
+  for (const { from, to, times } of edges) matrix[to]![from]! -= times;
+  const solved = solve(matrix, arrivals);
   // If customers cannot leave, the system is singular or, with rounding errors, has absurd solutions.
   if (solved?.every((flow) => Number.isFinite(flow) && flow >= -1e-9))
     return solved.map((x) => Math.max(0, x));

@@ -4,7 +4,7 @@
  * The rates follow from the forced flow law (Denning and Buzen, Computing Surveys 10, 1978). Demands may depend on rates,
  * and calls may form cycles, so the graph is evaluated repeatedly until it no longer changes.
  */
-import { put, sumOf } from '../../../kernel/collect.js';
+import { groupedBy, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
 import { type Demand, type DemandNode, demand, type Load } from '../../../model/demand.js';
@@ -20,6 +20,7 @@ import { OTHER } from '../../../sim/steps/compile.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type Path, pathBetween } from './network.js';
+import { propagateRatios } from './ratios.js';
 import {
   added,
   affinityOf,
@@ -72,25 +73,15 @@ export class System implements Surroundings {
 
   isRoot = (visit: Visit): boolean => this.roots.has(visit);
 
-  /** Evaluates every visit once, and then propagates the rates. */
-  pass(): void {
+  /** Evaluates every visit once, and then propagates the rates. Returns false if they grow without limit. */
+  pass(): boolean {
     this.entered.clear();
     this.ignored.clear();
     this.finished = [];
     for (const root of this.roots.keys()) this.evaluate(root);
     this.visits = this.finished.reverse();
-    const inflow = new Map<Visit, number>();
-    const flow = ({ tally, ratio }: Visit, isCounted: (to: Visit) => boolean) => {
-      for (const { to, times } of tally.calls)
-        if (isCounted(to)) inflow.set(to, (inflow.get(to) ?? 0) + ratio * times);
-    };
-    // A call that closes a cycle contributes the rate of the previous pass.
-    const order = new Map(this.visits.map((visit, i) => [visit, i]));
-    for (const [visit, i] of order) flow(visit, (to) => order.get(to)! <= i);
-    for (const [visit, i] of order) {
-      visit.ratio = this.isRoot(visit) ? 1 : (inflow.get(visit) ?? 0);
-      flow(visit, (to) => order.get(to)! > i);
-    }
+    const bySource = groupedBy(this.visits, ({ source }) => source);
+    return [...bySource.values()].map(propagateRatios).every((isSolved) => isSolved);
   }
 
   member = (name: string): Member => this.members.get(name)!;

@@ -16,14 +16,15 @@ import type { Distribution } from '../../../language/distributions/index.js';
 import type { Spread } from '../../../model/model.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
-import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { Models } from '../../run/simulate.js';
 import type { TheoryStation } from '../../run/stated-stations.js';
 import { exponentialMean, isPlain, sameService } from '../../run/stated-stations.js';
-import { callsOnce, type Flow, isSingle, poissonOf, steady } from './flows.js';
+import type { Flow, Flows } from './flows.js';
 import type { StationTheory } from './known.js';
 import { type Known, knownOf } from './known.js';
-import { openTheories } from './open.js';
+import { isCritical } from './loads.js';
+import { singleQueueTheories } from './open.js';
+import { callsOnce, processOfClients, steady } from './processes.js';
 import type { TheoryResults } from './results.js';
 import { ofOne } from './results.js';
 
@@ -38,23 +39,16 @@ interface Front {
   readonly name: string;
   readonly station: TheoryStation;
   readonly spread: Spread;
-  /** Total requests per second of all clients. */
-  readonly rate: number;
-  readonly operations: Flow['operations'];
   readonly instant: boolean;
 }
 
-export function behindFront(
-  scenario: Scenario,
-  models: Models,
-  stations: readonly TheoryStation[],
-  quantiles: readonly number[],
-): Behind | undefined {
-  const front = frontOf(scenario, models, stations);
-  if (front === undefined) return undefined;
+export function behindFront(front: Front, flows: Flows, quantiles: readonly number[]): Behind | undefined {
   const { name, station } = front;
+  // The front node must forward to the stations, and not to itself.
+  const isRevisited = [...flows.get(name)!.visits.values()].some((visits) => visits > 1);
+  if (isRevisited || flows.get(station.name)!.visits.size === 0) return undefined;
   const nodes = new Map([[station.name, station.nodes]]);
-  const at = (quantiles: readonly number[]) => theoriesOf(front, quantiles);
+  const at = (quantiles: readonly number[]) => theoriesOf(front, flows, quantiles);
   const found = at(quantiles);
   const known = knownOf(found, nodes, true);
   // The prediction goes in the front node's own row if it has one, and otherwise in the rows of the stations.
@@ -68,7 +62,12 @@ export function behindFront(
   return { found, known, responseTimes: new Map(mean === undefined ? [] : [[name, sojourns]]) };
 }
 
-function frontOf(scenario: Scenario, models: Models, stations: readonly TheoryStation[]): Front | undefined {
+/** Returns `undefined` unless the scenario has a front node that the closed forms support. */
+export function frontOf(
+  scenario: Scenario,
+  models: Models,
+  stations: readonly TheoryStation[],
+): Front | undefined {
   const { clients, nodes, network } = scenario;
   const [station] = stations;
   const others = nodes.filter(({ name }) => name !== station?.name);
@@ -78,54 +77,46 @@ function frontOf(scenario: Scenario, models: Models, stations: readonly TheorySt
   const constant = network.latency.kind === 'constant';
   if (!callsOnce({ ...POLICY_DEFAULTS, ...group.calls[station.name] })) return undefined;
   if (queue?.kind !== 'front' || !constant || station.next.length > 0 || !station.responds) return undefined;
-  const to = group.params[queue.to];
-  const whole =
-    typeof to === 'object' && 'nodes' in to && to.nodes.length === 1 && to.nodes[0] === station.name;
   const spread = queue.spread(group.params);
-  const rates = clients.map((client) => rateOf(client, group.name, scenario));
-  if (!whole || spread === undefined || !rates.every((rate) => rate !== undefined)) return undefined;
-  const rate = rates.reduce((sum, each) => sum + each, 0);
-  const operations = clients.flatMap((client, i) =>
-    client.operations.map(({ f, weight }) => ({ f, weight: (weight * rates[i]!) / rate })),
+  const isPoisson = clients.every(
+    (each) =>
+      each.target === group.name && processOfClients(each)?.kind === 'poisson' && steady(each, scenario),
   );
+  if (spread === undefined || clients.length === 0 || !isPoisson) return undefined;
   const instant = network.latency.kind === 'constant' && network.latency.value === 0;
-  return clients.length === 0 ? undefined : { name: group.name, station, spread, rate, operations, instant };
+  return { name: group.name, station, spread, instant };
 }
 
-function rateOf(client: ClientGroup, front: string, scenario: Scenario): number | undefined {
-  const [rate, batch] = poissonOf(client.arrivals);
-  return client.target === front && isSingle(batch) && steady(client, scenario) ? rate : undefined;
-}
-
-function theoriesOf(front: Front, quantiles: readonly number[]): readonly StationTheory[] {
-  const { name, station, spread, rate, operations, instant } = front;
+function theoriesOf(front: Front, flows: Flows, quantiles: readonly number[]): readonly StationTheory[] {
+  const { name, station, spread, instant } = front;
   const { nodes } = station;
-  const each = (arrivals: Flow['arrivals']) =>
-    openTheories([station], [{ to: station.name, arrivals, operations }], quantiles);
-  const alone = (per: number) => each({ kind: 'poisson', rate: per, batch: { kind: 'fixed', count: 1 } });
+  const { rate, operations } = flows.get(name)!;
+  const flow = flows.get(station.name)!;
+  if (isCritical(station, flow)) return [];
+  const atRandom = () => singleQueueTheories(station, flow, { kind: 'poisson' }, quantiles);
   const of = (group: string, theory: ReturnType<typeof powerOfChoices>): readonly StationTheory[] =>
     isStable(theory) ? [{ of: group, theory }] : [];
   const service = plainMean(station, operations);
   switch (spread.kind) {
     case 'random':
-      return alone(rate / nodes);
+      return atRandom();
     case 'in turn':
       return nodes === 1
-        ? alone(rate)
-        : each({ kind: 'renewal', interarrival: { kind: 'erlang', shape: nodes, mean: nodes / rate } });
+        ? atRandom()
+        : singleQueueTheories(station, flow, { kind: 'in turn', nodes }, quantiles);
     case 'shortest':
       // The theory assumes that the dispatcher knows the current queue lengths, which requires a zero network delay.
       if (service === undefined || !instant || spread.of >= nodes) return [];
       return of(
         station.name,
-        powerOfChoices({ arrivals: rate / nodes, service, choices: spread.of }, quantiles),
+        powerOfChoices({ arrivals: flow.rate, service, choices: spread.of }, quantiles),
       );
     case 'first':
       if (service === undefined || !instant || spread.of > nodes) return [];
       return of(name, redundancy({ arrivals: rate, service, servers: nodes, copies: spread.of }));
     case 'last': {
       const parts = Math.min(spread.of, nodes);
-      const leaves = alone((rate * parts) / nodes);
+      const leaves = atRandom();
       if (station.servers === Infinity) {
         const law = sameService(station, operations);
         return law === undefined

@@ -11,77 +11,63 @@ import {
   type Theory,
   theoryOfQueue,
 } from '../../../analysis/stats/theory.js';
+import type { BatchSize } from '../../../language/arrivals/index.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import type { TheoryStation } from '../../run/stated-stations.js';
 import { exponentialMean, isPlain } from '../../run/stated-stations.js';
-import type { Flow } from './flows.js';
-import { isSingle } from './flows.js';
+import type { Flow, Flows } from './flows.js';
 import type { StationTheory } from './known.js';
+import { isCritical } from './loads.js';
+import type { ArrivalProcess, ArrivalProcesses } from './processes.js';
 
 export function openTheories(
   stations: readonly TheoryStation[],
-  flows: readonly Flow[],
+  flows: Flows,
+  processes: ArrivalProcesses,
   quantiles: readonly number[],
 ): readonly StationTheory[] {
-  if (stations.some(({ next }) => next.length > 0)) return network(stations, flows);
+  if (stations.some(({ next }) => next.length > 0))
+    return [...processes.values()].every(isPoisson) ? network(stations, flows) : [];
   return stations.flatMap((station) => {
-    const theory = alone(
-      station,
-      flows.filter(({ to }) => to === station.name),
-      quantiles,
-    );
-    return theory === undefined ? [] : [{ of: station.name, theory }];
+    const flow = flows.get(station.name)!;
+    const own = [...flow.visits.keys()].map((sender) => processes.get(sender)!);
+    // Only Poisson processes can be merged.
+    const merged = own.length === 1 || own.every(isPoisson) ? own[0] : undefined;
+    return merged === undefined ? [] : singleQueueTheories(station, flow, merged, quantiles);
   });
 }
 
-type Poisson = Flow & { readonly arrivals: { readonly kind: 'poisson' } };
-const isPoisson = (flow: Flow): flow is Poisson => flow.arrivals.kind === 'poisson';
-const comeAlone = ({ arrivals }: Poisson): boolean => isSingle(arrivals.batch);
-
-function alone(
+/** The theory of a station that forwards no requests, if there is one. */
+export function singleQueueTheories(
   station: TheoryStation,
-  flows: readonly Flow[],
+  flow: Flow,
+  arrivals: ArrivalProcess,
   quantiles: readonly number[],
-): Theory | undefined {
-  const [first] = flows;
-  if (first === undefined) return undefined;
-  if (flows.length === 1 && isPoisson(first) && !comeAlone(first)) return batched(station, first, quantiles);
-  const arrivals = together(flows);
-  if (arrivals === undefined) return undefined;
-  const operations = operationsOf(flows);
-  return theoryOfQueue({ ...queueOf(station, operations), arrivals }, quantiles);
+): readonly StationTheory[] {
+  if (isCritical(station, flow)) return [];
+  const theory =
+    arrivals.kind === 'batches'
+      ? batched(station, flow, arrivals.size, quantiles)
+      : theoryOfQueue({ ...queueOf(station, flow), arrivals: atRate(arrivals, flow.rate) }, quantiles);
+  return theory === undefined ? [] : [{ of: station.name, theory }];
 }
 
-/**
- * Combines the arrivals of several flows. Only Poisson processes can be merged; any other process must be the only
- * flow.
- */
-function together(flows: readonly Flow[]): QueueDescription['arrivals'] | undefined {
-  if (flows.every(isPoisson) && flows.every(comeAlone))
-    return { kind: 'poisson', rate: flows.reduce((sum, { arrivals }) => sum + arrivals.rate, 0) };
-  const [first] = flows;
-  return flows.length === 1 && first?.arrivals.kind === 'renewal' ? first.arrivals : undefined;
+const isPoisson = ({ kind }: ArrivalProcess): boolean => kind === 'poisson';
+
+function atRate(
+  arrivals: Exclude<ArrivalProcess, { kind: 'batches' }>,
+  rate: number,
+): QueueDescription['arrivals'] {
+  if (arrivals.kind === 'in turn')
+    return { kind: 'renewal', interarrival: { kind: 'erlang', shape: arrivals.nodes, mean: 1 / rate } };
+  return arrivals.kind === 'poisson' ? { kind: 'poisson', rate } : arrivals;
 }
 
-/** Operations per second at each node of a station. */
-function operationsOf(flows: readonly Flow[]): ReadonlyMap<string, number> {
-  const rates = new Map<string, number>();
-  for (const { arrivals, operations } of flows)
-    for (const { f, weight } of operations) {
-      const rate = arrivals.kind === 'poisson' ? arrivals.rate : 1;
-      rates.set(f, (rates.get(f) ?? 0) + rate * weight);
-    }
-  return rates;
-}
-
-function queueOf(
-  station: TheoryStation,
-  operations: ReadonlyMap<string, number>,
-): Omit<QueueDescription, 'arrivals'> {
+function queueOf(station: TheoryStation, { operations }: Flow): Omit<QueueDescription, 'arrivals'> {
   const { servers, queueLimit, discipline, service, queueTimeout, priorities, orbit } = station;
   const place = (f: string) => (priorities.includes(f) ? priorities.indexOf(f) : priorities.length);
-  const classes = [...operations].map(
-    ([name, rate]): PriorityClass => ({ name, rate, service: service(name), priority: place(name) }),
+  const classes = operations.map(
+    ({ f: name, rate }): PriorityClass => ({ name, rate, service: service(name), priority: place(name) }),
   );
   return {
     service: mixed(classes),
@@ -108,31 +94,29 @@ function mixed(classes: readonly PriorityClass[]): Distribution {
 
 function batched(
   station: TheoryStation,
-  { arrivals, operations }: Poisson,
+  flow: Flow,
+  batch: BatchSize,
   quantiles: readonly number[],
 ): Theory | undefined {
   if (station.servers !== 1 || !isPlain(station)) return undefined;
-  const { batch, rate } = arrivals;
+  const rate = flow.rate / (batch.kind === 'fixed' ? batch.count : batch.mean);
   const sizes = batch.kind === 'fixed' ? equalBatches(batch.count) : geometricBatches(batch.mean);
-  const { service } = queueOf(station, operationsOf([{ to: station.name, arrivals, operations }]));
+  const { service } = queueOf(station, flow);
   const result = batches({ arrivals: rate, service, sizes }, quantiles);
   return isStable(result) ? result : undefined;
 }
 
-function network(stations: readonly TheoryStation[], flows: readonly Flow[]): readonly StationTheory[] {
-  if (!flows.every(isPoisson) || !flows.every(comeAlone)) return [];
-  const operations = flows.flatMap((flow) => flow.operations);
+function network(stations: readonly TheoryStation[], flows: Flows): readonly StationTheory[] {
+  const operations = [...flows.values()].flatMap((flow) => flow.operations);
   const open = stations.map((station) => {
     const { name, nodes, servers } = station;
     const service = exponentialMean(station, operations);
     if (!isPlain(station) || nodes > 1 || service === undefined || servers === Infinity) return undefined;
-    const arrivals = flows.filter(({ to }) => to === name).reduce((sum, flow) => sum + flow.arrivals.rate, 0);
-    return { name, arrivals, service, servers };
+    const flow = flows.get(name)!;
+    return isCritical(station, flow) ? undefined : { name, arrivals: flow.rate, service, servers };
   });
   if (!open.every((station) => station !== undefined)) return [];
-  const routes = stations.flatMap(({ name, next }) =>
-    next.map(({ group, share }) => ({ from: name, to: group, probability: share })),
-  );
-  const result = jackson(open, routes);
+  // The rates already include forwarded requests, and only the predictions for single stations are used.
+  const result = jackson(open, []);
   return isStable(result) ? [{ of: undefined, theory: result }] : [];
 }
