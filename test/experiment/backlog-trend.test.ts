@@ -2,7 +2,11 @@
 import { expect, test } from 'vitest';
 import type { Metrics } from '../../src/analysis/metrics/metrics.js';
 import { emptyResource } from '../../src/analysis/metrics/resource.js';
-import { addBacklogs, type BacklogSums, trendOf } from '../../src/experiment/evaluate/steadiness/backlog.js';
+import {
+  addBacklogs,
+  type BacklogSums,
+  measuredTrend,
+} from '../../src/experiment/evaluate/steadiness/backlog.js';
 
 /** Returns the trend of each queue of one group, in the last 20 of 30 windows. */
 function trendsOf(lengths: readonly ((window: number) => number)[], isInput?: true) {
@@ -13,7 +17,7 @@ function trendsOf(lengths: readonly ((window: number) => number)[], isInput?: tr
   const metrics = { step: 1, stations: new Map(), meters: new Map(meters.map((each) => [each.name, each])) };
   const sums = new Map<string, BacklogSums>();
   addBacklogs(sums, metrics as unknown as Metrics, { from: 10, to: 30 });
-  return [...sums.values()].map(trendOf);
+  return [...sums.values()].map(measuredTrend);
 }
 
 test('a backlog that builds up within the examined period is unclear only if it remains', () => {

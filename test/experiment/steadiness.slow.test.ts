@@ -88,6 +88,12 @@ describe('a backlog', () => {
     expect(steadinessOf(lossy)).toMatchObject({ kind: 'growing', certain: false });
   });
 
+  test('grows under processor sharing, where every job is in service', () => {
+    const station = 'service: exponential(1ms), discipline: processor-sharing';
+    const kindAt = (arrivals: string) => steadinessOf({ station, arrivals }, { stated: false }).kind;
+    expect([kindAt('poisson(1200/s)'), kindAt('poisson(300/s)')]).toEqual(['growing', 'steady']);
+  });
+
   test('grows at one node of many, though the others are idle', () => {
     const text = { count: 4, arrivals: 'poisson(1500/s)' };
     expect(steadinessOf({ ...text, clients: ', balance: sticky' }).kind).toBe('growing');

@@ -16,6 +16,8 @@ import {
 export interface ResourceWindow {
   waiting: number;
   busy: number;
+  /** The jobs that wait or are in service. Only stations count them. */
+  present?: number;
   /** The time integral of the number of servers, in a group that changes size. */
   capacity?: number;
   /** The work that arrived and completed in the window. Only meters count it. */
@@ -144,6 +146,10 @@ function ofStation(station: StationMetrics): ResourceMetrics {
     busiest: (station.busiestBusy * nodes) / servers,
   };
 }
+
+/** The mean queue length in each time window. With processor sharing, the jobs beyond one per server count as queued. */
+export const queueLengthsOf = ({ windows }: ResourceMetrics, step: Duration): readonly number[] =>
+  windows.map(({ waiting, busy, present }) => (present === undefined ? waiting : present - busy) / step);
 
 /** A downstream resource counts as the real bottleneck if its utilisation is at least this share of the highest. */
 export const AS_BUSY = 0.95;

@@ -9,6 +9,7 @@ import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { AS_BUSY, type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
+import { fallsBehind } from '../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -18,8 +19,8 @@ import { changeOf } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
 import { holdingOf } from './holding.js';
 
-/** A queue is overloaded if it completes less than this share of what is offered. */
-const KEEPS_UP = 0.97;
+/** At or above this utilisation, an input is saturated. */
+const SATURATED = 0.97;
 
 /** At or above this utilisation, a resource can explain the latency of the requests that use it. */
 const DELAYS = 0.5;
@@ -112,7 +113,7 @@ export function busiestOf(
 /** Saturated inputs of a group differ in utilisation only by chance, so the one whose backlog grows fastest is chosen. */
 function mostOverloaded(most: Used, all: readonly Used[]): Used {
   const saturated = all.filter(
-    ({ resource, share }) => resource.isInput && resource.group === most.resource.group && share >= KEEPS_UP,
+    ({ resource, share }) => resource.isInput && resource.group === most.resource.group && share >= SATURATED,
   );
   if (!saturated.includes(most)) return most;
   return greatest(saturated, ({ resource }) => resource.offered - resource.completed - resource.rejected)!;
@@ -167,10 +168,16 @@ function isBehind(other: Used, one: Used, all: readonly Used[], scenario: Scenar
  */
 function shareOfQueue(atLimit: ResourceMetrics, beyond: readonly Metrics[]): number {
   const { group, name, offered, completed, time } = atLimit;
-  const keepsUp = KEEPS_UP * Math.min(1, completed / offered);
+  const share = Math.min(1, completed / offered);
   const capacities = beyond
-    .flatMap((metrics) => [...metrics.meters.values()])
-    .filter((each) => each.group === group && each.name === name && each.completed < keepsUp * each.offered)
+    .flatMap((metrics) =>
+      [...metrics.meters.values()].filter(
+        (each) =>
+          each.group === group &&
+          each.name === name &&
+          fallsBehind(wholeWindows(metrics, each.windows), share),
+      ),
+    )
     .map((each) => each.completed / each.time);
   return capacities.length === 0 ? 0 : Math.min(1, completed / time / Math.max(...capacities));
 }

@@ -12,6 +12,7 @@ import { withConstantRates } from '../../scenario/time-of-day.js';
 import type { StatedQueue } from '../evaluate/steadiness/station.js';
 import type { Models } from '../run/simulate.js';
 import { stationsOf, type TheoryStation } from '../run/stated-stations.js';
+import { withSaturation } from './saturation.js';
 import { clientRows } from './theory/clients.js';
 import { closedTheories } from './theory/closed.js';
 import { type Flows, flowsOf } from './theory/flows.js';
@@ -24,7 +25,7 @@ import { type RowName, rowKey } from './theory/row-key.js';
 
 export interface ScenarioTheory {
   readonly theories: ReportData['theories'];
-  /** The load that the scenario states for each node group's stations. Groups with an unknown load have no entry. */
+  /** The load that the scenario states for each node group's stations. */
   readonly loads: ReadonlyMap<string, StatedQueue>;
   /** The predicted value of a row in its unit, or `undefined` without a theory. */
   predict(row: RowName): number | undefined;
@@ -46,6 +47,11 @@ export const NO_THEORY: ScenarioTheory = {
  */
 export function theoryOf(stated: Scenario, models: Models, quantiles: readonly number[]): ScenarioTheory {
   const scenario = withConstantRates(stated);
+  const theory = closedFormsOf(scenario, models, quantiles);
+  return { ...theory, loads: withSaturation(theory.loads, scenario, models) };
+}
+
+function closedFormsOf(scenario: Scenario, models: Models, quantiles: readonly number[]): ScenarioTheory {
   const { faults, network } = scenario;
   const perfect =
     faults.length === 0 &&

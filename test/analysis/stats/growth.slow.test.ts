@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { addLevels, growthOf, noChanges } from '../../../src/analysis/stats/growth.js';
+import { addLengths, emptySeries, fallsBehind, growthOf, rises } from '../../../src/analysis/stats/growth.js';
 import type { Stream } from '../../../src/kernel/random.js';
 import { exponential, stream, times } from './experiments.js';
 
@@ -23,16 +23,18 @@ function levels(next: Stream, load: number, span: number): number[] {
 
 const late = (all: readonly number[]) => all.slice(Math.ceil(all.length / 3));
 
-function growth(next: Stream, load: number, span: number, runs: number): number {
-  const changes = noChanges();
-  for (let run = 0; run < runs; run++) addLevels(changes, late(levels(next, load, span)));
-  return growthOf(changes);
+function pooled(next: Stream, load: number, span: number, runs: number) {
+  const series = emptySeries();
+  for (let run = 0; run < runs; run++) addLengths(series, late(levels(next, load, span)));
+  return series;
 }
 
 describe('growth', () => {
   test.each([0.5, 0.8, 0.95])('is reported in fewer than 1 of 100 steady queues at load %d', (load) => {
     const next = stream(`steady/${load}`);
-    const seen = times(300, (i) => growth(next, load, 100, i % 2 === 0 ? 1 : 5) > 3).filter((it) => it);
+    const seen = times(300, (i) => growthOf(pooled(next, load, 100, i % 2 === 0 ? 1 : 5)) > 3).filter(
+      (it) => it,
+    );
     expect(seen.length).toBeLessThanOrEqual(2);
   });
 
@@ -41,18 +43,43 @@ describe('growth', () => {
     [1.05, 300, 10],
   ])('is reported at load %d, with %d service times per window and %d runs', (load, span, runs) => {
     const next = stream(`growing/${load}`);
-    const seen = times(20, () => growth(next, load, span, runs) > 3).filter((it) => it);
+    const seen = times(20, () => rises(pooled(next, load, span, runs))).filter((it) => it);
     expect(seen.length).toBeGreaterThanOrEqual(19);
   });
 
+  test.each([0.9, 0.95, 0.98])(
+    'is not reported at any of 200 short runs of a filling queue at load %d',
+    (load) => {
+      const next = stream(`filling/${load}`);
+      for (const span of [3, 10, 30]) {
+        const series = emptySeries();
+        for (let run = 0; run < 200; run++) {
+          addLengths(series, late(levels(next, load, span)));
+          expect(rises(series)).toBe(false);
+        }
+      }
+    },
+  );
+
+  test('is not reported for a filling queue whose rise is significant, but is for an overload in equally short runs', () => {
+    const [filling, overloaded] = [0.98, 1.1].map((load) => pooled(stream('short'), load, 10, 200));
+    expect(growthOf(filling!)).toBeGreaterThan(4);
+    expect([rises(filling!), rises(overloaded!)]).toEqual([false, true]);
+  });
+
+  test('of unfinished work is relative to the share that should be completed', () => {
+    const windows = times(10, () => ({ offered: 100, completed: 50 }));
+    expect([fallsBehind(windows), fallsBehind(windows, 0.5)]).toEqual([true, false]);
+  });
+
   test('is not reported for too few observations, or for a shrinking queue', () => {
-    const changes = noChanges();
-    addLevels(changes, [1, 2, 3]);
-    expect(growthOf(changes)).toBe(0);
-    addLevels(changes, [9, 7, 6, 4, 2, 1]);
-    expect(growthOf(changes)).toBe(0);
-    addLevels(changes, [0, 10, 20, 30, 40, 50]);
-    addLevels(changes, [0, 10, 20, 30, 40, 50]);
-    expect(growthOf(changes)).toBeGreaterThan(3);
+    const series = emptySeries();
+    addLengths(series, [1, 2, 3]);
+    expect(growthOf(series)).toBe(0);
+    addLengths(series, [9, 7, 6, 4, 2, 1]);
+    expect(growthOf(series)).toBeLessThan(0);
+    addLengths(series, [0, 10, 20, 30, 40, 50]);
+    addLengths(series, [0, 10, 20, 30, 40, 50]);
+    expect(growthOf(series)).toBeGreaterThan(3);
   });
 });

@@ -45,7 +45,7 @@ export function trackClasses(selected: readonly SelectedClass[]): ClassTracker {
         slowest = Math.max(slowest, timedOut > 0 ? Infinity : (maxOf(latency) ?? Infinity));
       }
     },
-    bypasses: ({ changes, completed, time }) =>
-      2 * slowest < ((changes.last / Math.max(1, changes.runs)) * time) / completed,
+    bypasses: ({ series, completed, time }) =>
+      2 * slowest < ((series.last / Math.max(1, series.runs)) * time) / completed,
   };
 }

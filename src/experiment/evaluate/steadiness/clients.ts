@@ -84,7 +84,7 @@ function groupsReachedFrom(
   const way = new Set([target]);
   for (const group of way) {
     const stated = loads.get(group);
-    if (stated === undefined) return undefined;
+    if (stated?.next === undefined) return undefined;
     for (const next of stated.next) way.add(next);
   }
   return way;

@@ -5,38 +5,29 @@
  * it does not drain during a whole day, and is larger at the end of that day than at its start.
  */
 
-import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
-import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
-import { greatest, numbersFrom, put, sumOf } from '../../../kernel/collect.js';
-import { SECOND } from '../../../kernel/time.js';
+import { CLEARLY_LONGER, rises, type Trend } from '../../../analysis/stats/growth.js';
+import { greatest, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { dailyIn, totalRate } from '../../../scenario/time-of-day.js';
-import { relevantResources } from '../../run/key-classes.js';
-import { windowsIn } from './backlog.js';
+import { changeOf } from '../../run/constant-load.js';
+import { isExempt } from '../../run/key-classes.js';
+import { addBacklogs, type BacklogSums, plainBacklog, windowsIn } from './backlog.js';
 import type { StatedQueue } from './station.js';
-import type { Backlog, Steadiness, SteadinessTracker } from './types.js';
-
-/** Sums over all runs. `levels` has the mean queue length in each time window. */
-interface Sums extends Pick<ResourceMetrics, 'group' | 'name' | 'time' | 'offered' | 'completed'> {
-  readonly levels: number[];
-  isBounded: boolean;
-}
+import type { Steadiness, SteadinessTracker } from './types.js';
 
 /**
  * A fully loaded queue that is offered n requests reaches a length of about √(2n) by chance. This factor exceeds √2.
  */
 const NOISE_FACTOR = 3;
-/** A backlog has drained if it is at most this many times as long as before the first peak, plus the noise. */
-const LONGER = 1.5;
 
-/** Returns the parts of a tracker that differ under daily traffic. `why` describes the change of load. */
+/** Returns the parts of a tracker that differ under daily traffic. */
 export function trackDaily(
   scenario: Scenario,
   loads: ReadonlyMap<string, StatedQueue>,
-  why: string,
 ): Pick<SteadinessTracker, 'add' | 'spans'> & { readonly steadiness: () => Steadiness } {
   const { warmUp, duration, clients } = scenario;
+  const { why } = changeOf(scenario)!;
   const traffic = dailyIn(clients);
   const [day, step] = [traffic[0]!.day!, windowStep(duration)];
   const [first, end] = windowsIn({ from: warmUp, to: duration }, step);
@@ -45,56 +36,41 @@ export function trackDaily(
   const hasTwoDays = duration - warmUp >= 2 * day;
   const rateIn = (window: number) => totalRate(traffic, (window + 0.5) * step);
   const lastPeak = greatest(numbersFrom(lastDay, Math.max(0, end - lastDay)), rateIn) ?? lastDay;
-  const all = new Map<string, Sums>();
+  const period = { from: Math.max(warmUp, duration - day), to: duration };
+  const all = new Map<string, BacklogSums>();
   let runs = 0;
 
-  const trendOf = ({ levels, offered, isBounded }: Sums): 'growing' | 'unclear' | 'none' => {
-    if (isBounded || end - first < 2) return 'none';
+  // Only lengths that are a whole day apart can be compared.
+  const overLastDay = (sums: BacklogSums): BacklogSums => {
+    const lengths = numbersFrom(0, end).map((i) => sums.lengths[i] ?? 0);
+    const ends = { first: lengths[Math.max(first, lastDay - 1)]!, last: lengths[end - 1]! };
+    return { ...sums, lengths, series: { ...sums.series, ...ends, runs } };
+  };
+  const dailyTrend = ({ group, lengths, series, offered }: BacklogSums): Trend => {
+    if (loads.get(group)?.bounded || end - first < 2) return 'none';
     const noise = runs * NOISE_FACTOR * Math.sqrt(Math.max(1, offered / runs));
-    const lowest = (from: number, to: number) => Math.min(...levels.slice(from, to));
-    const drained = LONGER * lowest(0, first + Math.ceil(perDay / 2)) + noise;
-    const last = levels[end - 1] ?? 0;
-    if (hasTwoDays) {
-      const isLarger =
-        last > levels[lastDay - 1]! + NOISE_FACTOR * Math.sqrt((offered * day) / (duration - warmUp));
-      return lowest(lastDay, end) > drained && isLarger ? 'growing' : 'none';
-    }
+    const lowest = (from: number, to: number) => Math.min(...lengths.slice(from, to));
+    const drained = CLEARLY_LONGER * lowest(0, first + Math.ceil(perDay / 2)) + noise;
+    // The changes within a day follow the cycle, so the standard error is that of a day's number of arrivals.
+    const error = Math.sqrt((offered * day) / (duration - warmUp));
+    if (hasTwoDays) return lowest(lastDay, end) > drained && rises(series, error) ? 'growing' : 'none';
     if (lowest(lastPeak, end) <= drained) return 'none';
     // If the backlog shrinks while the arrival rate is above its daily mean, the capacity exceeds that mean.
     const busy = numbersFrom(lastPeak, end - lastPeak).filter(
       (i) => rateIn(i) >= sumOf(traffic, ({ mean }) => mean),
     );
-    const shrinks = busy.some((i) => levels[i]! + noise < Math.max(...levels.slice(lastPeak, i)));
+    const shrinks = busy.some((i) => lengths[i]! + noise < Math.max(...lengths.slice(lastPeak, i)));
     return shrinks ? 'none' : 'unclear';
   };
-  const backlogOf = ({ group, name, levels, time, offered, completed }: Sums): Backlog => {
-    const [from, to] = [levels[Math.max(first, lastDay - 1)]! / runs, levels[end - 1]! / runs];
-    return {
-      ...{ of: group, resource: name, servers: Infinity, allBusy: false, certain: false, from, to },
-      perSecond: ((to - from) * SECOND) / Math.min(day, duration - warmUp),
-      offered: (offered * SECOND) / time,
-      completed: (completed * SECOND) / time,
-    };
-  };
-  const largest = (trend: 'growing' | 'unclear') => {
-    const found = [...all.values()].filter((sums) => trendOf(sums) === trend);
-    return greatest(found.map(backlogOf), ({ to }) => to);
+  const largest = (trend: Trend) => {
+    const relevant = [...all.values()].filter((sums) => !isExempt(scenario, sums)).map(overLastDay);
+    return greatest(relevant.filter((sums) => dailyTrend(sums) === trend).map(plainBacklog), ({ to }) => to);
   };
 
   return {
     add(metrics) {
       runs += 1;
-      for (const resource of relevantResources(scenario, metrics)) {
-        const { group, name } = resource;
-        const key = stationKey(group, name);
-        const isBounded = metrics.stations.has(key) && loads.get(group)?.bounded === true;
-        const levels = new Array<number>(end).fill(0);
-        const sums =
-          all.get(key) ??
-          put(all, key, { group, name, time: 0, offered: 0, completed: 0, levels, isBounded });
-        for (const field of ['time', 'offered', 'completed'] as const) sums[field] += resource[field];
-        for (let i = 0; i < end; i++) sums.levels[i]! += (resource.windows[i]?.waiting ?? 0) / step;
-      }
+      addBacklogs(all, metrics, period);
     },
     steadiness() {
       const [growing, unclear] = [largest('growing'), largest('unclear')];

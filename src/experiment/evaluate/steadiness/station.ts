@@ -1,5 +1,5 @@
 /**
- * Estimates the correlation time of a station's queue, and detects whether the queue grows. Both use the load that the
+ * Estimates the correlation time of a station's queue, and whether the station is saturated. Both use the load that the
  * scenario states or, failing that, the measured load.
  */
 
@@ -7,9 +7,7 @@ import { maxOf, meanOf } from '../../../analysis/metrics/histogram.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { imbalanceOf, type StationMetrics } from '../../../analysis/metrics/station.js';
 import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
-import { addLevels, type Changes, growthOf, noChanges } from '../../../analysis/stats/growth.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
-import { GROWTH_MIN } from './backlog.js';
 import type { Memory } from './length.js';
 import { missingShare } from './length.js';
 
@@ -19,8 +17,20 @@ export interface StatedQueue {
   readonly load: LoadedQueue | undefined;
   /** Whether the queue length is limited. */
   readonly bounded: boolean;
-  /** Groups that customers are passed on to. */
-  readonly next: readonly string[];
+  /** Groups that customers are passed on to, or `undefined` if they are unknown. */
+  readonly next: readonly string[] | undefined;
+  /** Describes a resource of the group if its calculated load is at least 100 %. The first call may be slow. */
+  readonly saturation?: (resource: string) => Saturation | undefined;
+}
+
+/** A resource that a constant, open-loop load saturates. */
+export interface Saturation extends Pick<StationMetrics, 'group' | 'resource'> {
+  /** The number of servers that the offered work would keep busy. */
+  readonly used: number;
+  /** Whether the load exceeds 100 % or arrives at random. Otherwise the system may be regular enough to keep up. */
+  readonly mustQueue: boolean;
+  /** The resources that requests hold while they wait for this one. */
+  readonly holders: readonly Pick<StationMetrics, 'group' | 'resource'>[];
 }
 
 /** Sums over all runs of a station. */
@@ -40,8 +50,7 @@ export interface StationSums
   sojourn: Duration;
   /** The longest response time of each class of customers. */
   readonly slowest: Map<string, Duration>;
-  /** Changes in the number of customers during the last two thirds of each run. */
-  readonly changes: Changes;
+  /** The time integral of the number of busy servers in the examined period. */
   lateBusy: number;
   lateTime: Duration;
   /** The time integral of the number of servers in the same period. */
@@ -53,10 +62,11 @@ const NS_PER_S = 1e9;
 const BUSY_MIN = 0.98;
 /** Below this utilisation, a station clearly keeps up with its load. */
 const SPARE_MAX = 0.9;
-/**
- * If growth exceeds this many standard errors, no further run is needed. A single run can contribute at most 6.2.
- */
-const OVERRUN_MIN = 10;
+/** A calculated load this close to 1 is exactly 100 %. Durations are rounded to nanoseconds. */
+export const LOAD_ROUNDING = 1e-6;
+/** A measured load confirms a calculated one if it is lower by at most this many standard errors, and this share. */
+const SHORTFALL_ERRORS = 3;
+const SHORTFALL_MAX = 0.05;
 const MISSING_MAX = 0.01;
 /** Standard deviations by which the arrivals at one of many nodes must exceed the mean to count as uneven. */
 const UNEVEN_MIN = 4;
@@ -79,7 +89,6 @@ export function createSums({
     queueLimit,
     ...counts,
     busiest: 0,
-    changes: noChanges(),
     slowest: new Map(),
     lateBusy: 0,
     lateTime: 0,
@@ -87,7 +96,7 @@ export function createSums({
   };
 }
 
-/** Adds one run to the sums. Growth is measured between the time windows with the indices `from` and `to`. */
+/** Adds one run to the sums. The examined period lies between the time windows with the indices `from` and `to`. */
 export function addStation(
   sums: StationSums,
   station: StationMetrics,
@@ -107,10 +116,6 @@ export function addStation(
   for (const [name, { sojourn }] of station.classes)
     sums.slowest.set(name, Math.max(sums.slowest.get(name) ?? 0, maxOf(sojourn) ?? 0));
   const late = station.windows.slice(from, to);
-  addLevels(
-    sums.changes,
-    late.map(({ present }) => present / step),
-  );
   for (const { busy } of late) sums.lateBusy += busy;
   for (const { capacity = step * station.servers } of late) sums.lateCapacity += capacity;
   sums.lateTime += late.length * step;
@@ -141,33 +146,33 @@ export function memoryOf(sums: StationSums, stated: StatedQueue | undefined, roo
 export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
 
-/** Like {@link isBusy}, but for the busiest node. */
-export const hasBusyNode = (sums: StationSums): boolean =>
-  sums.busy > 0 && isBusy({ ...sums, lateBusy: (sums.lateBusy * sums.busiest) / sums.busy });
+/** Whether the busiest node is nearly always busy, or is offered enough work for that. */
+export const isSaturated = (sums: StationSums): boolean =>
+  sums.arrivals > 0 &&
+  (isBusy({ ...sums, lateBusy: (sums.lateBusy * sums.busiest) / sums.busy }) || offered(sums) >= BUSY_MIN);
 
 /** Whether even the busiest node had spare servers in the examined period. */
 export const hasSpareServers = ({ lateBusy, lateCapacity, busiest, busy }: StationSums): boolean =>
   lateBusy > 0 && lateBusy * busiest < SPARE_MAX * lateCapacity * busy;
 
 /** Whether the queues are limited, but can hold more than this number of jobs on all nodes together. */
-export const hasRoom = ({ queueLimit, nodes, servers }: StationSums, present: number): boolean =>
-  queueLimit < Infinity && present < nodes * queueLimit + servers;
+export const hasRoom = ({ queueLimit, nodes }: StationSums, waiting: number): boolean =>
+  queueLimit < Infinity && waiting < nodes * queueLimit;
 
-/**
- * Whether the station's queue grows without bound. `demand` is the number of closed-loop clients; a queue that is no
- * longer than that can be explained by those clients alone.
- */
-export function grows(sums: StationSums, stated: StatedQueue | undefined, demand: number): boolean {
-  if (stated?.bounded === true || sums.servers === Infinity) return false;
-  if (stated?.load !== undefined) return stated.load.load >= 1;
-  const { changes } = sums;
-  const full = hasBusyNode(sums) || offered(sums) >= BUSY_MIN;
-  return full && growthOf(changes) > GROWTH_MIN && changes.last > demand * changes.runs;
+/** At exactly 100 % load, only a queue without any variability keeps up. */
+export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>
+  load >= (variability > LOAD_ROUNDING ? 1 - LOAD_ROUNDING : 1 + LOAD_ROUNDING);
+
+/** The calculated saturation of a station, if the measured load agrees. Only a nearly saturated station is calculated. */
+export function confirmedSaturation(sums: StationSums, stated: StatedQueue): Saturation | undefined {
+  const { arrivals, served, busy, busiest, time, servers, resource } = sums;
+  const offeredPerBusy = arrivals / Math.max(1, served) / Math.max(1, time);
+  if (busiest * offeredPerBusy < (1 - SHORTFALL_MAX) * servers) return undefined;
+  const saturation = stated.saturation?.(resource);
+  // The work of n Poisson arrivals with exponential service times has a relative variance of 2 / n.
+  const shortfall = Math.min(SHORTFALL_MAX, SHORTFALL_ERRORS * Math.sqrt(2 / arrivals));
+  return saturation && busy * offeredPerBusy >= (1 - shortfall) * saturation.used ? saturation : undefined;
 }
-
-/** Whether a growing queue grows so fast, and in more than one run, that further runs would agree. */
-export const isOverrun = ({ changes }: Pick<StationSums, 'changes'>): boolean =>
-  changes.runs > 1 && growthOf(changes) > OVERRUN_MIN;
 
 /**
  * Whether the station has filled to its steady-state level. This is the case if starting empty lowers its throughput

@@ -50,7 +50,7 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly allBusy: boolean;
   /** Set for one of several independent resources of a node: whether any client waits for it. */
   readonly isAwaited?: boolean;
-  /** The mean number of customers over all nodes, after a third of a run (`from`) and at its end (`to`). */
+  /** The mean number of waiting jobs over all nodes, after a third of a run (`from`) and at its end (`to`). */
   readonly from: number;
   readonly to: number;
   readonly perSecond: number;

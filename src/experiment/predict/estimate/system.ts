@@ -38,6 +38,8 @@ import { type At, noteRoughSpread, type Surroundings, timeUntil, use, walk } fro
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
 const MESSAGE_BYTES = 256;
+/** The key of retries in `System.ignored`. */
+export const RETRIES = 'retries';
 
 /** The mapping of keys to nodes under `balance: hash`. */
 const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) => hashOfKey(key) % nodes });
@@ -252,7 +254,7 @@ export class System implements Surroundings {
         capacity: keyLimit.size,
         per: 'key at node',
       });
-    if (attempts > 1) this.ignore('retries', held.group.name);
+    if (attempts > 1) this.ignore(RETRIES, held.group.name);
     if (hedge.kind !== 'none') this.ignore('hedged requests', held.group.name);
   }
 

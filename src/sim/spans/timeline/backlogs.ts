@@ -1,6 +1,7 @@
 /** Backlogs at the resources that models report with `ctx.meter`, such as the queue of a broker. */
 import { formatCount, formatInstant, formatRate, formatRatio } from '../../../analysis/format.js';
 import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
+import { fallsBehind, LEVELS_MIN } from '../../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { type Period, ratio } from '../series.js';
@@ -16,8 +17,6 @@ const STANDING_MIN = 0.25;
 const QUIET = 2;
 /** A queue may still be growing at the end of the run if it has this share of its greatest length. */
 const NEAR_PEAK = 0.8;
-/** Arrivals clearly exceed completions if they are this many times as many. */
-const EXCESS = 1.1;
 
 export interface Backlog {
   readonly text: string;
@@ -121,7 +120,9 @@ export function ratesOf(
   const first = Math.floor(from / step);
   const within = windows.slice(first, Math.max(first + 1, Math.ceil(Math.min(to, end) / step)));
   const burst = firstBurst(within);
-  const lasts = (first + burst.length) * step >= end && endsOverloaded(burst);
+  const late = windows.slice(0, first + burst.length).slice(-Math.max(LEVELS_MIN, burst.length / 2));
+  const isNearPeak = burst.every(({ waiting }) => burst.at(-1)!.waiting >= NEAR_PEAK * waiting);
+  const lasts = (first + burst.length) * step >= end && isNearPeak && fallsBehind(late);
   const growing = lasts ? burst : within.slice(0, Math.max(1, overloadedIn(burst, rejected > 0)));
   const until = Math.min(end, (first + growing.length) * step);
   const rate = (what: 'offered' | 'completed') =>
@@ -132,14 +133,6 @@ export function ratesOf(
       ? 'Until the end of the run'
       : `${until <= warmUp ? 'In the warm-up, until' : 'Until'} ${formatInstant(until)}`;
   return `${when}, items arrive there at ${rate('offered')} and complete at ${rate('completed')}.`;
-}
-
-/** Whether the queue ends near its greatest length, and arrivals clearly exceed completions in the last third. */
-function endsOverloaded(windows: ResourceMetrics['windows']): boolean {
-  const peak = greatest(windows, ({ waiting }) => waiting)?.waiting ?? 0;
-  const late = windows.slice(Math.floor((2 * windows.length) / 3));
-  const total = (what: 'offered' | 'completed') => sumOf(late, (window) => window[what] ?? 0);
-  return (windows.at(-1)?.waiting ?? 0) >= NEAR_PEAK * peak && total('offered') > EXCESS * total('completed');
 }
 
 /** Returns the number of windows, from the first, in which work arrives faster than it completes. */

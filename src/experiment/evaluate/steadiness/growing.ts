@@ -1,0 +1,139 @@
+/** Decides which backlogs grow, from the test in `stats/growth.ts` and from what the scenario states. */
+
+import { stationKey } from '../../../analysis/metrics/station.js';
+import {
+  drains,
+  EMPTY_LENGTH,
+  emptySeries,
+  growthOf,
+  hasBuiltUp,
+  rises,
+  type Trend,
+} from '../../../analysis/stats/growth.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
+import { reachedFrom } from '../../../scenario/called-groups.js';
+import { isExempt } from '../../run/key-classes.js';
+import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
+import { awaitedStations, type Observed, usedStations } from './observed.js';
+import {
+  confirmedSaturation,
+  hasRoom,
+  hasSpareServers,
+  isBusy,
+  isOverloaded,
+  isSaturated,
+  type StationSums,
+} from './station.js';
+import type { Backlog, SteadinessTracker } from './types.js';
+
+export interface Growth extends Pick<SteadinessTracker, 'exempt' | 'isOverrun'> {
+  readonly growing: readonly Backlog[];
+  readonly unclear: readonly Backlog[];
+}
+
+/** If growth exceeds this many standard errors in more than one run, further runs would agree. */
+const OVERRUN_MIN = 10;
+
+export function findGrowth(observed: Observed): Growth {
+  const { examined, scalingOut, runs } = observed;
+  const certain = usedStations(observed).flatMap((station) => certainBacklog(observed, station) ?? []);
+  const withTrend = (trend: Trend) =>
+    [...examined.backlogs.values()].filter(
+      (sums) => (certain.includes(sums) ? 'growing' : trendAt(observed, sums)) === trend,
+    );
+  const matters = (sums: BacklogSums) => !isIgnored(observed, sums);
+  const describe = (sums: BacklogSums) => backlogOf(observed, sums, certain.includes(sums));
+  const rising = withTrend('growing');
+  // While nodes are still being added, only a longer run shows whether they catch up with a backlog.
+  const mayCatchUp = 2 * scalingOut >= Math.max(1, runs);
+  const growing = mayCatchUp ? [] : rising.filter(matters);
+  const unclear = [...(mayCatchUp ? rising : []), ...withTrend('unclear'), ...growingAtEnd(observed)];
+  return {
+    growing: growing.map(describe),
+    unclear: unclear.filter(matters).map(describe),
+    exempt: rising.filter((sums) => !matters(sums)).map(describe),
+    isOverrun:
+      runs > 1 && growing.some((sums) => certain.includes(sums) || growthOf(sums.series) > OVERRUN_MIN),
+  };
+}
+
+/** The backlog that must grow because the rates in the scenario saturate this station, if there is one. */
+function certainBacklog(
+  { loads, stations, examined }: Observed,
+  station: StationSums,
+): BacklogSums | undefined {
+  const { backlogs } = examined;
+  const [own, stated] = [stationKey(station.group, station.resource), loads.get(station.group)];
+  if (stated === undefined || stated.bounded) return undefined;
+  if (stated.load !== undefined) return isOverloaded(stated.load) ? backlogs.get(own) : undefined;
+  const saturation = confirmedSaturation(station, stated);
+  if (saturation === undefined || [...backlogs.values()].some(({ rejected }) => rejected > 0))
+    return undefined;
+  // The backlog may form at a resource that is held meanwhile, such as the threads in front of the cores.
+  const keys = [own, ...saturation.holders.map(({ group, resource }) => stationKey(group, resource))];
+  if (keys.some((key) => stations.get(key)?.queueLimit !== Infinity)) return undefined;
+  const queues = keys.map((key) => backlogs.get(key)!);
+  const longest = greatest(queues, ({ series }) => series.within)!;
+  const { series } = longest;
+  const isQueued = saturation.mustQueue ? series.within > EMPTY_LENGTH * series.runs : hasBuiltUp(series);
+  return isQueued ? longest : undefined;
+}
+
+/** The measured trend. For a station, the utilisation confirms or explains a rise. */
+function trendAt(observed: Observed, sums: BacklogSums): Trend {
+  const { series, group, name } = sums;
+  const [station, stated] = [observed.stations.get(stationKey(group, name)), observed.loads.get(group)];
+  const trend = measuredTrend(sums);
+  // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
+  if (station === undefined)
+    return trend === 'none' && 2 * series.neverEmptyLate >= series.runs && rises(series) ? 'unclear' : trend;
+  if (stated?.bounded || stated?.load !== undefined) return 'none';
+  if (rises(series) && isSaturated(station) && exceedsClosedLoop(observed, sums)) return 'growing';
+  // After a rise in load, a queue is longer than before. With spare servers, only further growth is suspicious.
+  const isExplained = observed.change !== undefined && hasSpareServers(station) && trend === 'unclear';
+  return trend === 'none' || isExplained || observed.isClosed || station.dropped > 0 ? 'none' : 'unclear';
+}
+
+/**
+ * Lists the backlogs that grow at the end of a run, which a late fault may explain. Those that drain after the last
+ * change are left out. A resource that they feed stays saturated meanwhile, so it counts only if its own queue rises.
+ */
+function growingAtEnd(observed: Observed): readonly BacklogSums[] {
+  const { finals, calm, scenario } = observed;
+  const suspects = finals
+    .flatMap(({ backlogs }) => [...backlogs.values()])
+    .filter((sums) => !isIgnored(observed, sums))
+    .filter((sums) => measuredTrend(sums) !== 'none' && exceedsClosedLoop(observed, sums));
+  const whenCalm = ({ group, name }: BacklogSums) =>
+    calm.backlogs.get(stationKey(group, name))?.series ?? emptySeries();
+  const draining = suspects.filter((each) => drains(whenCalm(each)));
+  const isFed = ({ group }: BacklogSums) =>
+    draining.some((each) => each.group !== group && reachedFrom(scenario.nodes, each.group).has(group));
+  return suspects.filter((each) => !draining.includes(each) && (!isFed(each) || rises(whenCalm(each))));
+}
+
+const isIgnored = ({ scenario, classes }: Observed, sums: BacklogSums): boolean =>
+  isExempt(scenario, sums) || classes.bypasses(sums);
+
+/** Whether the queue is longer than the closed-loop clients alone can make it. */
+const exceedsClosedLoop = ({ scenario }: Observed, { series }: BacklogSums): boolean =>
+  series.last >
+  series.runs * sumOf(scenario.clients, ({ arrivals, count }) => (arrivals.kind === 'closed' ? count : 0));
+
+function backlogOf(observed: Observed, sums: BacklogSums, certain: boolean): Backlog {
+  const [backlog, station] = [plainBacklog(sums), observed.stations.get(stationKey(sums.group, sums.name))];
+  if (station === undefined) return backlog;
+  const { servers, isHeld, queueLimit } = station;
+  const isAwaited = observed.scenario.clients.some(({ name }) =>
+    awaitedStations(observed, name).includes(station),
+  );
+  return {
+    ...backlog,
+    servers,
+    allBusy: isBusy(station),
+    ...(isHeld === false && { isAwaited }),
+    // Jobs that retry a full queue pile up outside it, so the limit matters only while the queue has room.
+    ...(!certain && hasRoom(station, backlog.to) && { queueLimit }),
+    certain,
+  };
+}
