@@ -14,6 +14,8 @@ export {
   renderSizing,
 } from '../reports/pages/index.js';
 export { summary } from '../reports/pages/run-page.js';
+export { reasonText } from '../reports/reason-text.js';
+export { steadinessText } from '../reports/steadiness-text.js';
 export { type CheckedCountingHistory, checkCountingHistory } from './analysis/check/counting/from-text.js';
 export {
   type CountingOptions,

@@ -18,7 +18,7 @@ const MAY_IMPORT = {
   'src/sim/places': ['src/(kernel|model|language)'],
   'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/(calls|places)'],
   'src/analysis/check': ['src/(kernel|analysis)'],
-  'reports/charts': ['src/(kernel|analysis)'],
+  'reports/charts': ['src/(kernel|analysis)', 'reports/[^/]+.ts'],
   'models/kit/(eviction|partitioners)': ['src/kernel', 'models/kit/partitioners/index.ts'],
 };
 

@@ -7,6 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../reports/reason-text.js';
 import type { Row } from '../src/analysis/results/result.js';
 import { fitUsl } from '../src/analysis/stats/theory.js';
 import { effort } from './support/effort.js';
@@ -125,7 +126,7 @@ const FINDINGS: readonly Finding[] = [
 
 test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, overload }) => {
   const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
-  expect({ verdict, reasons }).toEqual(
+  expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(
     overload === undefined ? { verdict: 'pass', reasons: [] } : { verdict: 'fail', reasons: [overload] },
   );
 });

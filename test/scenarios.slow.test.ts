@@ -10,10 +10,12 @@ import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { summary } from '../reports/pages/run-page.js';
+import { reasonText } from '../reports/reason-text.js';
 import { createExperiment } from '../src/experiment/experiment.js';
 import { seedsOf } from '../src/experiment/run/simulate.js';
 import { runOne } from '../src/experiment/run-one.js';
 import { parseScenario } from '../src/host/builtin.js';
+import { published } from '../src/host/cli/published.js';
 import { withKeywords, withoutKeywords } from '../src/language/outside.js';
 import { keywordsOf } from '../src/scenario/family.js';
 import { validate } from './scenario/json-schema-validator.js';
@@ -121,7 +123,7 @@ describe.each(files)('%s', (file) => {
       reasons: [],
     });
     // The output of `--json` matches its schema.
-    expect(validate(schema, JSON.parse(JSON.stringify(result)), schema.$defs.result)).toEqual([]);
+    expect(validate(schema, JSON.parse(JSON.stringify(published(result))), schema.$defs.result)).toEqual([]);
   });
 
   test('can be passed between threads unchanged', () => {
@@ -152,7 +154,9 @@ describe.each(files)('%s', (file) => {
       const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
       const { verdict, reasons } =
         isAsWritten && few <= parsed.scenario.runs ? asWritten().result : pointOf(file, at, { runs: few });
-      expect({ verdict, reasons }).toEqual(outcomeAt(file, settings === ends[0] ? 'first' : 'last'));
+      expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(
+        outcomeAt(file, settings === ends[0] ? 'first' : 'last'),
+      );
     },
   );
 });

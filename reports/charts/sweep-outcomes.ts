@@ -4,6 +4,7 @@ import type { ExpectationResult } from '../../src/analysis/results/result.js';
 import { counterpart, subjectOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { groupedBy } from '../../src/kernel/collect.js';
+import { firstReasonText } from '../reason-text.js';
 import { variantsAlone, varyingParameters } from './sweep-variants.js';
 import { brief, counted, listed } from './text.js';
 
@@ -59,7 +60,7 @@ export function variantsAnswer(result: SweepResult): string | undefined {
   const failures = [...groups.values()].map((some) => {
     const { point } = some[0]!;
     const texts = failedAt(point).map((each) => (some.length === 1 ? withValue(each) : each.text));
-    const what = texts.length > 0 ? listed(texts, EXPECTATIONS_MAX) : `because ${point.reasons[0]}`;
+    const what = texts.length > 0 ? listed(texts, EXPECTATIONS_MAX) : `because ${firstReasonText(point)}`;
     return `${subject(some, 'fails', 'fail')} ${what}`;
   });
   const clauses = [

@@ -8,7 +8,7 @@ import type { BarCell } from './bar-table.js';
 import type { Variant } from './sweep-variants.js';
 import type { Limit, SweptRow } from './swept-panel.js';
 import { brief, counted, listed, quantity, short } from './text.js';
-import { reasonText } from './unmeasured.js';
+import { unmeasuredText } from './unmeasured.js';
 
 /** Finds the row of one metric at a point. */
 export type RowAt = (point: SweepPoint) => Row | undefined;
@@ -66,7 +66,7 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
       low,
       high,
       theory,
-      text: value === null ? reasonText(row.missing) : measuredText(value, unit),
+      text: value === null ? unmeasuredText(row.missing) : measuredText(value, unit),
     },
     ...(bound !== undefined && {
       bound: { value: bound, text: `${sign} ${brief(bound, unit)}`, fails: verdict === 'fail' },

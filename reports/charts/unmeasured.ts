@@ -20,7 +20,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
   'not finished': 'work never ends',
 };
 
-export const reasonText = (missing: Reason | undefined): string =>
+export const unmeasuredText = (missing: Reason | undefined): string =>
   missing === undefined ? 'no value' : REASONS[missing];
 
 /** Whether a percentile is missing because it falls on work that failed. */
@@ -49,7 +49,7 @@ function bandsOf(places: readonly Place[], x: Spec, width: number, height: numbe
     bands.push({ x: band.x, x2: edge(i + 1), reasons: [...band.reasons, missing] });
   });
   const labels = bands.map(({ x, x2, reasons }) => {
-    const text = [...new Set(reasons)].slice(0, 2).map(reasonText).join(' or ');
+    const text = [...new Set(reasons)].slice(0, 2).map(unmeasuredText).join(' or ');
     return {
       text,
       x: (x + x2) / 2,

@@ -2,7 +2,6 @@
 
 import { WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import { warningsIn } from '../../src/analysis/results/notes.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult, SizingResult } from '../../src/analysis/results/sweep.js';
 import { worst } from '../../src/analysis/verdict.js';
@@ -34,6 +33,8 @@ import {
   verdictNote,
 } from '../charts/sizing.js';
 import { MAXIMUM_REPORTED } from '../charts/text.js';
+import { reasonText } from '../reason-text.js';
+import { warningTexts } from '../steadiness-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import {
@@ -82,13 +83,17 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
   const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
     first === undefined
       ? []
-      : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, first),
+      : remark(`${'AB'[i]} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`, reasonText(first)),
   );
   const contrasts = familyContrasts(result);
   return {
     question: questionText(result),
     answer: sentence(comparisonFinding(result)),
-    warnings: [...(result.notes ?? []), ...familyWarnings(result), ...oneSidedTexts(result)].map(sentence),
+    warnings: [
+      ...(result.interrupted ? [reasonText(result.interrupted)] : []),
+      ...familyWarnings(result),
+      ...oneSidedTexts(result),
+    ].map(sentence),
     checks: comparedChecks(result),
     numbers: { table: table(columns, body), noun: 'metric' },
     findings: [
@@ -115,7 +120,7 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
 
 /** The families' warnings about both designs. */
 function familyWarnings({ a, b }: ComparisonResult): string[] {
-  const [ofA, ofB] = [warningsIn(a.notes), warningsIn(b.notes)];
+  const [ofA, ofB] = [warningTexts(a), warningTexts(b)];
   return [
     ...ofA.map((text) => `${ofB.includes(text) ? 'A and B' : 'A'}: ${text}`),
     ...ofB.filter((text) => !ofA.includes(text)).map((text) => `B: ${text}`),

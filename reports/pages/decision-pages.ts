@@ -29,6 +29,7 @@ import {
   verdictNote,
 } from '../charts/sizing.js';
 import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { reasonText } from '../reason-text.js';
 import { checkTable } from './check-table.js';
 import { comparisonOverview, sizingOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
@@ -65,7 +66,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Resul
       {
         kind: 'answer',
         texts: [
-          ...(result.notes ?? []),
+          ...(result.interrupted ? [reasonText(result.interrupted)] : []),
           comparisonFinding(result),
           ...oneSidedTexts(result),
           ...reasonsOf('A', result.a),
@@ -101,7 +102,7 @@ function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): rea
     ? []
     : [
         `${lead}: ${firstFew(
-          reasons.map((text) => text.replace(/\.$/, '')),
+          reasons.map((reason) => reasonText(reason).replace(/\.$/, '')),
           REASONS_MAX,
         )}`,
       ];

@@ -5,6 +5,7 @@ import { indirectText } from '../../src/analysis/results/cause.js';
 import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
+import { huntReasonText } from '../reason-text.js';
 import {
   howOften,
   NEEDS_NOTHING,
@@ -30,9 +31,7 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
   const [first] = failures;
   const past = regressionsText(result);
   // The first reasons are the failures, which are skipped here because they have their own lines.
-  const others = reasons.filter((text) =>
-    failures.every(({ signature }) => !text.startsWith(`${signature}: seed`)),
-  );
+  const others = reasons.filter(({ kind }) => kind !== 'failure').map(huntReasonText);
   return {
     question: questionText(result),
     verdict,

@@ -4,6 +4,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
+import { huntReasonText } from '../reason-text.js';
 import { chainBlocks } from './chain.js';
 import { huntOverview } from './hunt-overview.js';
 import {
@@ -55,7 +56,12 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
     overview: huntOverview(result, drawn),
     blocks: [
       ...question(result),
-      { kind: 'verdict', verdict: result.verdict, text: `${totalsText(result)}.`, reasons: result.reasons },
+      {
+        kind: 'verdict',
+        verdict: result.verdict,
+        text: `${totalsText(result)}.`,
+        reasons: result.reasons.map(huntReasonText),
+      },
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
       ...(more > 0 ? [note(`${formatCount(more, 'more failure')} listed in result.json.`)] : []),
       ...titled('Past failures', 'past', [

@@ -10,6 +10,7 @@ import {
   formatRatio,
   trimZeros,
 } from '../../src/analysis/format.js';
+import type { Reason } from '../../src/analysis/results/reason.js';
 import type {
   ExpectationResult,
   MetricResult,
@@ -18,6 +19,8 @@ import type {
 } from '../../src/analysis/results/result.js';
 import { inReportOrder } from '../../src/analysis/results/subject.js';
 import { listed } from '../charts/text.js';
+import { expectationReasonText } from '../expectation-reason.js';
+import { reasonText } from '../reason-text.js';
 import { measuredCell } from './metric-cells.js';
 import { sentence } from './overview.js';
 import { clientMetric, clientNames } from './stations.js';
@@ -28,21 +31,18 @@ const CLAUSES_MAX = 2;
 export interface Answer {
   readonly text: string;
   /** The reason for the verdict that the answer states, if any. */
-  readonly reason?: string;
+  readonly reason?: Reason;
   /** The part of that reason that has no room in the answer. */
   readonly rest?: string;
 }
 
 export function answerOf(data: ReportData): Answer {
-  const { verdict, expectations, reasons } = data.result;
+  const { verdict } = data.result;
   if (verdict === 'pass') return { text: sentence(passed(data.result)) };
-  const [first = `the verdict is ${verdict}`] = reasons;
-  const shown = reasons.find((text) => text.startsWith(`${data.detail.failure?.expectation}: `));
-  // Prefer the failure that the report explains in detail, unless the first reason is an exception.
-  const reason =
-    (verdict === 'fail' && expectations.some((each) => isReasonOf(each, first)) && shown) || first;
-  const subject = expectations.find((each) => isReasonOf(each, reason));
-  const { head, rest } = split(subject === undefined ? reason : (subject.reason ?? subject.observed));
+  const reason = leadingReason(data);
+  if (reason === undefined) return { text: sentence(`the verdict is ${verdict}`) };
+  const subject = reason.kind === 'expectation' ? reason.expectation : undefined;
+  const { head, rest } = split(subject === undefined ? reasonText(reason) : expectationReasonText(subject));
   if (subject === undefined) return { text: sentence(head), reason, rest };
   if (verdict === 'inconclusive')
     return { text: sentence(`${subject.text} is inconclusive: ${head}`), reason, rest };
@@ -68,8 +68,17 @@ export function answerOf(data: ReportData): Answer {
   };
 }
 
-export const isReasonOf = ({ text, verdict }: ExpectationResult, reason: string): boolean =>
-  verdict !== 'pass' && reason.startsWith(`${text}: `);
+/** Prefers the failure that the report explains in detail, unless the first reason is an exception. */
+function leadingReason({
+  result: { verdict, reasons },
+  detail: { failure },
+}: ReportData): Reason | undefined {
+  const [first] = reasons;
+  if (verdict !== 'fail' || first?.kind !== 'expectation') return first;
+  const isShown = (each: Reason) =>
+    each.kind === 'expectation' && each.expectation.text === failure?.expectation;
+  return reasons.find(isShown) ?? first;
+}
 
 /** The kind of violation that the report's failure names, such as `a stale read`. */
 export function violationOf(

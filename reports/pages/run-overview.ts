@@ -2,15 +2,17 @@
 
 import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import { firstOf } from '../../src/analysis/results/first-to-fail.js';
-import { warningsIn } from '../../src/analysis/results/notes.js';
+import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
+import { reasonText } from '../reason-text.js';
+import { steadinessText, warningTexts } from '../steadiness-text.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
 import { stepsOf } from './run-advice.js';
-import { answerOf, isReasonOf, violationOf } from './run-answer.js';
+import { answerOf, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
 import { clientMetric, clientNames } from './stations.js';
 
@@ -52,22 +54,26 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
 }
 
 /** Warns about problems that no expectation covers, and about metrics that do not describe a steady state. */
-function warningsOf({ result }: ReportData, answered: string | undefined): string[] {
-  const { reasons, expectations, steadiness } = result;
+function warningsOf({ result }: ReportData, answered: Reason | undefined): string[] {
+  const { reasons, steadiness } = result;
   // If a run fails because a resource is exhausted, a longer run would only refine the numbers.
   const isOverloaded =
     result.verdict === 'fail' && firstOf(result.system?.timeline ?? [], ['full']) !== undefined;
   const isTooShort = steadiness.kind === 'too short' && !isOverloaded;
-  const unsteady = steadiness.kind === 'growing' || isTooShort ? [steadiness.text] : [];
-  const subjectOf = (text: string) => text.toLowerCase().split(' ', 4).join(' ');
+  const warnsOfSteadiness =
+    steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');
+  const repeatsSteadiness = (reason: Reason) =>
+    reason.kind === 'growing backlog'
+      ? reason.explanation === undefined
+      : reason.kind === 'unclear backlog' && isTooShort;
   const others = reasons.filter(
-    (text) =>
-      text !== answered &&
-      !expectations.some((each) => isReasonOf(each, text)) &&
-      !unsteady.some((each) => subjectOf(each) === subjectOf(text)),
+    (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
   );
-  const isAnswered = (text: string) => text.toLowerCase() === `${answered?.toLowerCase()}.`;
-  return [...others, ...unsteady.filter((text) => !isAnswered(text)), ...warningsIn(result.notes)];
+  return [
+    ...others.map(reasonText),
+    ...(warnsOfSteadiness ? [steadinessText(steadiness)] : []),
+    ...warningTexts(result),
+  ];
 }
 
 function checksOf(data: ReportData): Check[] {

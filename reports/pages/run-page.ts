@@ -6,12 +6,13 @@
 
 import { formatPlural } from '../../src/analysis/format.js';
 import type { DataTable } from '../../src/analysis/results/data-table.js';
-import { warningsIn } from '../../src/analysis/results/notes.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
+import { reasonText } from '../reason-text.js';
+import { steadinessText, warningTexts } from '../steadiness-text.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
 import { type Overview, type ResultPage, remark } from './overview.js';
@@ -57,7 +58,12 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
     overview,
     blocks: [
       ...question(result, result.settings),
-      { kind: 'verdict', verdict: result.verdict, text: overview.answer, reasons: result.reasons },
+      {
+        kind: 'verdict',
+        verdict: result.verdict,
+        text: overview.answer,
+        reasons: result.reasons.map(reasonText),
+      },
       ...only('pages', outages(data)),
       ...failures(data),
       ...only('terminal', conclusions(data, overview)),
@@ -73,7 +79,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...(data.result.traffic === undefined ? [] : [note(`${data.result.traffic}.`)]),
       ...steadiness(data),
-      ...warningsIn(data.result.notes).map((text): Block => ({ kind: 'warnings', texts: [text] })),
+      ...warningTexts(result).map((text): Block => ({ kind: 'warnings', texts: [text] })),
       ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
       ...resourceBlocks(result.resources),
@@ -105,8 +111,8 @@ function conclusions({ result }: ReportData, { findings, steps }: Overview): Blo
 /** A note if the metrics do not describe a steady state. */
 function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
   if (found.kind === 'steady') return [];
-  if (found.kind === 'changing') return [note(found.text)];
-  return [{ kind: 'warnings', texts: [found.text.replace(/\.$/, '')] }];
+  if (found.kind === 'changing') return [note(steadinessText(found))];
+  return [{ kind: 'warnings', texts: [steadinessText(found).replace(/\.$/, '')] }];
 }
 
 /** The longest outage of each client group. */
@@ -156,6 +162,7 @@ function failure(
   id: string,
   cause?: string,
 ): Block[] {
+  const explanation = timeline.explanation || (timeline.reason ? reasonText(timeline.reason) : '');
   const wrong = isRequired ? 'Failure' : 'Observed violation';
   const operations = table(
     ['Client process', 'Operation', right('Start'), right('End'), 'Node', 'Outcome'],
@@ -175,7 +182,7 @@ function failure(
     ...(cause === undefined ? [] : [paragraph(cause)]),
     ...(timeline.context === '' ? [] : [paragraph(timeline.context)]),
     // On a terminal, the reasons for a failed verdict already include the explanation.
-    ...(isRequired ? only('pages', [paragraph(timeline.explanation)]) : [paragraph(timeline.explanation)]),
+    ...(isRequired ? only('pages', [paragraph(explanation)]) : [paragraph(explanation)]),
     ...only('pages', [
       ...(rows.length === 0
         ? []

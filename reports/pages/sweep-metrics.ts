@@ -41,7 +41,10 @@ export interface PointMetrics {
 /** Explains why some points have no latency values, and how to get them. */
 export function steadinessNotes(points: readonly SweepPoint[]): readonly string[] {
   const kinds = new Set(points.map(({ steadiness }) => steadiness?.kind));
-  const longest = Math.max(0, ...points.map(({ steadiness }) => steadiness?.needs_s ?? 0));
+  const longest = Math.max(
+    0,
+    ...points.map(({ steadiness }) => (steadiness?.kind === 'too short' ? steadiness.needs_s : 0)),
+  );
   return [
     ...(kinds.has('growing')
       ? ['growing: at these points a backlog keeps growing, so the results depend on the run length']

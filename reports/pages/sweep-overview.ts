@@ -1,6 +1,5 @@
 /** The overview of a sweep: the main finding, where each expectation holds, and one short line per point. */
 
-import { warningsIn } from '../../src/analysis/results/notes.js';
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { type Verdict, worst } from '../../src/analysis/verdict.js';
@@ -10,6 +9,8 @@ import { findings } from '../charts/index.js';
 import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
+import { firstReasonText } from '../reason-text.js';
+import { warningTexts } from '../steadiness-text.js';
 import { type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
 
@@ -18,12 +19,13 @@ const FINDINGS_MAX = 2;
 
 /**
  * @param found the findings of the charts, most important first
- * @param verdict the verdict as a sentence, and the reasons why points did not pass
+ * @param verdict the verdict as a sentence, the reasons why points did not pass, and which of these explains the first
+ *   inconclusive point
  */
 export function sweepOverview(
   result: SweepResult,
   found: readonly string[],
-  verdict: { readonly text: string; readonly reasons: readonly string[] },
+  verdict: { readonly text: string; readonly reasons: readonly string[]; readonly doubt: string | undefined },
 ): Pick<Overview, 'verdict' | 'answer' | 'warnings' | 'checks' | 'numbers' | 'findings' | 'steps'> {
   const { points, pointsAll } = result;
   const undone = pointsAll - pointsDone(result);
@@ -38,8 +40,7 @@ export function sweepOverview(
   const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...further];
   const isExplained = ofVariants !== undefined || (failed === undefined && failure !== undefined);
   // Also report why a point is inconclusive, because the reason for a failure at another point does not explain that.
-  const doubt = points.find((point) => point.verdict === 'inconclusive')?.reasons[0];
-  const doubts = verdict.reasons.filter((text) => doubt !== undefined && text.startsWith(doubt)).slice(0, 1);
+  const doubts = verdict.doubt === undefined ? [] : [verdict.doubt];
   const texts = new Set([...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);
   const reasons = [...texts].map((text) => remark('Reason', text));
   return {
@@ -88,7 +89,10 @@ function steadinessWarnings(result: SweepResult): string[] {
     hasVariantsOnly(result) && count(kind) === 1
       ? `${leadOf(result, points.find(({ steadiness }) => steadiness?.kind === kind)!)},`
       : `At ${counted(count(kind), 'point')}`;
-  const needs = points.reduce((most, { steadiness }) => Math.max(most, steadiness?.needs_s ?? 0), 0);
+  const needs = points.reduce(
+    (most, { steadiness }) => Math.max(most, steadiness?.kind === 'too short' ? steadiness.needs_s : 0),
+    0,
+  );
   return [
     count('growing') > 0 &&
       `${at('growing')} a backlog keeps growing, so the results depend on the run length`,
@@ -99,14 +103,14 @@ function steadinessWarnings(result: SweepResult): string[] {
 
 /** The families' warnings about the first point that has any, and the number of other such points. */
 function familyWarnings(result: SweepResult): string[] {
-  const [first, ...others] = result.points.filter(({ notes }) => warningsIn(notes).length > 0);
+  const [first, ...others] = result.points.filter((point) => warningTexts(point).length > 0);
   if (first === undefined) return [];
   const place = settingsText(result, namingParameters(result), first.at, true);
   const lead =
     others.length === 0
       ? leadOf(result, first)
       : `At ${counted(others.length + 1, 'point')}, for example at ${place}`;
-  return warningsIn(first.notes).map((text) => `${lead}: ${text}`);
+  return warningTexts(first).map((text) => `${lead}: ${text}`);
 }
 
 /** The worst verdict of an expectation, and the points that have this verdict. */
@@ -170,7 +174,7 @@ function otherFailureText(result: SweepResult): string | undefined {
     evaluated: points.length,
     rough: [],
   });
-  const [why] = first.reasons;
+  const why = firstReasonText(first);
   if (why === undefined) return where;
   const place = settingsText(result, namingParameters(result), first.at, true);
   return `${where}. ${at.length === 1 ? sentence(why) : `At ${place}, ${why}`}`;

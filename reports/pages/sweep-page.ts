@@ -5,6 +5,7 @@ import type { Verdict } from '../../src/analysis/verdict.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
 import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
 import { counted } from '../charts/text.js';
+import { reasonText } from '../reason-text.js';
 import { checkTable } from './check-table.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
@@ -88,7 +89,7 @@ const coarser = ({ points }: SweepResult): Block =>
 const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
   parameters.flatMap(({ path, values }) => (values.length === 1 ? [`${path}=${values[0]!.text}`] : []));
 
-function verdict(result: SweepResult): Extract<Block, { kind: 'verdict' }> {
+function verdict(result: SweepResult) {
   const { points, pointsAll, unlisted } = result;
   const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
   const done = `${pointsDone(result)} of ${counted(pointsAll, 'point')} in ${counted(runs, 'run')}`;
@@ -100,19 +101,24 @@ function verdict(result: SweepResult): Extract<Block, { kind: 'verdict' }> {
     fail: `Expectations failed at ${counted(at('fail'), 'point')}${at('inconclusive') > 0 ? `; ${unknown}` : ''}. Completed ${done}.`,
     inconclusive: `${unknown}. Completed ${done}.`,
   };
-  return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: reasons(result) };
+  return {
+    kind: 'verdict',
+    verdict: result.verdict,
+    text: texts[result.verdict],
+    ...reasonsOf(result),
+  } as const;
 }
 
 /** Lists the reasons why points did not pass, each with the points affected. Every point's first reason has priority. */
-function reasons(result: SweepResult): readonly string[] {
-  const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter(
-    (point) => point.reasons.length > 0,
-  );
+function reasonsOf(result: SweepResult) {
+  const failing = [...result.points, ...(result.unlisted?.failing ?? [])]
+    .filter((point) => point.reasons.length > 0)
+    .map(({ at, reasons }) => ({ at, reasons: reasons.map(reasonText) }));
   const firsts = new Set(failing.map((point) => point.reasons[0]!));
   const all = new Set([...firsts, ...failing.flatMap((point) => point.reasons)]);
   const [reasonsMax, placesMax] =
     failing.length <= NAMED_MAX ? [Math.max(REASONS_MAX, firsts.size), NAMED_MAX] : [REASONS_MAX, PLACES_MAX];
-  const texts = [...all].slice(0, reasonsMax).map((reason) => {
+  const withPlaces = (reason: string) => {
     const places = failing
       .filter((point) => point.reasons.includes(reason))
       .map(({ at }) => settingsText(result, namingParameters(result), at, true));
@@ -120,15 +126,18 @@ function reasons(result: SweepResult): readonly string[] {
     const more =
       places.length > placesMax ? `; ${and} ${counted(places.length - placesMax, 'more point')}` : '';
     return `${reason.replace(/\.$/, '')}; at ${places.slice(0, placesMax).join('; ')}${more}`;
-  });
+  };
+  const texts = [...all].slice(0, reasonsMax).map(withPlaces);
   const more = all.size - texts.length;
   const undone = result.pointsAll - pointsDone(result);
   const were = undone === 1 ? 'was' : 'were';
-  return [
+  const reasons = [
     ...(undone > 0 ? [`${counted(undone, 'point')} of ${result.pointsAll} ${were} not run`] : []),
     ...texts,
     ...(more > 0 ? [`and ${counted(more, 'more reason')}`] : []),
   ];
+  const doubt = result.points.find((point) => point.verdict === 'inconclusive')?.reasons[0];
+  return { reasons, doubt: doubt && withPlaces(reasonText(doubt)) };
 }
 
 function pointTables(result: SweepResult): Block[] {
@@ -177,7 +186,9 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
     ...metrics.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
     verdictCell(
       point.verdict,
-      point.reasons[0] === undefined ? {} : { small: point.reasons[0], brief: point.verdict.toUpperCase() },
+      point.reasons[0] === undefined
+        ? {}
+        : { small: reasonText(point.reasons[0]), brief: point.verdict.toUpperCase() },
     ),
     String(point.seeds.length),
   ]);

@@ -1,7 +1,7 @@
 /** Formats values for display with three significant digits and a unit, as in `31.2 ms`, `97.3 %`, `1,640`. */
 
 import { DIGITS, DIGITS_MAX, formatDuration, formatNumber, formatRatio } from '../kernel/format.js';
-import { inPercent, inThousands } from '../kernel/text.js';
+import { firstFew, inPercent, inThousands } from '../kernel/text.js';
 import type { Instant } from '../kernel/time.js';
 
 export { formatDuration, formatNumber, formatRatio };
@@ -105,3 +105,11 @@ export const edgeName = ({ from, to }: { readonly from: string; readonly to: str
 
 /** Formats the time of a step in a causal chain. All times have four decimals, so that they line up. */
 export const formatStepTime = (seconds: number): string => `${seconds.toFixed(4)} s`;
+
+/** Maximum number of seeds listed in a sentence; the rest are counted. */
+const SEEDS_NAMED_MAX = 5;
+
+/** Formats seeds for a sentence: `seed 4`, `seeds 1, 4, 7`, `seeds 1, 2, 3, 4, 5 and 15 more`. */
+export function seedList(seeds: readonly string[]): string {
+  return `${seeds.length === 1 ? 'seed' : 'seeds'} ${firstFew(seeds, SEEDS_NAMED_MAX)}`;
+}

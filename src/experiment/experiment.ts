@@ -15,7 +15,7 @@ import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate } from './explain/aggregate.js';
 import { sizeCauseOf } from './explain/cause/group-size.js';
 import { modelCauseOf } from './explain/cause/models.js';
-import { createCauseFinder, withCause } from './explain/cause.js';
+import { createCauseFinder } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
 import { reportWithDatasets } from './explain/datasets.js';
 import { secondHalf, windowRows } from './explain/detail/window.js';
@@ -143,8 +143,11 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       aggregate.add(summary);
     },
     conclude(interrupted = false, findsCause = !interrupted, inputs = undefined) {
-      const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
-      const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
+      const resultOf: typeof aggregate.result = (effects, revised) => {
+        const all = { ...aggregate.result(effects, revised), ...(settings.length > 0 && { settings }) };
+        return interrupted ? cutShort(all, done, seeds.length) : all;
+      };
+      const aggregated = resultOf(inputs);
       const { seed, why } = aggregate.runToShow();
       const { summary, subject } = kept.get(seed)!;
       if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
@@ -168,7 +171,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         });
       const sizeCause = findsCause && !modelCause && sizeCauseOf(setup, run, aggregated);
       const result = {
-        ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
+        ...(explained ? resultOf(inputs, { seed, evaluations: explained.evaluations }) : aggregated),
+        ...(explained && { cause: explained.cause }),
         ...(modelCause && { modelCause }),
         ...(sizeCause && { sizeCause }),
         ...(system && { system }),

@@ -1,5 +1,4 @@
 /** Gives a preliminary result for an experiment that was interrupted during its first run. */
-import { formatCount } from '../analysis/format.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
@@ -42,7 +41,7 @@ export function runShortened(
   const experiment = createExperiment(scenario, models, { ...options, seeds: [seed], settings });
   experiment.add(runJob({ scenario, models, simulateHere: experiment.simulate }, seed) as FinishedRun);
   const concluded = experiment.conclude(false, false);
-  const reason = `interrupted during the first run; this preliminary result covers the first ${formatCount(seconds)} of ${formatCount(Math.round(full.duration / SECOND))} s`;
+  const reason = { kind: 'shortened', covered_s: seconds, duration_s: full.duration / SECOND } as const;
   // Only the commands that reproduce the run need the shorter duration. It is not one of the user's overrides.
   const { settings: _, expectations, informational, ...rest } = concluded.result;
   const result = {

@@ -20,7 +20,9 @@ import { determinismResult } from '../analysis/results/determinism.js';
 import { estimateResult } from '../analysis/results/estimate.js';
 import { huntResult } from '../analysis/results/hunt.js';
 import { limitResult } from '../analysis/results/limit.js';
+import { huntReason, huntReasons, reason, reasons } from '../analysis/results/reason.js';
 import { result } from '../analysis/results/result.js';
+import { steadiness } from '../analysis/results/steadiness.js';
 import { comparisonResult, sizingResult, sweepResult } from '../analysis/results/sweep.js';
 import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
@@ -195,6 +197,9 @@ export function scenarioJsonSchema(
         Object.entries({ ...RESULTS, sweep: sweepWith(families) }).map(([name, of]) => [name, published(of)]),
       ),
       system: published(system),
+      steadiness: published(steadiness),
+      reason: published(reason),
+      huntReason: published(huntReason),
     },
   };
 }
@@ -228,10 +233,14 @@ function sweepWith(families: readonly Family[]): z.ZodType {
   return sweepResult.extend({ points: list(points.description!, point) }).describe(sweepResult.description!);
 }
 
-/** Converts a result type to its published schema. The `system` object, which several results contain, is defined only once. */
+/** Converts a result type to its published schema. Large parts that several results contain are defined only once. */
 function published(definition: z.ZodType): Schema {
   const { $schema: _, ...schema } = z.toJSONSchema(definition, {
-    override({ jsonSchema: { properties } }) {
+    override({ zodSchema, jsonSchema }) {
+      const { properties } = jsonSchema;
+      if (zodSchema === reasons) jsonSchema.items = { $ref: '#/$defs/reason' };
+      if (zodSchema === huntReasons) jsonSchema.items = { $ref: '#/$defs/huntReason' };
+      if (properties?.steadiness !== undefined) properties.steadiness = { $ref: '#/$defs/steadiness' };
       if (properties?.system !== undefined) properties.system = { $ref: '#/$defs/system' };
     },
   }) as unknown as Schema;

@@ -5,6 +5,7 @@ import type { Result, Row } from '../../src/analysis/results/result.js';
 import { mean } from '../../src/analysis/stats/interval.js';
 import { combineDigests } from '../../src/kernel/digest.js';
 import { MS } from '../analysis/operations.js';
+import { reasonTexts } from '../support/reasons.js';
 import {
   aggregated,
   bound,
@@ -47,7 +48,7 @@ describe('verdict', () => {
     const bad = { ...good('2'), violations: [violation(), violation({ at: 300 * MS })] };
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
-    expect(result.reasons).toEqual([
+    expect(reasonTexts(result)).toEqual([
       'db.log matching violated on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
     ]);
   });
@@ -56,7 +57,7 @@ describe('verdict', () => {
     const rules = [{ group: 'db', rule: 'log matching', checked: 9 }];
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
-    expect(result.reasons).toEqual([
+    expect(reasonTexts(result)).toEqual([
       'invariant(db): log matching violated on db/2: entry 3 differs from that of db/1',
     ]);
   });
@@ -65,7 +66,7 @@ describe('verdict', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
-    expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" affected nothing (seed 2)']);
+    expect(reasonTexts(result)).toEqual(['fault "crash db/1 at 400ms for 200ms" affected nothing (seed 2)']);
     expect(result.faults).toEqual([
       { text: 'crash db/1 at 400ms for 200ms', affected: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
     ]);
@@ -76,8 +77,8 @@ describe('verdict', () => {
     const missed = fault(0, { from: 900 * MS, to: 900 * MS, nodes: [], notReached: true });
     const bad = { ...good('1'), violations: [violation(), thrown], faults: [missed] };
     const result = aggregated(scenario(), [bad]).result();
-    expect(result.reasons[0]).toMatch(/^db\.no-exception violated .* threw Error: x at kv\.js:7$/);
-    expect(result.reasons).toHaveLength(2);
+    expect(reasonTexts(result)[0]).toMatch(/^db\.no-exception violated .* threw Error: x at kv\.js:7$/);
+    expect(reasonTexts(result)).toHaveLength(2);
     expect(result.faults[0]).toMatchObject({ affected: 0, idleSeeds: [] });
   });
 
@@ -86,12 +87,12 @@ describe('verdict', () => {
     const result = aggregated(scenario([p99]), [stopped]).result();
     expect(result).toMatchObject({
       verdict: 'inconclusive',
-      reasons: ['stopped before the end: more than 500 events (seed 1)'],
+      reasons: [{ kind: 'stopped', why: 'more than 500 events', seeds: ['1'] }],
     });
     const worse = aggregated(scenario(), [{ ...stopped, violations: [violation()] }]).result();
     expect(worse.verdict).toBe('fail');
     expect(worse.reasons.length).toBe(2);
-    expect(worse.reasons[0]).toMatch(/^db\.log matching/);
+    expect(reasonTexts(worse)[0]).toMatch(/^db\.log matching/);
   });
 
   test('rules that no run exercised are listed, and fail if an expectation names them', () => {
@@ -110,7 +111,7 @@ describe('verdict', () => {
     expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', checked: 19 });
     const named = aggregated(scenario([invariantOf('leader completeness')]), never).result();
     expect(named).toMatchObject({ verdict: 'fail', expectations: [{ checked: 0, seeds: ['1', '2'] }] });
-    expect(named.reasons[0]).toContain('nothing was checked: db.leader completeness was never checked');
+    expect(reasonTexts(named)[0]).toContain('nothing was checked: db.leader completeness was never checked');
   });
 
   test('aggregating zero runs is an internal error', () => {
@@ -139,7 +140,7 @@ describe('expectations over runs', () => {
         seeds: ['2'],
       },
     ]);
-    expect(result.reasons).toEqual([
+    expect(reasonTexts(result)).toEqual([
       'linearizable(app): fails in 1 of 3 runs (seed 2); seed 2: a stale read',
     ]);
   });
@@ -147,17 +148,17 @@ describe('expectations over runs', () => {
   test('an empty history in one run fails, even if other runs have operations', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
     expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
-    expect(result.reasons[0]).toContain('nothing was checked: app performed no operations');
+    expect(reasonTexts(result)[0]).toContain('nothing was checked: app performed no operations');
   });
 
   test('a bound is checked on merged metrics, so runs that are too small alone suffice together', () => {
     const runs = ['1', '2', '3', '4', '5'].map((seed) => record(seed, many(200)));
     const alone = aggregated(scenario([p99]), runs.slice(0, 1)).result();
     const together = aggregated(scenario([p99]), runs).result();
-    expect(alone).toMatchObject({
-      verdict: 'inconclusive',
-      reasons: ['p99(app) < 50ms: too few operations (200) for p99, which needs 500'],
-    });
+    expect(alone.verdict).toBe('inconclusive');
+    expect(reasonTexts(alone)).toEqual([
+      'p99(app) < 50ms: too few operations (200) for p99, which needs 500',
+    ]);
     expect(together).toMatchObject({
       verdict: 'pass',
       expectations: [{ checked: 1000, observed: '1.00 ms' }],

@@ -1,11 +1,13 @@
 /** Growing backlogs and bottlenecks are found at any resource, here at one that a user's model reports with a meter. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
+import { reasonText } from '../../reports/reason-text.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../src/model/index.js';
+import { reasonTexts } from '../support/reasons.js';
 
 type State = { waiting: number; isBusy: boolean };
 // biome-ignore lint/suspicious/noExplicitAny: a model written as in JavaScript
@@ -65,14 +67,14 @@ test.each([
   const lp = `{ model: service, params: { threads: 1, queueLimit: ${limit}, operations: { job: [wait 100ms] } } }`;
   const { verdict, reasons } = resultOf('constant(15/s)', '', 1, lp);
   expect(verdict).toBe('fail');
-  expect(reasons).toContainEqual(expect.stringContaining(`the backlog of lp ${growth}`));
+  expect(reasons.map(reasonText)).toContainEqual(expect.stringContaining(`the backlog of lp ${growth}`));
 });
 
 describe('a resource that completes 10 jobs a second', () => {
   test('fails at 15 jobs a second although every expectation passes, and reports both rates', () => {
     const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
     expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
-    expect(reasons).toEqual([
+    expect(reasons.map(reasonText)).toEqual([
       expect.stringMatching(
         /^the backlog of lp \(spool\) grows without bound: 15\.0\/s .* (9\.9\d|10\.0)\/s/,
       ),
@@ -111,7 +113,7 @@ describe('a resource that completes 10 jobs a second', () => {
   ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
     expect(resultOf(arrivals, more)).toMatchObject({
       verdict: 'inconclusive',
-      reasons: [expect.stringContaining('may grow without bound')],
+      reasons: [{ kind: 'unclear backlog' }],
     });
   });
 
@@ -129,8 +131,8 @@ describe('a resource that completes 10 jobs a second', () => {
     const { verdict, reasons, steadiness } = resultOf(
       'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
     );
-    expect([verdict, steadiness.needs_s]).toEqual(['inconclusive', 240]);
-    expect(reasons).toEqual([expect.stringContaining('may grow without bound')]);
+    expect([verdict, steadiness.kind === 'too short' && steadiness.needs_s]).toEqual(['inconclusive', 240]);
+    expect(reasons.map(reasonText)).toEqual([expect.stringContaining('may grow without bound')]);
   });
 });
 
@@ -144,7 +146,7 @@ describe('daily traffic at a resource that completes 10 jobs a second', () => {
   });
 
   test('a mean above the capacity grows without bound, although the backlog shrinks every night', () => {
-    expect(overDays(16, '12s').reasons).toEqual([expect.stringContaining('grows without bound')]);
+    expect(reasonTexts(overDays(16, '12s'))).toEqual([expect.stringContaining('grows without bound')]);
   });
 
   test('a single day that ends with a backlog is inconclusive, and the advice is two days', () => {
@@ -152,7 +154,7 @@ describe('daily traffic at a resource that completes 10 jobs a second', () => {
   });
 
   test('a minute at the peak of a real day does not claim that the growth is unbounded', () => {
-    expect(overDays(5, '24h').reasons).toEqual([
+    expect(reasonTexts(overDays(5, '24h'))).toEqual([
       expect.stringContaining('keeps growing during the daily peak'),
     ]);
   });

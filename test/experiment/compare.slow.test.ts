@@ -156,8 +156,8 @@ test('a pair with a lost run is excluded, and the affected variant reports the r
   expect(comparison.seeds).toEqual(seedsOf('1', 20).filter((seed) => seed !== '4' && seed !== '9'));
   const { results } = comparison.result();
   expect(results.map(({ reasons }) => reasons)).toEqual([
-    ['lost: exit code 3, twice (seed 9)'],
-    ['lost: exit code 3, twice (seed 4)'],
+    [{ kind: 'lost', why: 'exit code 3, twice', seeds: ['9'] }],
+    [{ kind: 'lost', why: 'exit code 3, twice', seeds: ['4'] }],
   ]);
   expect(results.map(({ verdict }) => verdict)).toEqual(['inconclusive', 'inconclusive']);
 });

@@ -55,7 +55,7 @@ test('runs are aggregated in seed order, and missing runs are skipped', () => {
 test('a lost run makes the result inconclusive and is excluded from the metrics', () => {
   const { result } = JSON.parse(concluded(outcomes));
   expect(result.seeds).toEqual(seeds.filter((seed) => seed !== LOST));
-  expect(result.reasons).toContain('lost: it was dropped (seed 4)');
+  expect(result.reasons).toContainEqual({ kind: 'lost', why: 'it was dropped', seeds: ['4'] });
   const mild = { ...small, expect: [] };
   const verdict = (arriving: readonly RunOutcome[]) => {
     const experiment = createExperiment(mild, models, { seeds, version: '0', file: 'small.yaml' });

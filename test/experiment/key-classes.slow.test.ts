@@ -120,8 +120,8 @@ expect: [ ${bound} ]`);
   };
 
   test('is a warning if the selected class does not wait behind it', () => {
-    const { verdict, notes } = resultOf('fair', 'p90(users.quiet) < 1min');
-    expect([verdict, notes?.[0]?.text]).toEqual(['pass', expect.stringContaining('backlog of api grows')]);
+    const { verdict, steadiness } = resultOf('fair', 'p90(users.quiet) < 1min');
+    expect([verdict, steadiness.exempt?.[0]?.backlog.group]).toEqual(['pass', 'api']);
   });
 
   test.each([

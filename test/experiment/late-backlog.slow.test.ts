@@ -26,7 +26,7 @@ function resultAt(perSecond: number) {
 test('a queue that begins to grow in the middle of the run needs a longer run', () => {
   expect(resultAt(51)).toMatchObject({
     verdict: 'inconclusive',
-    steadiness: { text: expect.stringContaining('a (queue)') },
+    steadiness: { backlog: { group: 'a', resource: 'queue' } },
   });
 });
 

@@ -1,5 +1,6 @@
 /** Bounds on latency and queue length apply to the steady state, which overloaded or short runs do not reach. */
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../../reports/reason-text.js';
 import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
 /** The verdict and explanation of each expectation, keyed by its text. */
@@ -19,7 +20,7 @@ describe('a backlog that grows', () => {
     );
     expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
-    expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without bound$/);
+    expect(reasonText(reasons[0]!)).toMatch(/ so far, but the backlog of server grows without bound$/);
   });
 
   test('control: other bounds still pass, and a busy but stable queue satisfies the upper bound', () => {
@@ -40,7 +41,9 @@ describe('a run that is too short', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
     expect(expectations[0]!.observed).toMatch(/ms, runs too short$/);
-    expect(reasons[0]).toMatch(/, but the runs are too short; the steady-state value may be .* to .*$/);
+    expect(reasonText(reasons[0]!)).toMatch(
+      /, but the runs are too short; the steady-state value may be .* to .*$/,
+    );
   });
 
   test('control: a short run decides distant bounds, and a long run also decides close ones', () => {

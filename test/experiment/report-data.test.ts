@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
+import { seedList } from '../../src/analysis/format.js';
 import type { RunRecord } from '../../src/analysis/run-record.js';
 import { OPERATIONS_SHOWN } from '../../src/analysis/run-record.js';
 import { detailOf } from '../../src/experiment/explain/detail.js';
-import { runCommand, seedList } from '../../src/experiment/run/seeds.js';
+import { runCommand } from '../../src/experiment/run/seeds.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import type { Expectation } from '../../src/scenario/expectations/index.js';
 import { MS } from '../analysis/operations.js';

@@ -1,8 +1,10 @@
 /** Bounds on shares need enough operations, in `run` and in `size`. */
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../../reports/reason-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { findSize } from '../../src/experiment/search/size/run.js';
+import { reasonTexts } from '../support/reasons.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
@@ -26,7 +28,7 @@ describe('a run without a failure', () => {
     const short = resultOf(service('wait 1ms', expectation));
     expect(short.verdict).toBe('inconclusive');
     const [, duration] = /About 30,000 \w+ are needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
-      short.reasons[0]!,
+      reasonTexts(short)[0]!,
     )!;
     expect(resultOf(service('wait 1ms', expectation, { duration: duration! })).verdict).toBe('pass');
   });
@@ -64,7 +66,7 @@ nodes:
 clients:
   api: { target: jobs, arrivals: constant(10/s), operations: { job: 100% } }
 expect: [ "${expectation}" ]`;
-  expect(resultOf(queue('mean(jobs.redelivered) < 0.1%')).reasons).toEqual([
+  expect(reasonTexts(resultOf(queue('mean(jobs.redelivered) < 0.1%')))).toEqual([
     expect.stringContaining('About 3,000 values are needed'),
   ]);
   expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('pass');
@@ -80,7 +82,7 @@ describe('with a planned fault', () => {
 
   test('more runs are recommended, because longer ones would dilute the fault', () => {
     const { reasons } = resultOf(service('wait 1ms', 'availability(users) > 89.5%', { more }));
-    expect(reasons).toEqual([expect.stringMatching(/are needed: use --runs \d+$/)]);
+    expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/are needed: use --runs \d+$/)]);
   });
 });
 

@@ -1,5 +1,6 @@
 /** Reports on runs that are too short, queues that grow, and scenarios that change by design. */
 import { describe, expect, test } from 'vitest';
+import { steadinessText } from '../../reports/steadiness-text.js';
 import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/evaluate/steadiness.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { changeOf } from '../../src/experiment/run/constant-load.js';
@@ -37,8 +38,8 @@ describe('a run', () => {
   test('that is too short reports rates but no latencies, and its rows give the reason', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
     expect(result.steadiness).toMatchObject({ kind: 'too short', needs_s: 240 });
-    expect(result.steadiness.text).toContain('--set duration=240s');
-    expect(result.steadiness.text).toContain('the busiest queue (servers of server)');
+    expect(steadinessText(result.steadiness)).toContain('--set duration=240s');
+    expect(steadinessText(result.steadiness)).toContain('the busiest queue (servers of server)');
     for (const quantile of [0.5, 0.99])
       expect(rowIn(result.rows, 'latency', 'users', { quantile })).toMatchObject({
         value: null,
@@ -109,7 +110,7 @@ describe('a backlog', () => {
   test('that grows is reported with its size, and response times are omitted', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({ kind: 'growing' });
-    expect(result.steadiness.text).toMatch(
+    expect(steadinessText(result.steadiness)).toMatch(
       /^The backlog of server grows without bound, from [\d,]+ to [\d,]+/,
     );
     expect(rowIn(result.rows, 'sojourn', 'server')).toMatchObject({ value: null, missing: 'growing' });
@@ -171,8 +172,8 @@ describe('a scenario that changes by design', () => {
   const change = (clients: string) => changeOf(parsed(queueText({ clients })))?.why;
   test('is reported with the reason for the change', () => {
     expect(change('')).toBeUndefined();
-    expect(change(', from: 10s')).toBe('the clients users start late');
-    expect(change(', until: 10s')).toBe('the clients users stop early');
+    expect(change(', from: 10s')).toEqual({ kind: 'late start', group: 'users' });
+    expect(change(', until: 10s')).toEqual({ kind: 'early stop', group: 'users' });
   });
 
   test('still reports a backlog that grows at the end, but not a backlog caused by a fault that has ended', () => {
@@ -181,7 +182,10 @@ describe('a scenario that changes by design', () => {
       warmUp: '0s',
       arrivals: `profile(0s 500/s, 5s 500/s, 6s ${rate}/s)`,
     });
-    expect(steadinessOf(steps(1300))).toMatchObject({ kind: 'growing', why: 'the load of users changes' });
+    expect(steadinessOf(steps(1300))).toMatchObject({
+      kind: 'growing',
+      why: { kind: 'load', group: 'users' },
+    });
     expect(steadinessOf(steps(700)).kind).toBe('changing');
     const slow = { duration: '20s', warmUp: '0s', arrivals: 'poisson(700/s)' };
     const fault = (how: string) => ({ ...slow, more: `faults: [ { at: 2s, ${how}slow: server, by: 3 } ]` });
@@ -194,7 +198,7 @@ describe('a scenario that changes by design', () => {
       parsed(queueText({ ...SHORT, clients: ', until: 9s', arrivals: 'poisson(900/s)' })),
       1,
     );
-    expect(result.steadiness.text).toBe(
+    expect(steadinessText(result.steadiness)).toBe(
       'The metrics describe this run, not a steady state, because the clients users stop early.',
     );
     expect(rowIn(result.rows, 'latency', 'users', { quantile: 0.5 })).toMatchObject({ ciLow: null });

@@ -1,5 +1,6 @@
 /** Sweep grids, their labels, and the combined verdict of their points. */
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../../reports/reason-text.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import type { RunOutcome } from '../../src/experiment/run/job.js';
 import { summarise } from '../../src/experiment/run/summary.js';
@@ -7,6 +8,7 @@ import { indexOf, listedPoints, placeOf } from '../../src/experiment/search/swee
 import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
 import { describePoint, labelsOf, parametersOf, sweepResult } from '../../src/experiment/search/sweep.js';
 import { sweepSummary } from '../../src/host/builtin.js';
+import { reasonTexts, unmet } from '../support/reasons.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 describe('labels', () => {
@@ -101,7 +103,7 @@ test('a large sweep lists a coarser grid, but checks all points', () => {
   const values = Array.from({ length: 101 }, (_, i) => `${i + 1}`);
   const large = parametersOf(['a', 'b'].map((path) => ({ path, values })));
   const points = Array.from({ length: 101 * 101 }, (_, i) => point(placeOf(large, i), 'pass', ['1']));
-  points[indexOf(large, [1, 2])] = { ...point([1, 2], 'fail', ['1']), reasons: ['too slow'] };
+  points[indexOf(large, [1, 2])] = { ...point([1, 2], 'fail', ['1']), reasons: [unmet('p99', 'too slow')] };
   const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', seeds: ['1'] };
   const result = sweepResult({ ...parts, parameters: large, points });
   expect([0, 31, 1023].map((i) => result.points[i]!.at.join())).toEqual(['0,0', '0,100', '100,100']);
@@ -148,14 +150,14 @@ describe('a point', () => {
       seeds: ['1', '3'],
       lostRuns: [{ seed: '2', why: 'exit code 3, twice' }],
     });
-    expect(reasons).toEqual(['lost: exit code 3, twice (seed 2)']);
+    expect(reasons.map(reasonText)).toEqual(['lost: exit code 3, twice (seed 2)']);
     expect(rows.length).toBeGreaterThan(10);
   });
 
   test('has no rows if every run was lost, and reports the reason', () => {
     const result = pointOf([lost('1'), lost('2')]).result([0]);
     expect(result).toMatchObject({ verdict: 'inconclusive', seeds: [], rows: [] });
-    expect(result.reasons).toEqual(['lost: exit code 3, twice (seeds 1, 2)']);
+    expect(reasonTexts(result)).toEqual(['lost: exit code 3, twice (seeds 1, 2)']);
     expect(result.digest).toMatch(/^[0-9a-f]{16}$/);
   });
 

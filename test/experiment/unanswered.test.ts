@@ -1,6 +1,7 @@
 /** Clients that never succeed fail the run, with an explanation. Rates cover only the time in which clients send. */
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../reports/pages/run-page.js';
+import { reasonTexts } from '../support/reasons.js';
 import { parsed, results, rowIn } from './queues.js';
 
 const reported = (client: string, more = '') =>
@@ -20,21 +21,25 @@ describe('clients that never succeed', () => {
   const reason = 'no operation of app succeeded: all 499 operations timed out after 50.0 ms';
 
   test('fail a run that has no expectations', () => {
-    expect(reported(shortTimeout).result).toMatchObject({ verdict: 'fail', reasons: [reason] });
+    const { result } = reported(shortTimeout);
+    expect([result.verdict, reasonTexts(result)]).toEqual(['fail', [reason]]);
     expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
   test('are reported along with a failed expectation, unless their failure was expected', () => {
     const failing = reported(shortTimeout, 'expect: [ p99(app) < 200ms ]').result;
-    expect(failing.reasons).toEqual([expect.stringMatching(/^p99\(app\) < 200ms: observed over/), reason]);
+    expect(reasonTexts(failing)).toEqual([
+      expect.stringMatching(/^p99\(app\) < 200ms: observed over/),
+      reason,
+    ]);
     expect(reported(shortTimeout, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
     // An expectation that passes for another group does not suppress the failure.
-    expect(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
+    expect(reasonTexts(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result)).toEqual([reason]);
   });
 
   test('are reported with the errors that they received', () => {
     const { result } = reported('timeout: 1s', 'faults: [ { at: 0s, fail: shop } ]');
-    expect(result.reasons).toEqual([
+    expect(reasonTexts(result)).toEqual([
       'no operation of app succeeded: all 499 operations failed (internal error)',
     ]);
   });

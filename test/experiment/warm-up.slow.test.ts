@@ -1,5 +1,6 @@
 /** Pilot runs determine one warm-up for all runs, which removes the initial transient and no more. */
 import { describe, expect, test } from 'vitest';
+import { reasonText } from '../../reports/reason-text.js';
 import { needsPilots, PILOTS, pilot, settleWarmUp, withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runJob, runOne } from '../../src/experiment/run-one.js';
 import { models, parsed, queueText, results, rowIn } from './queues.js';
@@ -37,7 +38,7 @@ describe('MSER-5', () => {
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
     expect(verdict).toBe('fail');
-    expect(reasons).toEqual([
+    expect(reasons.map(reasonText)).toEqual([
       expect.stringContaining('grows without bound'),
       expect.stringContaining('a longer run is needed'),
     ]);

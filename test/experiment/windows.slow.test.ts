@@ -168,6 +168,6 @@ warmUp: 2s
 nodes: { db: { model: database, count: 2, params: { service: 1ms, applyTime: 30ms } } }
 clients: { app: { target: db, arrivals: constant(100/s), operations: { write: 100% }, keys: uniform(100k) } }
 expect: [ p99(db.replication-lag) < 1s, p99(app) < 200ms in every 10s ]`);
-  expect(result.steadiness).toMatchObject({ kind: 'growing', text: expect.stringContaining('db (replay)') });
+  expect(result.steadiness).toMatchObject({ kind: 'growing', backlog: { group: 'db', resource: 'replay' } });
   expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'pass']);
 });

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Result } from '../../src/analysis/results/result.js';
 import { parseScenario } from '../../src/host/builtin.js';
+import { published } from '../../src/host/cli/published.js';
 import type { Json } from '../../src/kernel/json.js';
 import { defineFamily } from '../../src/scenario/family.js';
 import { scenarioJsonSchema } from '../../src/scenario/json-schema.js';
@@ -24,6 +25,7 @@ import {
   staleHunt,
 } from '../reports/pages/fixture-hunts.js';
 import { hockeyStick, threads } from '../reports/pages/fixture-sweeps.js';
+import { TOO_SHORT } from '../support/reasons.js';
 import { validate } from './json-schema-validator.js';
 import { example, models } from './models.js';
 
@@ -150,22 +152,25 @@ const result: Result = {
       runs: 1,
     },
   ],
-  steadiness: { kind: 'too short', text: 'Too short', needs_s: 240 },
+  steadiness: TOO_SHORT,
   faults: [{ text: 'crash db/1 at 1s', affected: 1, unit: 'nodes crashed', idleSeeds: [] }],
   files: { report: 'out/raft/1/report.html' },
 };
 
+const outputProblems = (definition: Schema, output: object) =>
+  validate(schema, published(output), definition);
+
 test('a result matches the result schema', () => {
-  expect(validate(defs.result!, result)).toEqual([]);
+  expect(outputProblems(defs.result!, result)).toEqual([]);
   const { quantile: _, ...row } = result.rows[0] as Result['rows'][number];
-  expect(validate(defs.result!, { ...result, rows: [row] })).toEqual([]);
+  expect(outputProblems(defs.result!, { ...result, rows: [row] })).toEqual([]);
 });
 
 test('control: a result with an extra or a missing key is rejected', () => {
   const { digest: _, ...short } = result;
-  expect(validate(defs.result!, short)).not.toEqual([]);
-  expect(validate(defs.result!, { ...result, extra: 1 })).not.toEqual([]);
-  expect(validate(defs.result!, { ...result, verdict: 'maybe' })).not.toEqual([]);
+  expect(outputProblems(defs.result!, short)).not.toEqual([]);
+  expect(outputProblems(defs.result!, { ...result, extra: 1 })).not.toEqual([]);
+  expect(outputProblems(defs.result!, { ...result, verdict: 'maybe' })).not.toEqual([]);
 });
 
 test('every parameter comes with its documentation and default', () => {
@@ -230,10 +235,10 @@ describe('results of sweeps, comparisons, sizings and hunts', () => {
     ['hunt', defs.hunt!, [cleanHunt(), failingHunt(), partialHunt(), staleHunt(), crowdedHunt()]],
   ] as const)('a %s matches its schema, unless it has an extra or a missing key', (_, of, results) => {
     for (const each of results) {
-      expect(validate(of, each)).toEqual([]);
+      expect(outputProblems(of, each)).toEqual([]);
       const { rerun: __, ...short } = each;
-      expect(validate(of, short)).not.toEqual([]);
-      expect(validate(of, { ...each, extra: 1 })).not.toEqual([]);
+      expect(outputProblems(of, short)).not.toEqual([]);
+      expect(outputProblems(of, { ...each, extra: 1 })).not.toEqual([]);
     }
   });
 
@@ -248,6 +253,6 @@ describe('results of sweeps, comparisons, sizings and hunts', () => {
       { ...hunt, shard: { index: 1 } },
       { ...hunt, conditions: [{ ...hunt.conditions[0], first: 1 }] },
     ])
-      expect(validate(defs.hunt!, wrong)).not.toEqual([]);
+      expect(outputProblems(defs.hunt!, wrong)).not.toEqual([]);
   });
 });

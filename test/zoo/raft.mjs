@@ -65,7 +65,9 @@ console.log(table);
 if (write) writeFileSync(PAGE, withCleanSeeds(readFileSync(PAGE, 'utf8'), table));
 for (const { file, failures, inconclusive, reasons, files: written } of results) {
   if (failures.length + inconclusive.length === 0) continue;
-  console.error(`\n${file}: ${reasons.join('; ')}\nsee ${written.minimal ?? written.result}`);
+  console.error(
+    `\n${file}: ${reasons.map(({ text }) => text).join('; ')}\nsee ${written.minimal ?? written.result}`,
+  );
   process.exitCode = 1;
 }
 

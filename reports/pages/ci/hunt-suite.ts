@@ -4,6 +4,7 @@
  */
 import { formatCount } from '../../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
+import { huntReasonText, reasonText } from '../../reason-text.js';
 import { conditionBlocks, faultBlocks, regressionBlocks } from '../hunt-tables.js';
 import {
   howOften,
@@ -57,7 +58,7 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
         reached > 0 ? [] : [plain('fail', condition, `never reached in ${formatCount(seeds.done, 'run')}`)],
     })),
   ];
-  return withVerdict({ ...about(result), checks }, result.verdict, result.reasons);
+  return withVerdict({ ...about(result), checks }, result.verdict, result.reasons.map(huntReasonText));
 }
 
 function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
@@ -122,6 +123,7 @@ function ofRegression(
   verdict: Problem['verdict'],
 ): Problem {
   const title = verdict === 'fail' ? 'a past failure has recurred' : 'a past failure is inconclusive';
-  const [message = 'did not pass'] = reasons;
-  return { verdict, title, message, timeline: reasons, replay: undefined, file, line: undefined };
+  const timeline = reasons.map(reasonText);
+  const [message = 'did not pass'] = timeline;
+  return { verdict, title, message, timeline, replay: undefined, file, line: undefined };
 }

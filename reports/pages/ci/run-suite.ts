@@ -6,6 +6,8 @@ import type {
   ReportData,
   RunDetail,
 } from '../../../src/analysis/results/result.js';
+import { expectationReasonText } from '../../expectation-reason.js';
+import { reasonText } from '../../reason-text.js';
 import { seedList } from '../hunt-text.js';
 import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
 
@@ -17,9 +19,6 @@ export type ReportedRun = Pick<ReportData, 'result'> & {
 /** @param source text of the scenario file, to find line numbers */
 export function suiteOfRun(file: string, { result, detail }: ReportedRun, source?: string): Suite {
   const { scenario, version, seeds, digest, expectations, faults, reasons, verdict } = result;
-  const isExplained = (reason: string) =>
-    expectations.some((each) => reason === reasonOf(each)) ||
-    faults.some(({ text }) => reason.startsWith(`fault "${text}"`));
   const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'timeline'>): Problem => ({
     ...found,
     title,
@@ -27,8 +26,8 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
     file,
     line: lineOf(source, title),
   });
-  const failure = detail.failure?.expectation === undefined ? detail.failure : undefined;
-  const others = reasons.filter((reason) => !isExplained(reason));
+  const { failure } = detail;
+  const others = reasons.filter(({ kind }) => kind !== 'expectation' && kind !== 'idle fault');
   const checks: Check[] = [
     ...expectations.map((each) => ({
       name: each.text,
@@ -43,11 +42,8 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
       problems: others.map((reason) =>
         problem('foretell', {
           verdict: verdict === 'fail' ? 'fail' : 'inconclusive',
-          message: reason,
-          timeline: [
-            reason,
-            ...timelineOf(failure && reason.startsWith(failure.title) ? failure : undefined),
-          ],
+          message: reasonText(reason),
+          timeline: [reasonText(reason), ...timelineOf(failure?.reason === reason ? failure : undefined)],
         }),
       ),
     },
@@ -69,23 +65,21 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
     rerun: detail.rerun,
     details: [],
   } as const;
-  return withVerdict(suite, verdict, reasons);
+  return withVerdict(suite, verdict, reasons.map(reasonText));
 }
 
 type Found = Pick<Problem, 'verdict' | 'message' | 'timeline'>;
 
-/** An expectation's entry in the reasons of a result. */
-const reasonOf = ({ text, observed, reason = observed }: ExpectationResult): string => `${text}: ${reason}`;
-
 function ofExpectation(expectation: ExpectationResult, detail: ReportedRun['detail']): readonly Found[] {
-  const { text, verdict, observed, seeds, reason: message = observed } = expectation;
+  const { text, verdict, seeds } = expectation;
   if (verdict === 'pass') return [];
+  const message = expectationReasonText(expectation);
   const where =
     seeds.length === 0
       ? []
       : [`Did not pass in ${formatCount(seeds.length, 'run')}: seed ${seedList(seeds)}`];
   const failure = [detail.failure, ...(detail.violated ?? [])].find((each) => each?.expectation === text);
-  return [{ verdict, message, timeline: [reasonOf(expectation), ...where, ...timelineOf(failure)] }];
+  return [{ verdict, message, timeline: [`${text}: ${message}`, ...where, ...timelineOf(failure)] }];
 }
 
 const timelineOf = (failure: RunDetail['failure']): readonly string[] =>

@@ -27,12 +27,24 @@ export const textOrNull = (description: string) => z.string().nullable().describ
 /** An optional key whose only value is `true`. */
 export const mark = (description: string) => z.literal(true).describe(description).exactOptional();
 
+/**
+ * One case of a union that `reports/` puts into words. The host adds the field `text` when it writes JSON, so the
+ * published schema has that field, and the TypeScript type does not.
+ */
+export function worded<const K extends string, S extends z.ZodRawShape>(
+  kind: K,
+  description: string,
+  shape: S,
+) {
+  const data = record(description, { kind: z.literal(kind).describe(description), ...shape });
+  const wording = text('The same information in words. The wording may change between versions.');
+  return data.extend({ text: wording }).describe(description) as unknown as typeof data;
+}
+
 export const verdict = oneOf(
   'The verdict. It is inconclusive if the check could not finish or had nothing to check.',
   ['pass', 'fail', 'inconclusive'],
 );
-/** Reasons for a verdict. */
-export const reasons = texts('Reasons for the verdict, worst first. Empty if the verdict is pass.');
 export const digest = (description: string) =>
   z
     .string()

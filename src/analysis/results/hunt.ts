@@ -17,7 +17,6 @@ import {
   number,
   outcome,
   provenance,
-  reasons,
   record,
   type TypeOf,
   text,
@@ -25,6 +24,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { huntReasons, reasons } from './reason.js';
 
 const { seeds: _, ...source } = provenance;
 
@@ -128,7 +128,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   verdict: verdict.describe(
     'The verdict is fail if a run failed or a required condition was never reached. It is inconclusive if a run could not be checked or an expectation had nothing to check.',
   ),
-  reasons,
+  reasons: huntReasons,
   seeds: record('The seeds that were run.', {
     first: text('The first seed of the whole hunt.'),
     done: count('Number of completed runs in this shard.'),

@@ -13,7 +13,7 @@ import {
   text,
   textOrNull,
 } from './definition.js';
-import { circumstances } from './result.js';
+import { circumstances } from './statistic.js';
 import { sizingResult } from './sweep.js';
 
 const resource = record('A resource that can saturate.', {

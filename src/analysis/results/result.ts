@@ -12,14 +12,12 @@ import {
   count,
   digest,
   files,
-  flag,
   list,
   mark,
   number,
   numberOrNull,
   oneOf,
   provenance,
-  reasons,
   record,
   type TypeOf,
   text,
@@ -28,39 +26,18 @@ import {
 } from './definition.js';
 import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
+import { expectation, type metric } from './expectation.js';
 import { familyNotes } from './notes.js';
+import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
 import { sensitivity } from './sensitivity.js';
 import { type SizeCourse, sizeFields } from './sizes.js';
+import { circumstances, statistic } from './statistic.js';
+import { steadiness } from './steadiness.js';
 import { system } from './system.js';
 import { uncertainty } from './uncertainty.js';
 import type { WindowSeries } from './worst-window.js';
 import { yearly } from './yearly.js';
-
-/** Fields that qualify a value or explain why it is missing. Rows, comparisons and sizing results share them. */
-export const circumstances = {
-  missing: oneOf(
-    'The reason why the value is missing. "too few" means that there are not enough operations. "too short" means that the runs are too short to reach a steady state. "growing" means that the metric keeps rising because a backlog grows. "no mean" means that the distribution is too heavy-tailed to have a mean. "timeout" and "failed" mean that the percentile falls on an operation that timed out or failed. "not finished" means that it falls on work that never finished, such as an expired message.',
-    ['too few', 'too short', 'growing', 'no mean', 'timeout', 'failed', 'not finished'],
-  ).exactOptional(),
-  at_least_ms: number(
-    'Lower bound of a percentile that falls on a failed or timed-out operation.',
-  ).exactOptional(),
-  succeeded: number(
-    'Share of operations that succeeded. Present for a mean or maximum if some operations failed, because these statistics cover only successful operations.',
-  ).exactOptional(),
-};
-
-/** Columns that identify a statistic. */
-export const statistic = {
-  metric: text('The name of the metric.'),
-  of: text('The client group, node group or node that was measured.'),
-  operation: text('The name of an operation, or all.'),
-  quantile: number('The quantile level. Present only if the statistic is a quantile.')
-    .min(0)
-    .max(1)
-    .exactOptional(),
-};
 
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
   ...statistic,
@@ -90,39 +67,6 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   ).exactOptional(),
 });
 
-const metric = record('The metric that an expectation bounds, over all runs.', {
-  name: text('The expectation without its bound, such as lag(worker).'),
-  unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
-  better: oneOf('Whether lower or higher values are better.', ['lower', 'higher']),
-  bound: number('The bound of the expectation, in the unit of the metric.'),
-  value: numberOrNull('The value, or null if it is missing or infinite.'),
-  ciLow: numberOrNull('Lower end of the 95 % confidence interval, or null if no interval can be computed.'),
-  ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  ...circumstances,
-  maximum: flag(
-    'Whether the metric is a worst-case value, which further runs could exceed. If so, ciLow and ciHigh are not a confidence interval: they span from the mean of the runs’ worst values to the overall worst value.',
-  ),
-  window: record('The worst time window. Present only for a bound with the clause "in every".', {
-    from_s: number('Start of the window.'),
-    to_s: number('End of the window.'),
-    text: text('The same period as text, with the time of day if the scenario has daily traffic.'),
-  }).exactOptional(),
-  population: count('Number of operations, messages or values from which the metric is computed.'),
-  row: record('The fields that identify this metric’s entry in `rows`.', statistic),
-  measured: text('Name of the model’s measure whose mean or maximum is bounded, if any.').exactOptional(),
-  chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
-});
-
-export const expectation = record('One expectation, over all runs.', {
-  text: text('The expectation as written in the scenario.'),
-  verdict,
-  observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
-  reason: text('Why the expectation does not pass.').exactOptional(),
-  checked: count('Number of operations or checks on which the verdict is based.'),
-  seeds: texts('Seeds of the runs that do not pass.'),
-  metric: metric.exactOptional(),
-});
-
 export const evaluated = record(
   'The result of one condition under observe, over all runs. It does not affect the verdict.',
   {
@@ -139,15 +83,6 @@ export const evaluated = record(
     ).exactOptional(),
   },
 );
-
-export const steadiness = record('Whether the metrics describe a steady state.', {
-  kind: oneOf(
-    'The state of the system. "growing" means that a backlog grows. "too short" means that the runs end before a steady state is reached. "changing" means that the load or the faults vary over time, so the metrics depend on the length of the run.',
-    ['steady', 'growing', 'too short', 'changing'],
-  ),
-  text: text('The reason, in one or two sentences; empty if steady.'),
-  needs_s: number('The duration that each run would need, if the runs are too short.').exactOptional(),
-});
 
 export const result = record('Output of foretell run and foretell replay.', {
   ...provenance,
@@ -198,8 +133,6 @@ export type FaultResult = Result['faults'][number];
 /** Result of a condition under `observe`, which does not affect the verdict. */
 export type InformationalResult = TypeOf<typeof evaluated>;
 export type Finding = InformationalResult['finding'];
-/** Whether the metrics describe a steady state and, if not, why. */
-export type SteadinessResult = TypeOf<typeof steadiness>;
 /** Why a metric has no value, although there were operations. */
 export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
@@ -370,7 +303,9 @@ export interface Failure {
   readonly title: string;
   /** The text of the expectation that this failure violates, if any. */
   readonly expectation?: string;
-  /** The cause, in one paragraph. */
+  /** The reason for the verdict that this failure belongs to, unless it is about an expectation or a fault. */
+  readonly reason?: Reason | undefined;
+  /** The cause, in one paragraph. It is empty if there is nothing to add to `reason`. */
   readonly explanation: string;
   /** Context: which node responded, which node was leader, which faults were active. May be empty. */
   readonly context: string;

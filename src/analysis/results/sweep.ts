@@ -15,7 +15,6 @@ import {
   oneOf,
   outcome,
   provenance,
-  reasons,
   record,
   type TypeOf,
   text,
@@ -23,10 +22,14 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { expectation } from './expectation.js';
 import { familyNotes } from './notes.js';
-import { circumstances, evaluated, expectation, row, statistic, steadiness } from './result.js';
+import { interruption, reasons } from './reason.js';
+import { evaluated, row } from './result.js';
 import { sensitivity } from './sensitivity.js';
 import { sizeCourse, sizeFields } from './sizes.js';
+import { circumstances, statistic } from './statistic.js';
+import { steadiness } from './steadiness.js';
 import { system } from './system.js';
 
 const traffic = text('The time of day that was simulated. Present only with daily traffic.').exactOptional();
@@ -153,6 +156,7 @@ const side = record('One of the two designs.', {
     'Expectations that only the other design states. They do not affect this design’s verdict.',
   ).exactOptional(),
   digest: digest('Digest of all runs of the design.'),
+  steadiness: steadiness.exactOptional(),
   notes: familyNotes,
   sizes: sizeFields.sizes,
   sizeCourse: sizeCourse.exactOptional(),
@@ -196,7 +200,7 @@ export const comparisonResult = record('Output of foretell compare.', {
   b: side,
   rows: list('All measurements of both designs.', comparedRow),
   sensitivity: sensitivity.exactOptional(),
-  notes,
+  interrupted: interruption.exactOptional(),
   traffic,
   ...outcome,
 });

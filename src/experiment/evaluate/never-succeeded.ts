@@ -1,17 +1,11 @@
 /** Finds client groups that had no successful operation. A run with such a group has not tested the system. */
 
-import { formatCount, formatDuration } from '../../analysis/format.js';
-import {
-  type Metrics,
-  type OperationStats,
-  requestsOf,
-  statsOf,
-  succeededOf,
-} from '../../analysis/metrics/metrics.js';
+import { type Metrics, requestsOf, statsOf, succeededOf } from '../../analysis/metrics/metrics.js';
+import type { Reason } from '../../analysis/results/reason.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import { SECOND } from '../../kernel/time.js';
 import { groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Pooled } from './bounds/pooled.js';
-import type { Reason } from './reasons.js';
 
 /**
  * Fails each client group that has no successful operation. A group is exempt if it has expectations, such as
@@ -19,23 +13,17 @@ import type { Reason } from './reasons.js';
  */
 export function neverSucceeded(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,
-  pooled: readonly Pooled[],
+  expectations: readonly ExpectationResult[],
   metrics: Metrics,
 ): readonly Reason[] {
   return clients.flatMap(({ name }): Reason[] => {
     const stats = statsOf(metrics, name, undefined, 'always');
-    const own = pooled.filter((_, i) => groupOf(expect[i]!) === name);
-    const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'fail');
+    const own = expectations.filter((_, i) => groupOf(expect[i]!) === name);
+    const isExpected = own.length > 0 && own.every(({ verdict }) => verdict !== 'fail');
     if (requestsOf(stats) === 0 || succeededOf(stats) > 0 || isExpected) return [];
-    return [{ verdict: 'fail', text: `no operation of ${name} succeeded: ${howOf(stats)}` }];
+    const { timedOut, shortestTimeout, error } = stats;
+    const failures = { failed: requestsOf(stats) - timedOut, ...(error !== undefined && { error }) };
+    const timeouts = { count: timedOut, shortest_s: shortestTimeout / SECOND };
+    return [{ kind: 'no success', client: name, ...failures, ...(timedOut > 0 && { timeouts }) }];
   });
-}
-
-function howOf(stats: OperationStats): string {
-  const { timedOut, shortestTimeout, error } = stats;
-  const sent = requestsOf(stats);
-  const timeoutText = `timed out after ${formatDuration(shortestTimeout)}`;
-  if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${timeoutText}`;
-  const failed = `${formatCount(sent - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
-  return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${timeoutText} or more`;
 }

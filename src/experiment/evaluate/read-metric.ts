@@ -21,7 +21,7 @@ export interface Runs {
 
 export interface Metric extends Pick<BoundedMetric, 'name' | 'unit'> {
   /** Reads the metric's value from the runs, in the unit that results use. */
-  read(runs: Runs): Pick<Answer, 'value' | 'text'>;
+  read(runs: Runs): Pick<Answer, 'value' | 'text'> & { readonly hasTooFew?: boolean };
 }
 
 /**
@@ -58,7 +58,11 @@ const ofMetrics = ({ name, unit }: Pick<Metric, 'name' | 'unit'>, what: What): M
   read({ merged }) {
     const found = measure(merged, what);
     if (found.kind === 'measured') return answerOf(found.value, unit);
-    return { value: null, text: formatMissing(qualifiersOf(found)) ?? NONE.text };
+    return {
+      value: null,
+      text: formatMissing(qualifiersOf(found)) ?? NONE.text,
+      hasTooFew: found.kind === 'too few',
+    };
   },
 });
 

@@ -5,21 +5,16 @@
  * stopped early or crashed.
  */
 
-import { formatInstant } from '../../analysis/format.js';
+import type { Reason, ReasonOf } from '../../analysis/results/reason.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
 import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
 import type { LostRun } from '../run/job.js';
-import { seedList } from '../run/seeds.js';
-import type { Pooled } from './bounds/pooled.js';
-
-export interface Reason {
-  readonly verdict: Exclude<Verdict, 'pass'>;
-  readonly text: string;
-}
 
 /** The facts about one run from which the reasons for the verdict are derived. */
 export interface RunFacts {
@@ -39,43 +34,49 @@ export interface Outcome {
 }
 
 export function outcomeOf(
-  { expect, observe: evaluate, warmUpBy }: Pick<Scenario, 'expect' | 'observe' | 'warmUpBy'>,
-  pooled: readonly Pooled[],
+  { expect, observe, warmUpBy }: Pick<Scenario, 'expect' | 'observe' | 'warmUpBy'>,
+  expectations: readonly ExpectationResult[],
   runs: readonly RunFacts[],
   lost: readonly LostRun[],
   others: readonly Reason[] = [],
 ): Outcome {
-  const rules = brokenRules([...expect, ...evaluate], runs);
+  const rules = brokenRules([...expect, ...observe], runs);
+  const aborted = runs.filter((run) => run.aborted !== undefined);
+  const ended = runs.filter((run) => run.aborted === undefined);
   const reasons = [
     // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
-    ...causes(
-      'a run could not be finished',
-      runs.filter(({ aborted }) => aborted !== undefined),
-    ),
-    ...pooled.flatMap(ofExpectation),
+    ...reasonsByCause('aborted', stopsOf(aborted)),
+    ...expectations.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,
-    ...idleFaults(runs.filter(({ aborted }) => aborted === undefined)),
+    ...idleFaults(ended),
     ...coldStart(warmUpBy),
-    ...causes(
-      'stopped before the end',
-      runs.filter(({ aborted }) => aborted === undefined),
-    ),
-    ...causes(
-      'lost',
-      lost.map(({ seed, why }) => ({ seed, stopped: why })),
-    ),
+    ...reasonsByCause('stopped', stopsOf(ended)),
+    ...reasonsByCause('lost', lost),
   ];
-  const failing = reasons.filter((reason) => reason.verdict === 'fail');
-  const unknown = reasons.filter((reason) => reason.verdict === 'inconclusive');
-  return { verdict: worst(reasons.map((reason) => reason.verdict)), reasons: [...failing, ...unknown] };
+  const failing = reasons.filter((reason) => verdictOf(reason) === 'fail');
+  const unknown = reasons.filter((reason) => verdictOf(reason) === 'inconclusive');
+  return { verdict: worst(reasons.map(verdictOf)), reasons: [...failing, ...unknown] };
 }
 
-function ofExpectation({ result, reason }: Pooled): Reason[] {
-  if (result.verdict === 'pass') return [];
-  return [{ verdict: result.verdict, text: `${result.text}: ${reason ?? result.observed}` }];
+/** One reason for each distinct cause, with the seeds of its runs. */
+export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<LostRun, 'seed' | 'why'>[]) =>
+  [...groupedBy(runs, ({ why }) => why)].map(([why, alike]) => ({
+    kind,
+    why,
+    seeds: alike.map(({ seed }) => seed),
+  }));
+
+const FAILING: readonly Reason['kind'][] = ['violation', 'growing backlog', 'no success', 'idle fault'];
+
+function verdictOf(reason: Reason): Verdict {
+  if (reason.kind === 'expectation') return reason.expectation.verdict;
+  return FAILING.includes(reason.kind) ? 'fail' : 'inconclusive';
 }
+
+const ofExpectation = (expectation: ExpectationResult): Reason[] =>
+  expectation.verdict === 'pass' ? [] : [{ kind: 'expectation', expectation }];
 
 /**
  * Reports violated rules that no expectation names. A rule that an expectation names is reported by that expectation.
@@ -83,7 +84,7 @@ function ofExpectation({ result, reason }: Pooled): Reason[] {
 function brokenRules(
   expectations: readonly Expectation[],
   runs: readonly RunFacts[],
-): (Reason & { readonly rule: string })[] {
+): ReasonOf<'violation'>[] {
   const expected = ({ group, rule }: ViolationRecord) =>
     expectations.some(
       (each) =>
@@ -95,11 +96,10 @@ function brokenRules(
     ),
     ({ violation }) => `${violation.group}.${violation.rule}`,
   );
-  return [...broken].map(([name, all]) => {
-    const { rule, node, at, explanation } = all[0]!.violation;
+  return [...broken.values()].map((all) => {
+    const { group, rule, node, at, explanation } = all[0]!.violation;
     const seeds = [...new Set(all.map(({ seed }) => seed))];
-    const where = `on ${node} at ${formatInstant(at)}`;
-    return { rule, verdict: 'fail', text: `${name} violated ${where} (${seedList(seeds)}): ${explanation}` };
+    return { kind: 'violation', group, rule, node, at_s: at / SECOND, explanation, seeds };
   });
 }
 
@@ -110,34 +110,20 @@ function idleFaults(runs: readonly RunFacts[]): Reason[] {
     const seeds = runs.filter((_, run) => idle[run]! > 0).map(({ seed }) => seed);
     if (seeds.length === 0) return [];
     const total = idle.reduce((sum, count) => sum + count, 0);
-    const often = occurrences.length === 1 ? '' : ` ${total} of ${occurrences.length * runs.length} times`;
-    const why = perRun.flatMap((each) => each[i]!.occurrences).find(isIdle)!.whyIdle;
-    return [
-      {
-        verdict: 'fail',
-        text: `fault "${text}" affected nothing${often} (${seedList(seeds)})${why ? `: ${why}` : ''}`,
-      },
-    ];
+    const often = occurrences.length > 1 && {
+      repeated: { idle: total, all: occurrences.length * runs.length },
+    };
+    const explanation = perRun.flatMap((each) => each[i]!.occurrences).find(isIdle)!.whyIdle;
+    return [{ kind: 'idle fault', fault: text, ...often, ...(explanation && { explanation }), seeds }];
   });
 }
 
 /** Makes the result inconclusive if the end of the warm-up was not found, because no steady state was measured. */
 function coldStart(warmUpBy: WarmUpBy): Reason[] {
   if (warmUpBy.kind === 'time' || warmUpBy.found === 'found') return [];
-  const what = warmUpBy.kind === 'mser-5' ? 'by MSER-5' : `${warmUpBy.count} operations`;
-  const why =
-    warmUpBy.found === 'late'
-      ? 'is beyond the middle of the run'
-      : 'cannot be determined from so few operations';
-  return [
-    { verdict: 'inconclusive', text: `the end of the warm-up (${what}) ${why}; a longer run is needed` },
-  ];
+  const length = warmUpBy.kind !== 'mser-5' && { operations: warmUpBy.count };
+  return [{ kind: 'warm-up', ...length, isLate: warmUpBy.found === 'late' }];
 }
 
-function causes(what: string, runs: readonly Pick<RunFacts, 'seed' | 'stopped'>[]): readonly Reason[] {
-  const stopped = runs.filter((run) => run.stopped !== undefined);
-  return [...groupedBy(stopped, (run) => run.stopped)].map(([cause, alike]) => {
-    const seeds = alike.map(({ seed }) => seed);
-    return { verdict: 'inconclusive', text: `${what}: ${cause} (${seedList(seeds)})` };
-  });
-}
+const stopsOf = (runs: readonly RunFacts[]) =>
+  runs.flatMap(({ seed, stopped }) => (stopped === undefined ? [] : { seed, why: stopped }));

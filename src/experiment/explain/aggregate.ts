@@ -43,12 +43,7 @@ import { countsOf, type RunMetrics, rowsOf } from '../evaluate/statistics/rows.j
 import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
-import {
-  backlogReasons,
-  describeSteadiness,
-  exemptText,
-  noteOnBacklog,
-} from '../evaluate/steadiness/text.js';
+import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { trackSteadiness } from '../evaluate/steadiness.js';
 import { describeTraffic } from '../evaluate/traffic.js';
@@ -62,11 +57,6 @@ import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
 
-const INCOMPLETE = {
-  verdict: 'inconclusive',
-  text: 'the intervals leave out the uncertainty of the inputs, because a run with varied inputs did not finish',
-} as const;
-
 /** The run that a report shows in detail. */
 export interface Shown {
   readonly seed: string;
@@ -79,8 +69,11 @@ export interface Aggregate {
   add(run: RunSummary): void;
   /** Adds a run that crashed, in the order of seeds. */
   lose(run: LostRun): void;
-  /** Returns the result of all runs so far. At least one run must have been added. Intervals include `inputs`. */
-  result(inputs?: InputEffects | 'incomplete'): Result;
+  /**
+   * Returns the result of all runs so far. At least one run must have been added. Intervals include `inputs`.
+   * `revised` replaces the evaluations of one run, so that their explanations blame only the faults that are the cause.
+   */
+  result(inputs?: InputEffects | 'incomplete', revised?: Pick<RunSummary, 'seed' | 'evaluations'>): Result;
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
@@ -124,12 +117,15 @@ export function createAggregate(
   const evaluationsOf = (i: number) =>
     runs.map(({ seed, evaluations }): SeedEvaluation => ({ seed, evaluation: evaluations[i]! }));
 
-  const result: Aggregate['result'] = (inputs) => {
+  const result: Aggregate['result'] = (inputs, revised) => {
     invariant(runs.length > 0, 'a result has at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const isAborted = runs.some(({ aborted }) => aborted !== undefined);
     const pooled = scenario.expect.map((expectation, i) => {
-      const own = poolExpectation(expectation, evaluationsOf(i), all);
+      const bySeed = evaluationsOf(i).map((run) =>
+        run.seed === revised?.seed ? { ...run, evaluation: revised.evaluations[i]! } : run,
+      );
+      const own = poolExpectation(expectation, bySeed, all);
       // The metrics of an aborted run are incomplete, but a violation in another run still counts.
       if (isAborted && (isMetric(withoutWindow(expectation)) || own.result.verdict !== 'fail'))
         return {
@@ -157,10 +153,7 @@ export function createAggregate(
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     const ofMeasures = tableRows(measured(), runs.length);
     const costs = costRows(scenario, runs);
-    const warnings = [
-      ...steadiness.exempt.map(exemptText),
-      ...(inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario)),
-    ];
+    const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
     const missesBound = expectations.some(
       ({ verdict, metric }) => verdict === 'fail' && metric !== undefined,
     );
@@ -197,15 +190,15 @@ export function createAggregate(
     const final = widened ?? nominal;
     const { verdict, reasons } = outcomeOf(
       scenario,
-      final.expectations.map((each) => ({ result: each, reason: each.reason })),
+      final.expectations,
       runs,
       lost,
       isAborted
         ? []
         : [
             ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
-            ...neverSucceeded(scenario, pooled, merged),
-            ...(inputs === 'incomplete' ? [INCOMPLETE] : []),
+            ...neverSucceeded(scenario, expectations, merged),
+            ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
           ],
     );
     return {
@@ -214,7 +207,7 @@ export function createAggregate(
       version,
       seeds: runs.map(({ seed }) => seed),
       verdict,
-      reasons: reasons.map(({ text }) => text),
+      reasons,
       digest: combineDigests(runs.map(({ digest }) => digest)),
       expectations: final.expectations,
       informational: scenario.observe.map((expectation, i) => {
@@ -225,7 +218,7 @@ export function createAggregate(
       }),
       rows: final.rows,
       resources: resourceResults(scenario, merged),
-      steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
+      steadiness: steadinessResultOf(steadiness, scenario, runs.length),
       ...(notes.length > 0 && { notes }),
       ...(traffic !== undefined && { traffic }),
       ...(widened && { uncertainty: widened.uncertainty }),

@@ -240,14 +240,3 @@ function describe(
   const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
   return `${lead} ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
 }
-
-/** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */
-export function withCause(result: Result, before: readonly Evaluation[], explained: Explained): Result {
-  const reasons = result.reasons.map((text) => {
-    const i = before.findIndex(({ reason }) => reason !== undefined && text.endsWith(reason));
-    return i < 0
-      ? text
-      : text.slice(0, text.length - before[i]!.reason!.length) + explained.evaluations[i]!.reason;
-  });
-  return { ...result, reasons, cause: explained.cause };
-}

@@ -3,6 +3,7 @@
  * every check.
  */
 import type { Success } from '../../analysis/results/hunt.js';
+import type { HuntReason } from '../../analysis/results/reason.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { groupedBy } from '../../kernel/collect.js';
 
@@ -29,7 +30,7 @@ export const sumOfSuccesses = (
     })
     .sort((a, b) => (a.operation < b.operation ? -1 : 1));
 
-export const neverSucceeded = (successes: readonly Success[] = []): readonly string[] =>
+export const neverSucceeded = (successes: readonly Success[] = []): readonly HuntReason[] =>
   successes
     .filter(({ count }) => count === 0)
-    .map(({ operation, seed, error }) => `${operation} never succeeded (with seed ${seed}: ${error})`);
+    .map(({ operation, seed, error }) => ({ kind: 'never succeeded', operation, seed, error }));

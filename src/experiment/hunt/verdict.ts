@@ -1,11 +1,11 @@
 /** Computes the verdict of a hunt and its reasons, for a single process or for merged shards. */
 
-import { conditionName, formatCount } from '../../analysis/format.js';
+import { conditionName } from '../../analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../analysis/results/hunt.js';
+import type { HuntReason } from '../../analysis/results/reason.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
-import { groupedBy } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
-import { seedList } from '../run/seeds.js';
+import { reasonsByCause } from '../evaluate/reasons.js';
 import { neverSucceeded } from './successes.js';
 
 /** A result without its verdict and reasons. */
@@ -43,17 +43,18 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const past = (verdict: Verdict) =>
     regressions
       .filter((each) => each.verdict === verdict)
-      .map(({ file, reasons: [why] }) => `${file}: ${why ?? 'did not pass'}`);
+      .map(({ file, reasons }): HuntReason => ({ kind: 'regression', file, reasons }));
   const failing = [
-    ...failures.map((each) => `${each.signature}: ${seedList(each.seeds)}`),
+    ...failures.map(({ signature, seeds }): HuntReason => ({ kind: 'failure', signature, seeds })),
     ...past('fail'),
-    ...required.filter((each) => each.seeds === 0).map(({ condition }) => `never reached: ${condition}`),
+    ...required
+      .filter((each) => each.seeds === 0)
+      .map(({ condition }): HuntReason => ({ kind: 'never reached', condition })),
   ];
   const { done, requested } = parts.seeds;
-  const of = requested === null ? '' : ` of ${formatCount(requested)}`;
   const unknown = [
-    ...(parts.interrupted ? [`interrupted after ${formatCount(done)}${of} seeds`] : []),
-    ...unchecked(parts),
+    ...(parts.interrupted ? [{ kind: 'interrupted', done, requested } as const] : []),
+    ...reasonsByCause('unchecked', parts.inconclusive),
     ...past('inconclusive'),
     // A hunt that ended at a failure need not have checked every expectation.
     ...(failing.length > 0 ? [] : vacuous(parts)),
@@ -62,19 +63,13 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   return { verdict, reasons: [...failing, ...unknown] };
 }
 
-function vacuous({ seeds, expectations, activity }: Added): readonly string[] {
-  if (seeds.done === 0) return ['no seed was run'];
+function vacuous({ seeds, expectations, activity }: Added): readonly HuntReason[] {
+  if (seeds.done === 0) return [{ kind: 'no seeds' }];
   return expectations
     .filter(({ checked }) => checked === 0)
-    .map(({ expectation }) => `${expectation}: nothing to check`)
+    .map(({ expectation }): HuntReason => ({ kind: 'nothing to check', expectation }))
     .concat(neverSucceeded(activity.successes));
 }
-
-/** Describes the inconclusive runs, with one line per cause. */
-const unchecked = ({ inconclusive }: Added): readonly string[] =>
-  [...groupedBy(inconclusive, ({ why }) => why)].map(
-    ([why, runs]) => `inconclusive: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
-  );
 
 /** Returns the term that one run contributes to the hunt's digest, which is a sum. For a lost run, `digest` is empty. */
 export function digestOfCase(seed: string, digest: string): string {

@@ -1,6 +1,7 @@
 /** Whether the load and system stay constant after the warm-up, so that a steady state can exist. */
 
 import { groupRepeated } from '../../analysis/results/repeated.js';
+import type { PlannedChange } from '../../analysis/results/steadiness.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { varies } from '../../scenario/time-of-day.js';
@@ -8,8 +9,7 @@ import type { Fault } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 
 export interface Change {
-  /** A description of the change, phrased for use within a sentence. */
-  readonly why: string;
+  readonly why: PlannedChange;
   /** When the last change takes place, or `Infinity` if unknown. */
   readonly last: Instant;
 }
@@ -23,14 +23,14 @@ export interface Period {
 export function changeOf(scenario: Scenario): Change | undefined {
   const { faults, clients, duration } = scenario;
   const changes = [
-    ...faults.map((fault): Change => ({ why: 'faults are scheduled', last: lastOfFault(fault, duration) })),
+    ...faults.map((fault): Change => ({ why: { kind: 'faults' }, last: lastOfFault(fault, duration) })),
     ...clients.flatMap((group) => changesOfClients(group, scenario)),
-    ...scenario.nodes.flatMap(({ name, lifecycle }) =>
-      lifecycle ? { why: `the size of ${name} can change`, last: 0 } : [],
+    ...scenario.nodes.flatMap(({ name, lifecycle }): Change | [] =>
+      lifecycle ? { why: { kind: 'group size', group: name }, last: 0 } : [],
     ),
     // Work that timers start arrives in bursts, so the formulas for random arrivals do not apply.
     ...(clients.length === 0 && scenario.nodes.some(hasSteps)
-      ? [{ why: 'the nodes start their own work', last: 0 }]
+      ? [{ why: { kind: 'own work' }, last: 0 } as const]
       : []),
   ];
   if (changes.length === 0) return undefined;
@@ -107,17 +107,14 @@ function changesOfClients(
   { warmUp, duration }: Scenario,
 ): readonly Change[] {
   const all: Change[] = [];
-  if (from > warmUp) all.push({ why: `the clients ${name} start late`, last: from });
-  if (until < duration) all.push({ why: `the clients ${name} stop early`, last: until });
+  if (from > warmUp) all.push({ why: { kind: 'late start', group: name }, last: from });
+  if (until < duration) all.push({ why: { kind: 'early stop', group: name }, last: until });
   if (maxOperations !== Infinity)
-    all.push({
-      why: `the clients ${name} send a limited number of operations`,
-      last: Number.POSITIVE_INFINITY,
-    });
+    all.push({ why: { kind: 'limited operations', group: name }, last: Number.POSITIVE_INFINITY });
   if (arrivals.kind === 'daily' && varies(arrivals, { warmUp, duration }))
-    all.push({ why: `the load of ${name} follows a daily cycle`, last: Number.POSITIVE_INFINITY });
+    all.push({ why: { kind: 'daily cycle', group: name }, last: Number.POSITIVE_INFINITY });
   const last = lastOfLoad(arrivals, duration);
-  if (last > warmUp) all.push({ why: `the load of ${name} changes`, last });
+  if (last > warmUp) all.push({ why: { kind: 'load', group: name }, last });
   return all;
 }
 

@@ -1,5 +1,5 @@
 /** Lists of seeds, and commands that repeat runs. */
-import { firstFew, quoted } from '../../kernel/text.js';
+import { quoted } from '../../kernel/text.js';
 import type { Setting } from '../../scenario/settings.js';
 
 /** An ordered list of unique seeds, which may be computed on demand. An array satisfies this interface. */
@@ -28,14 +28,6 @@ export function shardOf(first: string, count: number, shard = 1, of = 1): Seeds 
   const at = (index: number) =>
     index < 0 || index >= length ? undefined : seedAt(first, shard - 1 + index * of);
   return { length, at };
-}
-
-/** Maximum number of seeds listed in a sentence; the rest are counted. */
-const NAMED_MAX = 5;
-
-/** Formats seeds for a sentence: `seed 4`, `seeds 1, 4, 7`, `seeds 1, 2, 3, 4, 5 and 15 more`. */
-export function seedList(seeds: readonly string[]): string {
-  return `${seeds.length === 1 ? 'seed' : 'seeds'} ${firstFew(seeds, NAMED_MAX)}`;
 }
 
 /** A setting as on the command line: `nodes.db.count=3`. */

@@ -19,6 +19,7 @@ import { isConfined } from '../files/confinement.js';
 import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
 import { send } from '../mcp/messages.js';
+import { published } from './published.js';
 import { type RunnerOptions, wasCutShort } from './runner.js';
 
 /** Contents of files, by path in the folder. */
@@ -92,7 +93,7 @@ export async function keepAndPrint<R extends Result>(
 type Text<R> = (result: R, options: TerminalOptions) => string;
 
 /** Prints a result to stdout, as JSON or text, or sends its overview to the MCP server that started the command. */
-export function print<R>(result: R, text: Text<R>, json = false): void {
+export function print<R extends object>(result: R, text: Text<R>, json = false): void {
   if (isConfined()) {
     let overview: Overview | undefined;
     const summary = text(result, { width: 80, color: false, onOverview: (each) => (overview = each) });
@@ -100,7 +101,9 @@ export function print<R>(result: R, text: Text<R>, json = false): void {
     return;
   }
   const color = process.stdout.isTTY === true && process.env.NO_COLOR === undefined;
-  process.stdout.write(json ? `${JSON.stringify(result)}\n` : pasteable(text(result, { width: 80, color })));
+  process.stdout.write(
+    json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, { width: 80, color })),
+  );
 }
 
 /** Adds the report's files, if requested. */
@@ -126,7 +129,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
   );
   const complete: R = { ...result, files };
   for (const [path, content] of contents) writeFile(join(folder, path), content);
-  writeFile(join(folder, 'result.json'), `${JSON.stringify(complete, null, 1)}\n`);
+  writeFile(join(folder, 'result.json'), `${JSON.stringify(published(complete), null, 1)}\n`);
   pointTo(join(home, 'latest'), name);
   return complete;
 }

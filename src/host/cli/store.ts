@@ -11,6 +11,7 @@ import { indexOf, sizeOf } from '../../experiment/search/sweep/grid.js';
 import type { PointStore } from '../../experiment/search/sweep/run.js';
 import { writeFile } from '../files/read-write.js';
 import { UsageError } from './exit.js';
+import { published } from './published.js';
 
 export interface Store extends PointStore {
   /** Whether an incomplete or invalid line was dropped. */
@@ -47,7 +48,7 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
     },
     has: (index) => lengths[index] !== 0,
     add(point) {
-      const line = Buffer.from(`${JSON.stringify(point)}\n`);
+      const line = Buffer.from(`${JSON.stringify(published(point))}\n`);
       try {
         appendFileSync(path, line);
       } catch (error) {

@@ -89,7 +89,7 @@ export const failedRun = (seed: string): Result => ({
   expectations: [],
   informational: [],
   rows: [],
-  steadiness: { kind: 'steady', text: '' },
+  steadiness: { kind: 'steady' },
   faults: [],
   files: {},
   seeds: [seed],

@@ -5,6 +5,7 @@
  * the same way.
  */
 
+import { huntReasonText } from '../../../reports/reason-text.js';
 import { formatCount } from '../../analysis/format.js';
 import type { Success } from '../../analysis/results/hunt.js';
 import { type CaseOutcome, type Failure, runCase } from '../../experiment/hunt/case.js';
@@ -192,7 +193,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
           ]),
         );
       const [failing] = neverSucceeded(successes);
-      if (failing !== undefined) throw new Error(`${failing}, so it was not tested in ${of}`);
+      if (failing !== undefined) throw new Error(`${huntReasonText(failing)}, so it was not tested in ${of}`);
       const [expectation] = untested;
       if (expectation !== undefined)
         throw new Error(`${expectation.text} checked nothing in ${of}, so it was never tested`);

@@ -4,6 +4,7 @@
  * The file is read when the tests are collected. The simulation runs once, before the first test.
  */
 import { beforeAll, describe, test } from 'vitest';
+import { reasonText } from '../../../reports/reason-text.js';
 import { outcomeOf } from '../../experiment/evaluate/reasons.js';
 import { evaluateRuns } from './evaluate.js';
 import { compose, explain, lines } from './explain.js';
@@ -45,7 +46,8 @@ export function testScenario(file: string | URL, options: TestScenarioOptions = 
     test('no rule was violated, every fault had an effect, and every run completed', () => {
       const records = runs.map(({ record }) => record);
       const { reasons } = outcomeOf(runs[0]!.scenario, [], records, []);
-      if (reasons.length > 0) throw new Error(compose(reasons.map(({ text }) => lines(text, ''))));
+      if (reasons.length > 0)
+        throw new Error(compose(reasons.map((reason) => lines(reasonText(reason), ''))));
     });
   });
 }

@@ -7,6 +7,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { withoutFaults } from '../../../src/sim/faults/schedule.js';
 import type { Follow } from '../../../src/sim/spans/index.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';
+import { reasonTexts } from '../../support/reasons.js';
 import { models } from '../../support/small-scenario.js';
 
 function experimentOf(parts: Parameters<typeof scenarioWith>, follow?: Follow) {
@@ -101,10 +102,11 @@ test('the explanation of a late message does not blame a harmless fault of the b
   ];
   const rest = { faults, expect: ['lag(worker) < 1s'] };
   const experiment = experimentOf([nodes, { operations: { job: '100%' }, history: true }, rest]);
-  expect(experiment.conclude(false, false).result.reasons[0]).toContain('likely cause: slow a');
+  expect(reasonTexts(experiment.conclude(false, false).result)[0]).toContain('likely cause: slow a');
   const { result, report } = experiment.conclude();
   expect(result.cause!.faults).toEqual(['pause db at 3s for 3s']);
-  expect(result.reasons[0]).not.toContain('slow a');
+  expect(reasonTexts(result)[0]).not.toContain('slow a');
+  expect(result.reasons[0]).toEqual({ kind: 'expectation', expectation: result.expectations[0] });
   expect(report.detail.failure!.explanation).not.toContain('slow a');
   expect(report.detail.failure!.context).toMatch(/slow a[^;]*\(not the cause\)/);
 });

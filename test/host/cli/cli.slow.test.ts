@@ -285,6 +285,6 @@ test('a custom model that throws fails the run, and the node is named', () => {
   );
   const text = TINY.replace('consensus/raft, count: 3', './bad.mjs');
   const { status, stdout } = foretell('run', file('own.yaml', text), '--no-report', '--json');
-  expect(JSON.parse(stdout).reasons.join()).toMatch(/db\/1 threw Error: oops/);
+  expect(JSON.parse(stdout).reasons[0].text).toMatch(/db\/1 threw Error: oops/);
   expect(status).toBe(1);
 });

@@ -153,7 +153,11 @@ describe('a correct model', () => {
   test('fails under --require if a condition is never reached', () => {
     const strict = hunt(sound, '--runs', '20', '--require');
     expect(strict.status).toBe(1);
-    expect(strict.result.reasons).toContain('never reached: store: an unreachable condition');
+    expect(strict.result.reasons).toContainEqual({
+      kind: 'never reached',
+      condition: 'store: an unreachable condition',
+      text: 'never reached: store: an unreachable condition',
+    });
   });
 
   test('gets generated faults, unless the file is used unchanged', () => {

@@ -81,7 +81,9 @@ test('a seed that ends its thread is named, and the others complete', () => {
   const result = JSON.parse(stdout);
   expect(result.seeds).toEqual(ALL.filter((seed) => seed !== lost));
   expect(result.verdict).toBe('inconclusive');
-  expect(result.reasons).toEqual([`lost: its thread ended with exit code 3, twice (seed ${lost})`]);
+  expect(result.reasons).toMatchObject([
+    { text: `lost: its thread ended with exit code 3, twice (seed ${lost})` },
+  ]);
   expect(status).toBe(2);
   const alone = run(file, '--jobs', '1');
   expect(alone.stderr).toContain(`deadly.yaml: seed ${lost}: the run ended the process with exit code 3`);

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { reasonTexts } from '../../support/reasons.js';
 
 const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const cwd = mkdtempSync(join(tmpdir(), 'foretell-long-'));
@@ -36,7 +37,7 @@ test.each(['1', '2'])(
   (jobs) => {
     const { status, result } = foretell('run', ...ENDLESS, '--for', '3s', '--jobs', jobs);
     expect([status, result.verdict]).toEqual([2, 'inconclusive']);
-    expect(result.reasons[0]).toMatch(/preliminary result covers the first [\d,]+ of 360,000 s/);
+    expect(reasonTexts(result)[0]).toMatch(/preliminary result covers the first [\d,]+ of 360,000 s/);
     expect(result.settings.filter((each: string) => each.startsWith('duration='))).toEqual(['duration=100h']);
     expect(result.expectations).toMatchObject([
       { verdict: 'inconclusive', observed: expect.stringMatching(/so far$/) },
@@ -49,7 +50,7 @@ test('Ctrl-C interrupts a long run in the main thread', async () => {
   setTimeout(() => child.kill('SIGINT'), 4000);
   const stdout = Buffer.concat(await child.stdout.toArray()).toString();
   expect(child.exitCode ?? (await new Promise((resolve) => child.on('exit', resolve)))).toBe(130);
-  expect(JSON.parse(stdout).reasons[0]).toContain('preliminary result');
+  expect(JSON.parse(stdout).reasons[0].kind).toBe('shortened');
 });
 
 test('--for ends a sweep with the completed points, and a comparison with the completed pairs', () => {
@@ -66,7 +67,10 @@ test('--for ends a sweep with the completed points, and a comparison with the co
     '--for',
     '2s',
   );
-  expect([status, result.notes]).toEqual([2, [expect.stringContaining('interrupted after')]]);
+  expect([status, result.interrupted]).toMatchObject([
+    2,
+    { text: expect.stringContaining('interrupted after') },
+  ]);
 });
 
 test('a passing run writes its whole history only with --history, and an unused time limit changes nothing', () => {

@@ -120,7 +120,9 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
   expect(code).toBe(130);
   const { verdict, reasons, files } = JSON.parse(stdout);
   expect(verdict).toBe('inconclusive');
-  expect(reasons).toEqual([expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which passed$/)]);
+  expect(reasons).toMatchObject([
+    { text: expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which passed$/) },
+  ]);
   expect(readFileSync(join(folder, files.markdown), 'utf8')).toMatch(
     /Answer \(INCONCLUSIVE\):\*\* Interrupted after/,
   );

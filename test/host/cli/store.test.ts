@@ -13,8 +13,7 @@ const path = join(folder, 'points.jsonl');
 const open = (resume: boolean) =>
   openStore(path, resume, parametersOf([{ path: 'a', values: ['1', '2', '3', '4'] }]));
 /** A point that is larger than the read buffer and contains two-byte characters. */
-const point = (i: number) =>
-  ({ at: [i], rows: [], seeds: [], reasons: ['µ'.repeat(600_000)] }) as unknown as SweepPoint;
+const point = (i: number) => ({ at: [i], rows: [], seeds: ['µ'.repeat(600_000)] }) as unknown as SweepPoint;
 
 test('points are read back in grid order, and damaged lines are skipped', () => {
   const first = open(false);

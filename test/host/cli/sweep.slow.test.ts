@@ -18,6 +18,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from 'vitest';
+import { reasonText } from '../../../reports/reason-text.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { verboseForetellIn } from '../../support/foretell.js';
 
@@ -169,7 +170,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect(lost.length).toBeGreaterThan(0);
   expect(seeds.length).toBeGreaterThan(0);
   expect(lost.length + seeds.length).toBe(8);
-  expect(reasons[0]).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
+  expect(reasonText(reasons[0]!)).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
   for (const { seed } of lost)
     expect(stderr).toContain(
       `deadly.yaml: load 2: the run with seed ${seed} was lost: its thread ended with exit code 3, twice\n`,

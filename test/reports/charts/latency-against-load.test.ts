@@ -4,6 +4,7 @@ import { kneeOf } from '../../../reports/charts/knee.js';
 import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { dodged } from '../../../reports/charts/pixels.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
+import { GROWING } from '../../support/reasons.js';
 import {
   curve,
   grid,
@@ -70,7 +71,7 @@ test('a growing backlog is the finding, even if the latency has a value there', 
     'count',
   );
   const [first, second] = sweep.points;
-  const points = [{ ...first!, steadiness: { kind: 'growing', text: '' } as const }, second!];
+  const points = [{ ...first!, steadiness: GROWING }, second!];
   const spec = latencyAgainstLoad.spec({ ...sweep, points });
   expect(titleOf(spec)).toBe('A backlog grows without bound at servers = 1');
   expect(texts(spec)).not.toContain('p99 has doubled');

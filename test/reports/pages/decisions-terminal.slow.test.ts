@@ -6,6 +6,7 @@ import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
 import { sweepSummary } from '../../../src/host/builtin.js';
 import { effort } from '../../support/effort.js';
+import { unmet } from '../../support/reasons.js';
 import { comparison, sizing, sizingWithoutAnswer, tooFewCompared } from './fixture-decisions.js';
 import { guaranteesSweep } from './fixture-informational.js';
 import {
@@ -137,8 +138,10 @@ function failing(count: number, failed: number): SweepResult {
   const names = range(0, 1, count).map((i) => `name ${i}`);
   const points = names.map((name, i): SweepPoint => {
     const good = point([i], [], ['1']);
-    if (i < failed) return { ...good, verdict: 'fail', reasons: [`slow ${name}`, `lossy ${name}`] };
-    return i === failed ? { ...good, verdict: 'inconclusive', reasons: ['too short'] } : good;
+    if (i < failed) return { ...good, verdict: 'fail', reasons: [unmet('slow', name), unmet('lossy', name)] };
+    return i === failed
+      ? { ...good, verdict: 'inconclusive', reasons: [unmet('p99', 'too short', 'inconclusive')] }
+      : good;
   });
   const result = sweepOf('Names', '', [words('day', 'day', names)], points);
   return { ...result, verdict: 'fail' };
@@ -149,13 +152,13 @@ test('each of a few failing points has at least its first reason, and a point wi
   expect(text).toMatch(
     /Expectations failed at 8 points; 1 point is inconclusive\.\s+Completed\s+12\s+of\s+12\s+points/,
   );
-  for (const i of range(0, 1, 8)) expect(text).toContain(`- slow name ${i}; at day name ${i}\n`);
-  expect(text).toContain('- too short; at day name 8\n');
+  for (const i of range(0, 1, 8)) expect(text).toContain(`- slow: name ${i}; at day name ${i}\n`);
+  expect(text).toContain('- p99: too short; at day name 8\n');
   expect(text).toContain('- and 8 more reasons\n');
   // Control: of many failing points, only some are named.
   const many = sweepSummary(failing(60, 50), plain);
-  expect(many).toContain('- slow name 5; at day name 5\n');
-  expect(many).not.toContain('slow name 6;');
+  expect(many).toContain('- slow: name 5; at day name 5\n');
+  expect(many).not.toContain('slow: name 6;');
 });
 
 test('a sweep that lost points says so first', () => {

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { leadBound } from '../../../reports/charts/expectation.js';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { service } from '../../sim/spans/followed.js';
+import { reasonTexts } from '../../support/reasons.js';
 import { diagnose } from './diagnose.js';
 
 const load = { arrivals: 'constant(15/s)' };
@@ -85,7 +86,7 @@ test('a stale read is not said to happen during a fault that has ended', () => {
     expect: ['linearizable(users)'],
   });
   expect(lines.Evidence).toContain('No fault was active');
-  expect(report.result.reasons[0]).toMatch(/, after partition .* \(which ended at 7 s\)/);
+  expect(reasonTexts(report.result)[0]).toMatch(/, after partition .* \(which ended at 7 s\)/);
   expect(Object.keys(lines).slice(0, 3)).toEqual(['Cause', 'Measured', 'Evidence']);
 });
 

@@ -1,5 +1,6 @@
 /** Hand-made hunt results for tests of the terminal, pages and CI output. No simulation is run. */
 import type { ConditionCoverage, FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
+import { unmet } from '../../support/reasons.js';
 import { seedsUpTo } from './fixture-sweeps.js';
 
 const coverage = (
@@ -110,14 +111,14 @@ const STALE: FailureGroup = {
 
 /** Two distinct failures, a regression, an inconclusive run, and a required condition. */
 export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
+  const twoLeaders = unmet('invariant(db)', 'no two leaders violated on db/2 at 3.1 s (seed 4)');
   return cleanHunt({
     verdict: 'fail',
     reasons: [
-      'invariant(db): leader-completeness: seeds 17, 93, 94, 230, 231 and 7 more',
-      'linearizable(app): seed 93',
-      'scenarios/regressions/lost-vote.yaml: invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)',
-      'never reached: db: a torn entry is found after a crash',
-      'inconclusive: linearizable(app): ran out of budget (seed 41)',
+      ...[LOST, STALE].map(({ signature, seeds }) => ({ kind: 'failure' as const, signature, seeds })),
+      { kind: 'regression', file: 'scenarios/regressions/lost-vote.yaml', reasons: [twoLeaders] },
+      { kind: 'never reached', condition: 'db: a torn entry is found after a crash' },
+      { kind: 'unchecked', why: 'linearizable(app): ran out of budget', seeds: ['41'] },
     ],
     failures: [LOST, STALE],
     regressions: [
@@ -125,7 +126,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
       {
         file: 'scenarios/regressions/lost-vote.yaml',
         verdict: 'fail',
-        reasons: ['invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)'],
+        reasons: [twoLeaders],
       },
     ],
     required: [
@@ -148,7 +149,7 @@ export function partialHunt(): HuntResult {
   return cleanHunt({
     shard: { index: 2, of: 4 },
     verdict: 'inconclusive',
-    reasons: [`inconclusive: ${why} (seeds 6, 10)`],
+    reasons: [{ kind: 'unchecked', why, seeds: ['6', '10'] }],
     seeds: { first: '1', done: 203, requested: 1000 },
     inconclusive: [
       { seed: '6', why },
@@ -167,10 +168,10 @@ export function partialHunt(): HuntResult {
 
 /** Only a past failure that recurred. No seed was run. */
 export function staleHunt(): HuntResult {
-  const reasons = ['linearizable(app): not linearizable: key 1 (seed 9)'];
+  const reasons = [unmet('linearizable(app)', 'not linearizable: key 1 (seed 9)')];
   return cleanHunt({
     verdict: 'fail',
-    reasons: [`scenarios/regressions/stale-read.yaml: ${reasons[0]}`],
+    reasons: [{ kind: 'regression', file: 'scenarios/regressions/stale-read.yaml', reasons }],
     seeds: { first: '1', done: 0, requested: null },
     regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'fail', reasons }],
     ...{ expectations: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
@@ -209,7 +210,7 @@ export function crowdedHunt(): HuntResult {
     regressions: Array.from({ length: 80 }, (_, i) => ({
       file: `scenarios/regressions/${i + 1}.yaml`,
       verdict: i % 3 === 0 ? ('inconclusive' as const) : ('pass' as const),
-      reasons: i % 3 === 0 ? ['ran out of budget'] : [],
+      reasons: i % 3 === 0 ? [unmet('linearizable(app)', 'ran out of budget', 'inconclusive')] : [],
     })),
   });
 }

@@ -8,6 +8,7 @@ import type {
   SweepPoint,
   SweepResult,
 } from '../../../src/analysis/results/sweep.js';
+import { unmet } from '../../support/reasons.js';
 import { round } from './fixture-parts.js';
 
 export const QUANTILES = [0.5, 0.9, 0.99, 0.999];
@@ -256,14 +257,14 @@ export function grid(
           ...all,
           rows: [],
           seeds: [],
-          reasons: ['lost: out of memory (seed 1)'],
+          reasons: [{ kind: 'lost', why: 'out of memory', seeds: ['1'] }],
           lost: [{ seed: '1', why: 'out of memory' }],
         };
       return arrivals >= 100 * count
         ? {
             ...all,
             verdict: 'fail',
-            reasons: ['p99(users) < 200ms fails in 5 of 5 runs: seeds 1 to 5'],
+            reasons: [unmet('p99(users) < 200ms', 'fails in 5 of 5 runs: seeds 1 to 5')],
           }
         : all;
     }),

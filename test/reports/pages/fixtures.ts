@@ -1,6 +1,7 @@
 /** Synthetic runs in the shape of `ReportData`. No simulation is run. */
 
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
+import { unmet } from '../../support/reasons.js';
 import { coldCache } from './fixture-cache.js';
 import {
   FAULTS,
@@ -93,7 +94,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
         },
       ],
       rows: rowsOf(tables.latencyPercentiles, runs),
-      steadiness: { kind: 'steady', text: '' },
+      steadiness: { kind: 'steady' },
       faults: [
         { text: FAULTS[0]!.text, affected: 1604 * runs, unit: 'messages dropped', idleSeeds: [] },
         { text: FAULTS[1]!.text, affected: runs, unit: 'nodes crashed', idleSeeds: [] },
@@ -166,7 +167,7 @@ export function staleRead(options: RunOptions = {}): ReportData {
       ...healthy.result,
       scenario: options.scenario ?? 'Raft whose lease ignores clock drift',
       verdict: 'fail',
-      reasons: ['linearizable(app) fails in 1 of 5 runs: seed 3'],
+      reasons: [unmet('linearizable(app)', 'fails in 1 of 5 runs: seed 3')],
       expectations: healthy.result.expectations.map((row, i) =>
         i === 0
           ? {
@@ -217,7 +218,7 @@ export function emptyRun(): ReportData {
       version: '0.1.0',
       seeds: ['only'],
       verdict: 'inconclusive',
-      reasons: ['linearizable(app) judged no operation'],
+      reasons: [unmet('linearizable(app)', 'no operation was judged', 'inconclusive')],
       digest: '0000000000000000',
       informational: [],
       expectations: [
@@ -230,7 +231,7 @@ export function emptyRun(): ReportData {
         },
       ],
       rows: [],
-      steadiness: { kind: 'steady', text: '' },
+      steadiness: { kind: 'steady' },
       faults: [],
       files: {},
     },

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { service, station } from '../../sim/spans/followed.js';
+import { reasonTexts } from '../../support/reasons.js';
 import { diagnose } from './diagnose.js';
 
 describe('one consumer of six partitions, which get 60 records a second', () => {
@@ -35,9 +36,9 @@ describe('one consumer of six partitions, which get 60 records a second', () => 
     const resultOf = (work: string) => run(work, { ...PAUSE, expect: ['lag(w) < 20s'] }).report.result;
     const [overloaded, healthy] = [resultOf('22ms'), resultOf('2ms')];
     expect(overloaded.cause).toMatchObject({ symptom: 'lag(w) < 20s', faults: [] });
-    expect(overloaded.reasons[0]).toMatch(/, and the backlog of w grows without bound$/);
+    expect(reasonTexts(overloaded)[0]).toMatch(/, and the backlog of w grows without bound$/);
     expect(healthy.cause!.faults).toEqual(['pause w at 5s for 25s']);
-    expect(healthy.reasons[0]).toContain('pause w');
+    expect(reasonTexts(healthy)[0]).toContain('pause w');
   });
 });
 

@@ -4,8 +4,11 @@ import { chooseCharts } from '../../../reports/charts/index.js';
 import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import { composePage, summary } from '../../../reports/pages/run-page.js';
+import { reasonText } from '../../../reports/reason-text.js';
+import { steadinessText } from '../../../reports/steadiness-text.js';
 import type { ExpectationResult, ReportData, Result } from '../../../src/analysis/results/result.js';
 import { sweepSummary } from '../../../src/host/builtin.js';
+import { BACKLOG, TOO_SHORT, unmet } from '../../support/reasons.js';
 import { heightOf } from '../../support/terminal.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
@@ -60,7 +63,7 @@ function failing(expectation: ExpectationResult): ReportData {
   const data = changed(healthy, {
     verdict: 'fail',
     expectations: [expectation],
-    reasons: [`${text}: ${observed}`],
+    reasons: [{ kind: 'expectation', expectation }],
   });
   return { ...data, detail: { ...data.detail, failure } };
 }
@@ -110,8 +113,12 @@ describe('the answer', () => {
   test('of a failing sweep also says why another point is inconclusive', () => {
     const sweep = hockeyStick({ loads: [20, 50] });
     const points = [
-      { ...sweep.points[0]!, verdict: 'fail', reasons: ['too slow'] } as const,
-      { ...sweep.points[1]!, verdict: 'inconclusive', reasons: ['too few operations'] } as const,
+      { ...sweep.points[0]!, verdict: 'fail', reasons: [unmet('p99', 'too slow')] } as const,
+      {
+        ...sweep.points[1]!,
+        verdict: 'inconclusive',
+        reasons: [unmet('p99', 'too few operations', 'inconclusive')],
+      } as const,
     ];
     expect(flat(sweepSummary({ ...sweep, points, verdict: 'fail' }, plain))).toContain('few operations; at');
   });
@@ -119,12 +126,12 @@ describe('the answer', () => {
   test('of a sweep says where and why it fails, even if no expectation fails', () => {
     const sweep = hockeyStick({ loads: [20, 50, 80, 90] });
     const failingFrom = (first: number) => {
-      const failure = { verdict: 'fail', reasons: ['the backlog of b grows without bound'] } as const;
+      const failure = { verdict: 'fail', reasons: [{ kind: 'growing backlog', backlog: BACKLOG }] } as const;
       const points = sweep.points.map((point, i) => (i < first ? point : { ...point, ...failure }));
       return flat(sweepSummary({ ...sweep, points, verdict: 'fail' }, plain));
     };
     expect(failingFrom(3)).toContain(
-      'users notice? The design fails at 1 of 4 points: at users arrivals 90/s. The backlog of b grows without bound.',
+      'users notice? The design fails at 1 of 4 points: at users arrivals 90/s. The backlog of b grows without bound:',
     );
     expect(failingFrom(2)).toContain(
       'users notice? The design fails at 2 of 4 points: at users arrivals 80/s and above. At users arrivals 80/s, the backlog of b grows',
@@ -145,7 +152,13 @@ describe('the default output in a terminal', () => {
     [
       'a run with 100 reasons',
       40,
-      (options) => summary(changed(stale, { reasons: many.map(({ text }) => text + long) }), options),
+      (options) =>
+        summary(
+          changed(stale, {
+            reasons: many.map(({ text }) => ({ kind: 'lost', why: text + long, seeds: ['1'] })),
+          }),
+          options,
+        ),
     ],
     [
       'a sweep of 200 points',
@@ -181,15 +194,17 @@ describe('the default output in a terminal', () => {
   });
 
   test('cuts everything else before a warning', () => {
-    const steadiness = { kind: 'too short', text: 'The runs are too short. Use --set duration=90s' } as const;
-    expect(flat(summary(changed(crowded, { steadiness }), plain))).toContain(`Warning: ${steadiness.text}`);
+    const steadiness = TOO_SHORT;
+    expect(flat(summary(changed(crowded, { steadiness }), plain))).toContain(
+      `Warning: ${steadinessText(steadiness)}`,
+    );
     expect(summary(crowded, plain)).not.toContain('Warning');
-    const idle = 'fault "crash db at 1s" affected nothing (seed 3)';
+    const idle = { kind: 'idle fault', fault: 'crash db at 1s', seeds: ['3'] } as const;
     const data = changed(stale, {
       reasons: [...stale.result.reasons, idle],
       expectations: [...stale.result.expectations, ...many],
     });
-    expect(flat(summary(data, plain))).toContain(idle.slice(1));
+    expect(flat(summary(data, plain))).toContain(reasonText(idle).slice(1));
   });
 
   test('of a failure has the evidence, the next step and the command that replays it', () => {

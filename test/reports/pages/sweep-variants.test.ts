@@ -8,6 +8,7 @@ import type { ExpectationResult, Row } from '../../../src/analysis/results/resul
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { worst } from '../../../src/analysis/verdict.js';
 import { combined } from '../../../src/experiment/search/sweep/plan.js';
+import { GROWING } from '../../support/reasons.js';
 import { texts, titleOf } from '../charts/contract.js';
 import { point, sweepOf, words } from './fixture-sweeps.js';
 
@@ -94,7 +95,7 @@ test('a growing backlog is not attributed to the load, because a fault may cause
   const sweep = designs({ a: [2000, true], b: [3000, true] });
   const points = sweep.points.map((each) => ({
     ...each,
-    steadiness: { kind: 'growing', text: '' } as const,
+    steadiness: GROWING,
   }));
   expect(sweepSummary({ ...sweep, points }, { width: 200, color: false })).toContain(
     'At 2 points a backlog keeps growing',

@@ -7,7 +7,7 @@
  */
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
-import { formatCount, formatDuration } from '../../../analysis/format.js';
+import { formatCount, formatDuration, seedList } from '../../../analysis/format.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { meanInterval, sectionedInterval } from '../../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../../analysis/stats/share-interval.js';
@@ -23,7 +23,6 @@ import {
   metricsIn,
   sharesByRun,
 } from '../../../scenario/expectations/measured.js';
-import { seedList } from '../../run/seeds.js';
 import { isAbsolute, isSteady, sampleOfMeasure, withEnough } from '../statistics/shares.js';
 import { intervalOf, type Together } from '../statistics/statistics.js';
 import { whyUnreliable } from '../statistics/trust.js';

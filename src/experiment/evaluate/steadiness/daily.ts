@@ -8,6 +8,7 @@
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
+import type { PlannedChange } from '../../../analysis/results/steadiness.js';
 import { greatest, numbersFrom, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -34,7 +35,7 @@ const LONGER = 1.5;
 export function trackDaily(
   scenario: Scenario,
   loads: ReadonlyMap<string, StatedQueue>,
-  why: string,
+  why: PlannedChange,
 ): Pick<SteadinessTracker, 'add' | 'spans'> & { readonly steadiness: () => Steadiness } {
   const { warmUp, duration, clients } = scenario;
   const traffic = dailyIn(clients);

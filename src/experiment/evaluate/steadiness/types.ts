@@ -1,6 +1,7 @@
 /** The types of steady-state findings, and the interface of the tracker that produces them. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import type { PlannedChange } from '../../../analysis/results/steadiness.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { StationSums } from './station.js';
@@ -14,7 +15,7 @@ export type Steadiness =
    */
   | ({
       readonly kind: 'growing';
-      readonly why: string | undefined;
+      readonly why: PlannedChange | undefined;
       readonly isAtPeak: boolean;
       /** If the backlog belongs to one class of keys: the other backlogs that grow. */
       readonly others?: readonly Backlog[];
@@ -26,7 +27,7 @@ export type Steadiness =
    */
   | ({
       readonly kind: 'unclear';
-      readonly why: string | undefined;
+      readonly why: PlannedChange | undefined;
       readonly needs: Duration;
       readonly isChanging: boolean;
       readonly day?: Duration;
@@ -37,7 +38,7 @@ export type Steadiness =
    */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
   /** The scenario changes its load or injects faults, so the metrics describe only these runs. */
-  | { readonly kind: 'changing'; readonly why: string };
+  | { readonly kind: 'changing'; readonly why: PlannedChange };
 
 /** The queue for a resource of a node group, and its number of servers on all nodes. */
 export type Queue = Pick<StationSums, 'group' | 'resource' | 'servers'>;

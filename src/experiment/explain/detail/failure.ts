@@ -5,14 +5,13 @@
  * checkers' explanations with context from faults and series.
  */
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
-import { formatInstant } from '../../../analysis/format.js';
+import { formatInstant, seedList } from '../../../analysis/format.js';
 import type { Failure, Result, RunDetail } from '../../../analysis/results/result.js';
 import { isOvershadowed } from '../../../analysis/results/subject.js';
 import { isIdle, type RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
 import { isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { seedList } from '../../run/seeds.js';
 import { circumstances } from './circumstances.js';
 import { contextOf, withClientNames } from './context.js';
 import { operationRows } from './operations.js';
@@ -59,7 +58,10 @@ export function failureOf(
   if (violation !== undefined) {
     const { group, rule, node, at, explanation } = violation;
     const title = `${group}.${rule} violated on ${node} at ${formatInstant(at)}`;
-    return timeline(title, explanation, circumstances(record, at, node));
+    const reason = result.reasons.find(
+      (each) => each.kind === 'violation' && each.group === group && each.rule === rule,
+    );
+    return { ...timeline(title, explanation, circumstances(record, at, node)), reason };
   }
   const bound = result.expectations.find(
     ({ verdict }, i, all) => verdict === 'fail' && !isOvershadowed(all, i),
@@ -73,10 +75,8 @@ export function failureOf(
   // Only two reasons for a failure remain: a growing backlog, or clients without a successful operation.
   if (bound === undefined) {
     const grows = result.steadiness.kind === 'growing';
-    return timeline(
-      grows ? 'a backlog grows without bound' : 'no client operation succeeded',
-      result.reasons[0] ?? '',
-    );
+    const title = grows ? 'a backlog grows without bound' : 'no client operation succeeded';
+    return { ...timeline(title, ''), reason: result.reasons[0] };
   }
   const alone =
     bound.seeds.length === 0

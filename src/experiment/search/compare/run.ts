@@ -6,7 +6,6 @@ import { worst } from '../../../analysis/verdict.js';
 import { quoted } from '../../../kernel/text.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { interruptedText } from '../../evaluate/interrupted.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
 import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
@@ -68,7 +67,7 @@ export async function compareScenarios(
   const short = runner.stopped && done < all;
   const resultOf = (
     { loaded, ...side }: Side,
-    { verdict, reasons, expectations, informational, digest, notes, sizes }: Result,
+    { verdict, reasons, expectations, informational, digest, steadiness, notes, sizes }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'inconclusive']) : verdict,
@@ -79,6 +78,7 @@ export async function compareScenarios(
       borrowed: expectations.slice(loaded.scenario.expect.length).map(({ text }) => text),
     }),
     digest,
+    steadiness,
     ...(notes && { notes }),
     ...(sizes && { sizes }),
   });
@@ -91,7 +91,7 @@ export async function compareScenarios(
     a: { ...resultOf(sides[0], results[0]), ...systems[0], ...(courses[0] && { sizeCourse: courses[0] }) },
     b: { ...resultOf(sides[1], results[1]), ...systems[1], ...(courses[1] && { sizeCourse: courses[1] }) },
     rows,
-    ...(short && { notes: [interruptedText(done, all)] }),
+    ...(short && { interrupted: { kind: 'interrupted', done, requested: all } }),
     ...trafficOf(...sides.map(({ loaded }) => loaded.scenario)),
     rerun: rerunOf(sides, seeds, options, runner.options),
     files: {},

@@ -27,6 +27,8 @@ interface Measured extends Answer {
   readonly good: number;
   readonly goodPerRun: readonly number[];
   readonly isTooShort: boolean;
+  /** Whether there are too few operations for a value. */
+  readonly hasTooFew: boolean;
 }
 
 export async function sensitivityOfRun(
@@ -134,9 +136,7 @@ function changeOf(base: Measured, other: Measured): Changed {
   // A lighter load may leave too few operations for a value or a verdict. That does not count as an effect.
   const flips =
     other.verdict !== base.verdict && [base, other].every(({ verdict }) => verdict !== 'inconclusive');
-  const moved = [base, other].some(({ text }) => text.includes('too few'))
-    ? 0
-    : distance(base.value, other.value);
+  const moved = base.hasTooFew || other.hasTooFew ? 0 : distance(base.value, other.value);
   const verdict = compared(base, other);
   const shown = flips || moved === Infinity || verdict === 'lower' || verdict === 'higher';
   return { ...answerOf(other), shown, effect: [Number(flips), moved, distance(base.good, other.good)] };
@@ -174,6 +174,7 @@ function difference(
     verdict: verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict,
     perRun: b.perRun.map((each, i) => minus(each, a.perRun[i]!)),
     isTooShort: a.isTooShort || b.isTooShort,
+    hasTooFew: a.hasTooFew || b.hasTooFew,
     good: b.good - a.good,
     goodPerRun: b.goodPerRun.map((each, i) => each - a.goodPerRun[i]!),
   };
@@ -206,7 +207,7 @@ async function run(
   }
   if (perRun.length < seeds.length) return undefined;
   const { verdict, steadiness, expectations } = aggregate.result();
-  const { value, text } = metric.read({ expect, merged: metrics, each });
+  const { value, text, hasTooFew = false } = metric.read({ expect, merged: metrics, each });
   const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
   return {
     value,
@@ -217,5 +218,6 @@ async function run(
     good: mean(goodPerRun),
     goodPerRun,
     isTooShort: steadiness.kind === 'too short',
+    hasTooFew,
   };
 }

@@ -7,6 +7,7 @@
  */
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
+import { formatInstant, seedList } from '../../../analysis/format.js';
 import { type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
 import { boundVerdict } from '../../../analysis/stats/bound.js';
 import { mean } from '../../../analysis/stats/interval.js';
@@ -96,7 +97,9 @@ export function createOthers({ expect, observe: evaluate }: Scenario, strictness
         faults: [],
       }));
       const { reasons } = outcomeOf({ expect, observe: evaluate, warmUpBy: { kind: 'time' } }, [], facts, []);
-      return reasons[0]?.text ?? expectationsThatAre('fail')[0];
+      if (reasons[0]?.kind !== 'violation') return expectationsThatAre('fail')[0];
+      const { group, rule, node, at_s, seeds, explanation } = reasons[0];
+      return `${group}.${rule} violated on ${node} at ${formatInstant(at_s * 1e9)} (${seedList(seeds)}): ${explanation}`;
     },
     unevaluated: () => expectationsThatAre('inconclusive'),
   };

@@ -5,16 +5,15 @@
  */
 
 import type { SweepPoint } from '../../../analysis/results/sweep.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { combineDigests } from '../../../kernel/digest.js';
 import { datasetsOf } from '../../../scenario/family.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type PrecisionTracker, trackPrecision } from '../../evaluate/precision.js';
+import { reasonsByCause } from '../../evaluate/reasons.js';
 import { createAggregate } from '../../explain/aggregate.js';
 import { withDatasets } from '../../explain/datasets.js';
 import type { ScenarioTheory } from '../../predict/theory.js';
 import type { LostRun, RunOutcome } from '../../run/job.js';
-import { seedList } from '../../run/seeds.js';
 
 export interface PointOptions {
   readonly version: string;
@@ -68,12 +67,11 @@ export function createPointRuns(
     result(at) {
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
       if (finished === 0) {
-        const [reasons, digest] = [reasonsOf(lost), combineDigests([])];
         return {
           at,
           verdict: 'inconclusive',
-          reasons,
-          digest,
+          reasons: reasonsByCause('lost', lost),
+          digest: combineDigests([]),
           seeds: [],
           lost: lostRuns,
           informational: [],
@@ -109,9 +107,3 @@ export function createPointRuns(
     },
   };
 }
-
-/** If all runs were lost, their errors are the only reasons. */
-const reasonsOf = (lost: readonly LostRun[]): readonly string[] =>
-  [...groupedBy(lost, ({ why }) => why)].map(
-    ([why, runs]) => `lost: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
-  );

@@ -73,7 +73,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
     comparisonSummary,
     options,
   );
-  return result.notes === undefined && !interrupted
+  return result.interrupted === undefined && !interrupted
     ? exitOf([result.a.verdict, result.b.verdict])
     : exitUnlessInterrupted(result.a.verdict, result.b.verdict, 'inconclusive');
 }

@@ -99,7 +99,8 @@ function* runs(
       report,
     );
     if (done < least) continue;
-    const { needs_s = 0 } = report.result.steadiness;
+    const { steadiness } = report.result;
+    const needs_s = steadiness.kind === 'too short' ? steadiness.needs_s : 0;
     const duration_s = Math.floor(
       Math.min(needs_s, Math.min(LONGER_MAX * requested.duration, longest) / 1e9),
     );

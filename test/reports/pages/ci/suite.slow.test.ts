@@ -84,9 +84,9 @@ describe('a hunt', () => {
   });
 
   test('a verdict that no check explains becomes a check', () => {
-    const suite = suiteOfHunt(cleanHunt({ verdict: 'fail', reasons: ['something else'] }));
+    const suite = suiteOfHunt(cleanHunt({ verdict: 'fail', reasons: [{ kind: 'no seeds' }] }));
     expect(failed(suite)).toEqual(['verdict']);
-    expect(suite.checks.at(-1)!.problems[0]!.message).toBe('something else');
+    expect(suite.checks.at(-1)!.problems[0]!.message).toBe('no seed was run');
   });
 
   test('runs without a verdict are listed by cause', () => {
@@ -127,7 +127,17 @@ describe('a run', () => {
   test('fails for a fault that affected nothing, and for reasons that belong to no expectation', () => {
     const run = healthyRun();
     const idle = run.result.faults.map((fault) => ({ ...fault, idleSeeds: ['3'] }));
-    const reasons = ['db.one-leader violated on db/2 at 3 s (seed 4): two leaders'];
+    const reasons = [
+      {
+        kind: 'violation',
+        group: 'db',
+        rule: 'one-leader',
+        node: 'db/2',
+        at_s: 3,
+        explanation: 'two leaders',
+        seeds: ['4'],
+      },
+    ] as const;
     const suite = suiteOfRun(FILE, {
       ...run,
       result: { ...run.result, verdict: 'fail', reasons, faults: idle },
@@ -137,6 +147,8 @@ describe('a run', () => {
       ...idle.map(({ text }) => `fault: ${text}`),
       'all runs finish without other errors',
     ]);
-    expect(suite.checks.at(-1)!.problems[0]!.message).toBe(reasons[0]);
+    expect(suite.checks.at(-1)!.problems[0]!.message).toBe(
+      'db.one-leader violated on db/2 at 3 s (seed 4): two leaders',
+    );
   });
 });

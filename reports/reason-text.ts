@@ -1,0 +1,84 @@
+/** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
+import { formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
+import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
+import { SECOND } from '../src/kernel/time.js';
+import { expectationReasonText } from './expectation-reason.js';
+import { growingReasonText, unclearTrendText } from './steadiness-text.js';
+
+export function reasonText(reason: Reason): string {
+  switch (reason.kind) {
+    case 'expectation':
+      return `${reason.expectation.text}: ${expectationReasonText(reason.expectation)}`;
+    case 'violation':
+      return violationText(reason);
+    case 'growing backlog':
+      return growingReasonText(reason);
+    case 'unclear backlog':
+      return unclearTrendText(reason);
+    case 'no success':
+      return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
+    case 'idle fault':
+      return idleFaultText(reason);
+    case 'warm-up':
+      return warmUpText(reason);
+    case 'aborted':
+      return `a run could not be finished: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'stopped':
+      return `stopped before the end: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'lost':
+      return `lost: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'inputs incomplete':
+      return 'the intervals leave out the uncertainty of the inputs, because a run with varied inputs did not finish';
+    case 'interrupted':
+      return `interrupted after ${formatCount(reason.done)} of ${formatCount(reason.requested, 'run')}${reason.passed ? ', which passed' : ''}`;
+    case 'shortened':
+      return `interrupted during the first run; this preliminary result covers the first ${formatCount(reason.covered_s)} of ${formatCount(Math.round(reason.duration_s))} s`;
+  }
+}
+
+export function huntReasonText(reason: HuntReason): string {
+  switch (reason.kind) {
+    case 'failure':
+      return `${reason.signature}: ${seedList(reason.seeds)}`;
+    case 'regression':
+      return `${reason.file}: ${firstReasonText(reason) ?? 'did not pass'}`;
+    case 'never reached':
+      return `never reached: ${reason.condition}`;
+    case 'interrupted':
+      return `interrupted after ${formatCount(reason.done)}${reason.requested === null ? '' : ` of ${formatCount(reason.requested)}`} seeds`;
+    case 'unchecked':
+      return `inconclusive: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'no seeds':
+      return 'no seed was run';
+    case 'nothing to check':
+      return `${reason.expectation}: nothing to check`;
+    case 'never succeeded':
+      return `${reason.operation} never succeeded (with seed ${reason.seed}: ${reason.error})`;
+  }
+}
+
+/** The most important reason of a result, if it has any. */
+export const firstReasonText = ({ reasons }: { readonly reasons: readonly Reason[] }): string | undefined =>
+  reasons[0] && reasonText(reasons[0]);
+
+const violationText = ({ group, rule, node, at_s, seeds, explanation }: ReasonOf<'violation'>): string =>
+  `${group}.${rule} violated on ${node} at ${formatInstant(Math.round(at_s * SECOND))} (${seedList(seeds)}): ${explanation}`;
+
+function failuresText({ failed, error, timeouts }: ReasonOf<'no success'>): string {
+  const failures = `${formatCount(failed, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
+  if (timeouts === undefined) return `all ${failures}`;
+  const timedOut = `timed out after ${formatDuration(Math.round(timeouts.shortest_s * SECOND))}`;
+  if (failed === 0) return `all ${formatCount(timeouts.count, 'operation')} ${timedOut}`;
+  return `${failures}, ${formatCount(timeouts.count)} ${timedOut} or more`;
+}
+
+function idleFaultText({ fault, repeated, seeds, explanation }: ReasonOf<'idle fault'>): string {
+  const often = repeated === undefined ? '' : ` ${repeated.idle} of ${repeated.all} times`;
+  return `fault "${fault}" affected nothing${often} (${seedList(seeds)})${explanation ? `: ${explanation}` : ''}`;
+}
+
+function warmUpText({ operations, isLate }: ReasonOf<'warm-up'>): string {
+  const what = operations === undefined ? 'by MSER-5' : `${operations} operations`;
+  const why = isLate ? 'is beyond the middle of the run' : 'cannot be determined from so few operations';
+  return `the end of the warm-up (${what}) ${why}; a longer run is needed`;
+}

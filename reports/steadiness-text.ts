@@ -1,0 +1,132 @@
+/** Explains why runs did not reach a steady state, and what to do about it. */
+import { formatCount, formatDuration, formatNumber, formatRate } from '../src/analysis/format.js';
+import { warningsIn } from '../src/analysis/results/notes.js';
+import type { ReasonOf } from '../src/analysis/results/reason.js';
+import type {
+  BacklogResult,
+  GrowingBacklog,
+  PlannedChange,
+  SteadinessResult,
+  UnclearTrend,
+} from '../src/analysis/results/steadiness.js';
+import type { SweepPoint } from '../src/analysis/results/sweep.js';
+import { SECOND } from '../src/kernel/time.js';
+
+const IF_BOUNDED = 'If this queue has a limit, a longer run shows what happens once it is full.';
+const ONCE_FULL = 'A longer run shows what happens once the queue is full.';
+const AFTER_PEAK =
+  'To see how large it gets and whether it drains after the peak, simulate a whole day (see day= in daily).';
+const MANY_SECONDS = 10_000;
+
+/** One or more whole sentences; empty if the runs are steady. */
+export function steadinessText(found: SteadinessResult): string {
+  switch (found.kind) {
+    case 'steady':
+      return '';
+    case 'too short':
+      return 'backlog' in found ? `${capitalised(unclearTrendText(found))}.` : tooShortText(found);
+    case 'growing':
+      return `${overloadText(found.backlog)} ${consequenceText(found)}`;
+    case 'changing':
+      return `The metrics describe ${theseRuns(found.runs)}, not a steady state, because ${changeText(found.change)}.`;
+  }
+}
+
+/** Says how a backlog grows, as the predicate of a sentence. */
+export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
+  if (isAtPeak) return 'keeps growing during the daily peak';
+  return queueLimit === undefined
+    ? 'grows without bound'
+    : `grows towards its limit of ${formatCount(queueLimit)} per node`;
+}
+
+export const growingReasonText = ({ backlog, explanation }: ReasonOf<'growing backlog'>): string =>
+  `${explanation ?? `the backlog of ${nameOf(backlog)} ${growthText(backlog)}`}: ${ratesOf(backlog)}`;
+
+export function unclearTrendText({ backlog, duration_s, needs_s, isChanging, day_s }: UnclearTrend): string {
+  const next = `--set duration=${needs_s}s`;
+  if (day_s !== undefined)
+    return `the backlog of ${nameOf(backlog)} is ${formatNumber(backlog.to)} after ${seconds(duration_s)}, and the run ends before it has drained. To see whether it grows from day to day, simulate two days${day_s > MANY_SECONDS ? ', compressed with day= in daily' : `: ${next}`}`;
+  const advice = isChanging
+    ? 'To decide, let the run continue after the last fault or change of load'
+    : 'To decide, use longer runs';
+  return `the backlog of ${nameOf(backlog)} averages ${formatNumber(backlog.to)} near the end of the run, and may grow without bound: ${ratesOf(backlog)}. ${advice}: ${next}`;
+}
+
+/** Describes a growing backlog that does not fail the run. */
+export const exemptText = ({ backlog }: { readonly backlog: BacklogResult }): string =>
+  `The backlog of ${nameOf(backlog)} grows by ${formatRate(backlog.growth_per_s)}. It does not fail the run, because the key classes that the expectations select do not wait behind it.`;
+
+/** The warnings that do not affect the verdict: those in the notes, and the exempt backlogs. */
+export const warningTexts = ({ notes, steadiness }: Pick<SweepPoint, 'notes' | 'steadiness'>): string[] => [
+  ...warningsIn(notes),
+  ...(steadiness?.exempt ?? []).map(exemptText),
+];
+
+function tooShortText(found: Extract<SteadinessResult, { slowest: object }>): string {
+  const { slowest, duration_s, needs_s, runs } = found;
+  const [lasts, each] = runs === 1 ? ['The run lasts', 'It'] : ['Each run lasts', 'Each'];
+  return (
+    `${lasts} ${seconds(duration_s)}, which is too short to measure steady-state latency, because the busiest ` +
+    `queue (${slowest.resource} of ${slowest.group}) changes too slowly. ${each} would have to last ${seconds(needs_s)}. Use --set duration=${needs_s}s`
+  );
+}
+
+function overloadText(backlog: GrowingBacklog): string {
+  const { from, to, growth_per_s, allBusy } = backlog;
+  const seen =
+    growth_per_s > 0
+      ? `, from ${formatNumber(from)} to ${formatNumber(to)} within ${formatDuration(((to - from) / growth_per_s) * SECOND, 2)}`
+      : '';
+  return `The backlog of ${nameOf(backlog)} ${growthText(backlog)}${seen}: ${allBusy ? `${busy(backlog)}, and ` : ''}requests arrive faster than it can serve them.`;
+}
+
+/** What a growing backlog means for the metrics, and how to learn more. */
+function consequenceText({ backlog, change, runs }: Extract<SteadinessResult, { kind: 'growing' }>): string {
+  if (backlog.isAtPeak) return AFTER_PEAK;
+  // This queue is not a station, so its backlog does not necessarily affect client latencies.
+  if (backlog.servers === undefined) return IF_BOUNDED;
+  if (backlog.isAwaited === false) return 'Successful operations do not wait for it.';
+  const times =
+    change === undefined
+      ? 'Latencies are not reported, because they depend on the run length.'
+      : `Latencies describe only ${theseRuns(runs)}, because ${changeText(change)}.`;
+  return backlog.isCertain ? times : `${times} ${backlog.queueLimit === undefined ? IF_BOUNDED : ONCE_FULL}`;
+}
+
+const changeText = ({ kind, group }: PlannedChange): string =>
+  ({
+    faults: 'faults are scheduled',
+    'group size': `the size of ${group} can change`,
+    'own work': 'the nodes start their own work',
+    'late start': `the clients ${group} start late`,
+    'early stop': `the clients ${group} stop early`,
+    'limited operations': `the clients ${group} send a limited number of operations`,
+    'daily cycle': `the load of ${group} follows a daily cycle`,
+    load: `the load of ${group} changes`,
+  })[kind];
+
+const theseRuns = (runs: number): string => (runs === 1 ? 'this run' : 'runs like these');
+
+const nameOf = ({ group, resource, servers, isAwaited }: BacklogResult): string =>
+  servers === undefined || isAwaited !== undefined ? `${group} (${resource})` : group;
+
+const ratesOf = ({ offered_per_s, completed_per_s, isAwaited }: BacklogResult): string =>
+  `${formatRate(offered_per_s)} are offered, and ${formatRate(completed_per_s)} are completed${isAwaited === undefined ? '' : ' on all nodes together'}`;
+
+const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
+
+/** Describes a saturated resource, for example `all of its 96 threads are busy`. */
+function busy({ resource, servers = Infinity }: BacklogResult): string {
+  const one = resource.replace(/s$/, '');
+  // The number of servers is a mean if the group changes size.
+  if (one !== resource && !Number.isInteger(servers)) return `all of its ${resource} are busy`;
+  if (one === resource && servers > 1) return `its ${resource} is always busy on all nodes`;
+  return servers === 1 ? `its ${one} is always busy` : `all of its ${formatCount(servers)} ${one}s are busy`;
+}
+
+/** A duration in seconds as on the command line, or in days if it is very long. */
+const seconds = (time_s: number): string =>
+  time_s < MANY_SECONDS
+    ? `${formatNumber(time_s, 4).replace(/\.0+$/, '')} s`
+    : formatDuration(time_s * SECOND);

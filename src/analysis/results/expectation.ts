@@ -1,0 +1,36 @@
+/** The result of one expectation, over all runs. */
+import { count, flag, number, numberOrNull, oneOf, record, text, texts, verdict } from './definition.js';
+import { circumstances, statistic } from './statistic.js';
+
+export const metric = record('The metric that an expectation bounds, over all runs.', {
+  name: text('The expectation without its bound, such as lag(worker).'),
+  unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
+  better: oneOf('Whether lower or higher values are better.', ['lower', 'higher']),
+  bound: number('The bound of the expectation, in the unit of the metric.'),
+  value: numberOrNull('The value, or null if it is missing or infinite.'),
+  ciLow: numberOrNull('Lower end of the 95 % confidence interval, or null if no interval can be computed.'),
+  ciHigh: numberOrNull('Upper end of the confidence interval.'),
+  ...circumstances,
+  maximum: flag(
+    'Whether the metric is a worst-case value, which further runs could exceed. If so, ciLow and ciHigh are not a confidence interval: they span from the mean of the runs’ worst values to the overall worst value.',
+  ),
+  window: record('The worst time window. Present only for a bound with the clause "in every".', {
+    from_s: number('Start of the window.'),
+    to_s: number('End of the window.'),
+    text: text('The same period as text, with the time of day if the scenario has daily traffic.'),
+  }).exactOptional(),
+  population: count('Number of operations, messages or values from which the metric is computed.'),
+  row: record('The fields that identify this metric’s entry in `rows`.', statistic),
+  measured: text('Name of the model’s measure whose mean or maximum is bounded, if any.').exactOptional(),
+  chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
+});
+
+export const expectation = record('One expectation, over all runs.', {
+  text: text('The expectation as written in the scenario.'),
+  verdict,
+  observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
+  reason: text('Why the expectation does not pass.').exactOptional(),
+  checked: count('Number of operations or checks on which the verdict is based.'),
+  seeds: texts('Seeds of the runs that do not pass.'),
+  metric: metric.exactOptional(),
+});

@@ -1,0 +1,112 @@
+/** The reasons why runs or hunts do not pass. `reports/reason-text.ts` turns them into sentences. */
+import * as z from 'zod';
+import {
+  count,
+  flag,
+  list,
+  number,
+  numberOrNull,
+  record,
+  type TypeOf,
+  text,
+  textOrNull,
+  texts,
+  worded,
+} from './definition.js';
+import { expectation } from './expectation.js';
+import { growingBacklog, unclearTrend } from './steadiness.js';
+
+const seeds = texts('Seeds of the runs concerned.');
+const unfinished = { why: text('The error, or the limit that was reached.'), seeds };
+const done = count('Number of completed runs.');
+
+export const interruption = worded('interrupted', 'The command was stopped before all runs had ended.', {
+  done,
+  requested: count('Number of runs requested.'),
+  passed: flag('Whether the verdict would otherwise be pass.').exactOptional(),
+});
+
+export const reason = z
+  .discriminatedUnion('kind', [
+    worded('expectation', 'An expectation does not pass.', { expectation }),
+    worded('violation', 'A rule that no expectation names was violated.', {
+      group: text('The node group.'),
+      rule: text('The name of the rule.'),
+      node: text('The node of the first violation.'),
+      at_s: number('The time of the first violation.'),
+      explanation: text('The model’s explanation of the first violation.'),
+      seeds,
+    }),
+    worded('growing backlog', 'Work arrives faster than it is completed.', {
+      backlog: growingBacklog,
+      explanation: text('What the backlog means, if the model’s family explains it.').exactOptional(),
+    }),
+    worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
+    worded('no success', 'No operation of a client group succeeded.', {
+      client: text('The client group.'),
+      failed: count('Number of operations that failed without a timeout.'),
+      error: text('The error of a failed operation.').exactOptional(),
+      timeouts: record('The operations that timed out, if any.', {
+        count: count('Number of operations.'),
+        shortest_s: number('The shortest timeout.'),
+      }).exactOptional(),
+    }),
+    worded('idle fault', 'A fault affected nothing.', {
+      fault: text('The fault as text.'),
+      repeated: record('Present if the fault occurs more than once in a run.', {
+        idle: count('Number of occurrences without effect, over all runs.'),
+        all: count('Number of occurrences, over all runs.'),
+      }).exactOptional(),
+      explanation: text('Why the fault had no effect, if that is known.').exactOptional(),
+      seeds,
+    }),
+    worded('warm-up', 'The end of the warm-up was not found.', {
+      operations: count('The length of the warm-up. Absent if MSER-5 determines it.').exactOptional(),
+      isLate: flag('True if it ends after the middle of the run, and false if there are too few operations.'),
+    }),
+    worded('aborted', 'Runs could not be finished, so their metrics are incomplete.', unfinished),
+    worded('stopped', 'Runs reached a limit before their end.', unfinished),
+    worded('lost', 'Runs ended with an internal error.', unfinished),
+    worded('inputs incomplete', 'A run with varied inputs did not finish, so intervals are too narrow.', {}),
+    interruption,
+    worded('shortened', 'The command was stopped during its first run.', {
+      covered_s: number('The simulated time that the result covers.'),
+      duration_s: number('The duration of a whole run.'),
+    }),
+  ])
+  .describe('A reason why the runs of a scenario do not pass.');
+
+const WORST_FIRST = 'Reasons for the verdict, worst first. Empty if the verdict is pass.';
+
+export const reasons = list(WORST_FIRST, reason);
+
+export const huntReason = z
+  .discriminatedUnion('kind', [
+    worded('failure', 'Runs failed in the same way.', {
+      signature: text('The signature of the failure.'),
+      seeds,
+    }),
+    worded('regression', 'A past failure does not pass.', { file: text('Its scenario file.'), reasons }),
+    worded('never reached', 'No run reached a required condition.', { condition: text('The condition.') }),
+    worded('interrupted', 'The hunt was stopped before all seeds had been run.', {
+      done,
+      requested: numberOrNull('Number of seeds of the whole hunt; null if limited by time.'),
+    }),
+    worded('unchecked', 'Runs could not be checked.', unfinished),
+    worded('no seeds', 'No seed was run.', {}),
+    worded('nothing to check', 'An expectation had nothing to check in any run.', {
+      expectation: text('The expectation as written in the scenario.'),
+    }),
+    worded('never succeeded', 'An operation of a program did not succeed in any run.', {
+      operation: text('The client group and the operation, such as app.read.'),
+      seed: text('Seed of the first run that tried the operation.'),
+      error: textOrNull('The most frequent error in that run.'),
+    }),
+  ])
+  .describe('A reason why a hunt does not pass.');
+
+export const huntReasons = list(WORST_FIRST, huntReason);
+
+export type Reason = TypeOf<typeof reason>;
+export type ReasonOf<K extends Reason['kind']> = Extract<Reason, { kind: K }>;
+export type HuntReason = TypeOf<typeof huntReason>;

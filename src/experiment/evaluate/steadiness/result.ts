@@ -1,0 +1,97 @@
+/** Converts the findings about a steady state to the fields and reasons of a result. */
+
+import type { FamilyNote } from '../../../analysis/results/notes.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import type {
+  BacklogResult,
+  GrowingBacklog,
+  SteadinessResult,
+  UnclearTrend,
+} from '../../../analysis/results/steadiness.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Backlog, Steadiness, SteadinessTracker } from './types.js';
+
+type RunLength = Pick<Scenario, 'duration'>;
+
+export function steadinessResultOf(
+  tracker: SteadinessTracker,
+  scenario: RunLength,
+  runs: number,
+): SteadinessResult {
+  const exempt = tracker.exempt.map((each) => ({ kind: 'exempt' as const, backlog: backlogResultOf(each) }));
+  return { ...stateOf(tracker.steadiness, scenario, runs), ...(exempt.length > 0 && { exempt }) };
+}
+
+/** Returns the reasons for failing a scenario with a growing backlog. It fails even if all expectations hold. */
+export function backlogReasons(found: Steadiness, scenario: RunLength, note?: FamilyNote): readonly Reason[] {
+  if (found.kind === 'unclear') return [{ kind: 'unclear backlog', ...unclearTrendOf(found, scenario) }];
+  if (found.kind !== 'growing') return [];
+  return [
+    { kind: 'growing backlog', backlog: growingBacklogOf(found), ...(note && { explanation: note.text }) },
+  ];
+}
+
+/** Finds a model family's note that explains what the growing backlog means. */
+export const noteOnBacklog = (found: Steadiness, notes: readonly FamilyNote[]): FamilyNote | undefined =>
+  found.kind === 'growing'
+    ? notes.find(({ explains }) => explains?.group === found.of && explains.resource === found.resource)
+    : undefined;
+
+export const growingBacklogOf = (found: Extract<Steadiness, { kind: 'growing' }>): GrowingBacklog => ({
+  ...backlogResultOf(found),
+  allBusy: found.allBusy,
+  isAtPeak: found.isAtPeak,
+  isCertain: found.certain,
+  ...(found.queueLimit !== undefined && { queueLimit: found.queueLimit }),
+});
+
+function stateOf(found: Steadiness, scenario: RunLength, runs: number): SteadinessResult {
+  switch (found.kind) {
+    case 'steady':
+      return { kind: 'steady' };
+    case 'too short':
+      return {
+        kind: 'too short',
+        slowest: { group: found.slowest.group, resource: found.slowest.resource },
+        duration_s: scenario.duration / SECOND,
+        needs_s: found.needs / SECOND,
+        runs,
+      };
+    case 'unclear':
+      return { kind: 'too short', ...unclearTrendOf(found, scenario) };
+    case 'growing':
+      return {
+        kind: 'growing',
+        backlog: growingBacklogOf(found),
+        ...(found.why && { change: found.why }),
+        runs,
+      };
+    case 'changing':
+      return { kind: 'changing', change: found.why, runs };
+  }
+}
+
+const unclearTrendOf = (
+  found: Extract<Steadiness, { kind: 'unclear' }>,
+  { duration }: RunLength,
+): UnclearTrend => ({
+  backlog: backlogResultOf(found),
+  duration_s: duration / SECOND,
+  needs_s: found.needs / SECOND,
+  isChanging: found.isChanging,
+  ...(found.day !== undefined && { day_s: found.day / SECOND }),
+});
+
+const backlogResultOf = (backlog: Backlog): BacklogResult => ({
+  group: backlog.of,
+  resource: backlog.resource,
+  // JSON has no infinity, and the points of a sweep are read back from JSON.
+  ...(backlog.servers !== Infinity && { servers: backlog.servers }),
+  ...(backlog.isAwaited !== undefined && { isAwaited: backlog.isAwaited }),
+  from: backlog.from,
+  to: backlog.to,
+  growth_per_s: backlog.perSecond,
+  offered_per_s: backlog.offered,
+  completed_per_s: backlog.completed,
+});
