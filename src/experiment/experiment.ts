@@ -143,11 +143,11 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       aggregate.add(summary);
     },
     conclude(interrupted = false, findsCause = !interrupted, inputs = undefined) {
-      const resultOf: typeof aggregate.result = (effects, revised) => {
-        const all = { ...aggregate.result(effects, revised), ...(settings.length > 0 && { settings }) };
+      const resultOf = (revised?: Pick<RunSummary, 'seed' | 'evaluations'>) => {
+        const all = { ...aggregate.result(inputs, revised), ...(settings.length > 0 && { settings }) };
         return interrupted ? cutShort(all, done, seeds.length) : all;
       };
-      const aggregated = resultOf(inputs);
+      const aggregated = resultOf();
       const { seed, why } = aggregate.runToShow();
       const { summary, subject } = kept.get(seed)!;
       if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
@@ -171,7 +171,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         });
       const sizeCause = findsCause && !modelCause && sizeCauseOf(setup, run, aggregated);
       const result = {
-        ...(explained ? resultOf(inputs, { seed, evaluations: explained.evaluations }) : aggregated),
+        ...(explained ? resultOf({ seed, evaluations: explained.evaluations }) : aggregated),
         ...(explained && { cause: explained.cause }),
         ...(modelCause && { modelCause }),
         ...(sizeCause && { sizeCause }),

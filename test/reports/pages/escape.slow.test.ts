@@ -16,15 +16,16 @@ import { poisoner } from './poison.js';
 const EVIL =
   '<script>alert(1)</script><img src=x onerror=alert(2)>"\'&amp;\u0000`*_[a](javascript:alert(3))|\n# x';
 
-/** Strings from a fixed set: outcomes, verdicts, units, and metrics that charts look up. */
+/** Strings from a fixed set: outcomes, verdicts, kinds of reasons, units, and metrics that charts look up. */
 const KEPT = new Set(
   [
     'ok fail info pass inconclusive unknown ms ratio 1/s count wait service rest latency sojourn throughput utilisation all',
     'lower higher smallest largest sweep comparison sizing',
+    'steady expectation lost failure regression unchecked',
   ]
     .join(' ')
     .split(' ')
-    .concat(['no difference shown', 'too few', 'latency mean']),
+    .concat(['no difference shown', 'too few', 'latency mean', 'never reached']),
 );
 
 /** Prefixes all other strings in the data with hostile markup. */
