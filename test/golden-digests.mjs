@@ -43,7 +43,7 @@ for (const [file, runs, set = {}] of SCENARIOS.filter(([path]) => path.includes(
   const seeds = seedsOf(parsed.scenario.seed, runs);
   const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'golden', file });
   for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
-  const { result, report, record } = experiment.conclude();
+  const { result, report, record } = await experiment.concludeWithCause();
   const specs = chooseCharts(report, undefined, builtinFamilies).drawn.map((chart) =>
     JSON.stringify(chart.spec(report)),
   );

@@ -102,7 +102,7 @@ describe.each(files)('%s', (file) => {
   const fewer = ALWAYS[file] ?? effort(FEWER[file], {});
   const parsed = load(file, fewer);
 
-  const asWritten = once(() => {
+  const asWritten = once(async () => {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
     const runs = Math.min(few, scenario.runs);
@@ -110,12 +110,12 @@ describe.each(files)('%s', (file) => {
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
     // This repeats the displayed run with the other event queue, and throws if the two runs differ.
-    return experiment.conclude().report;
+    return (await experiment.concludeWithCause()).report;
   });
 
-  test('has the stated verdict, and the same result when run again', () => {
+  test('has the stated verdict, and the same result when run again', async () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
-    const { result } = asWritten();
+    const { result } = await asWritten();
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
@@ -130,8 +130,8 @@ describe.each(files)('%s', (file) => {
     expect(withKeywords(copy, keywordsOf(scenario.families))).toEqual(scenario);
   });
 
-  test('prints at most 25 lines if it passes, and at most 40 otherwise', () => {
-    const report = asWritten();
+  test('prints at most 25 lines if it passes, and at most 40 otherwise', async () => {
+    const report = await asWritten();
     const written = { report: `out/${file}/seed-1-runs-1-01234567/report.html` };
     const output = summary(
       { ...report, result: { ...report.result, files: written } },
@@ -147,11 +147,13 @@ describe.each(files)('%s', (file) => {
   );
   test.each(swept.length === 0 ? [] : ends)(
     'has the expected verdict at an end of its sweep: %j',
-    (settings) => {
+    async (settings) => {
       const at = { ...fewer, ...settings };
       const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
       const { verdict, reasons } =
-        isAsWritten && few <= parsed.scenario.runs ? asWritten().result : pointOf(file, at, { runs: few });
+        isAsWritten && few <= parsed.scenario.runs
+          ? (await asWritten()).result
+          : pointOf(file, at, { runs: few });
       expect({ verdict, reasons }).toEqual(outcomeAt(file, settings === ends[0] ? 'first' : 'last'));
     },
   );

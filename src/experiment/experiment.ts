@@ -9,22 +9,27 @@ import type { ReportData, Result } from '../analysis/results/result.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
+import type { Tested } from '../sim/spans/timeline/relevance.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate } from './explain/aggregate.js';
 import { sizeCauseOf } from './explain/cause/group-size.js';
 import { modelCauseOf } from './explain/cause/models.js';
-import { createCauseFinder, withCause } from './explain/cause.js';
+import { createCauseFinder, type Explained, withCause } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
 import { reportWithDatasets } from './explain/datasets.js';
 import { secondHalf, windowRows } from './explain/detail/window.js';
 import { detailOf } from './explain/detail.js';
 import { diagramOf } from './explain/diagram.js';
+import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { unrepeatable } from './run/determinism/unrepeatable.js';
 import { focusOf, simulateAndFollow } from './run/follow.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
+import type { Runner } from './run/runs.js';
+import { withClockListener } from './run/simulate/clock-listener.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './run/simulate.js';
 import { metricsOfRun, type RunSummary } from './run/summary.js';
 
@@ -36,6 +41,8 @@ export interface ExperimentOptions extends RunOptions {
   readonly file: string;
   /** Settings from the command line, for commands that reproduce a failure. */
   readonly settings?: readonly string[];
+  /** The modules of the user's models, if causes are tested in other threads. */
+  readonly modelFiles?: ModelFiles;
   /** Which spans to trace in the run that the report shows. */
   readonly follow?: Follow | undefined;
 }
@@ -58,18 +65,24 @@ export interface Collector {
   readonly done: number;
   /** Number of runs that were not lost. */
   readonly finished: number;
+  /** Returns the result of the runs so far, without testing any cause. At least one run must have finished. */
+  conclude(): Experiment;
   /**
-   * Returns the result of the runs so far. At least one run must have finished.
+   * Like `conclude`, but also reruns variants of the scenario to find the cause of a failure, unless the runner stops.
    *
+   * @param runner executes the reruns; by default they take place in this thread
    * @param interrupted whether the experiment was stopped before all runs were done
-   * @param findsCause whether to search for the faults that caused the failure; the default is true unless interrupted
    * @param inputs the effects of input uncertainty, which the intervals then include
    */
-  conclude(
-    interrupted?: boolean,
-    findsCause?: boolean,
-    inputs?: Parameters<Aggregate['result']>[0],
-  ): Experiment;
+  concludeWithCause(runner?: Runner, interrupted?: boolean, inputs?: Inputs): Promise<Experiment>;
+}
+
+type Inputs = Parameters<Aggregate['result']>[0];
+
+/** The causes that reruns have confirmed. */
+interface Causes extends Pick<Result, 'modelCause' | 'sizeCause'> {
+  readonly explained?: Explained | undefined;
+  readonly tested?: Tested | undefined;
 }
 
 /** What is kept of each run, in case the report shows that run. */
@@ -93,6 +106,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     shuffleTies = false,
     histories = 'all',
     settings = [],
+    modelFiles = NO_MODEL_FILES,
   } = options;
   const aggregate = createAggregate(scenario, version, theoryOf(scenario, models, CURVE_QUANTILES));
   const kept = new Map<string, Kept>();
@@ -114,9 +128,71 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     const journal = journalFor(subject);
     return { again: follow(seed, { journal }), shown: undefined, journal };
   };
-  const explain = createCauseFinder(scenario, models, { queue, shuffleTies });
+  const explain = createCauseFinder();
   /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
   let repeated: ReturnType<typeof repeat> | undefined;
+  /** Aggregates the runs so far, and repeats the run to show. */
+  const replay = (interrupted: boolean, inputs?: Inputs) => {
+    const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
+    const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
+    const { seed, why } = aggregate.runToShow();
+    const { summary, subject } = kept.get(seed)!;
+    if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
+    if (repeated.again.record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
+    return { ...repeated, aggregated, why, summary, subject };
+  };
+  type Replayed = ReturnType<typeof replay>;
+  const causesOf = async ({ again, summary, aggregated }: Replayed, runner: Runner): Promise<Causes> => {
+    const setup = { name: file, scenario, models, modelFiles, seed: again.record.seed, runner };
+    const run = { ...again, evaluations: summary.evaluations };
+    const modelCause = await modelCauseOf(setup, run, aggregated);
+    // If a family returns only advice, no rerun can test the cause. An example is a bound on the reaction to a fault.
+    const isTestable = !modelCause || modelCause.text !== undefined;
+    const explained = isTestable ? await explain(setup, run, aggregated) : undefined;
+    const tested = options.follow && again.withFocus && (await explained?.tested());
+    const sizeCause = !modelCause && (await sizeCauseOf(setup, run, aggregated));
+    return { explained, tested, ...(modelCause && { modelCause }), ...(sizeCause && { sizeCause }) };
+  };
+  const present = (replayed: Replayed, { explained, tested, ...causes }: Causes): Experiment => {
+    const { again, shown, journal, aggregated, why, summary, subject } = replayed;
+    const { record, traces } = again;
+    const run = { record, evaluations: summary.evaluations };
+    const system =
+      options.follow && again.withFocus?.({ ...focusOf(scenario, aggregated.expectations, run), tested });
+    const result = {
+      ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
+      ...causes,
+      ...(system && { system }),
+    };
+    const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
+    const { evaluations, informational } = { ...summary, ...explained };
+    const flags = { shuffleTies, settings };
+    // Without a failure, the report explains an `observe` expectation, whose cause was not tested.
+    const marked = explained && result.verdict === 'fail' ? explained.record : record;
+    const detail = detailOf(scenario, marked, {
+      file,
+      flags,
+      why,
+      evaluations,
+      informational,
+      result,
+      window,
+      chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
+    });
+    const metrics = metricsOfRun(scenario, record);
+    const report = reportWithDatasets(
+      aggregate.report(result, detail),
+      aggregate,
+      { scenario, record },
+      metrics,
+    );
+    const diagram = diagramOf(scenario, models, {
+      ...{ record, metrics, expectations: result.expectations },
+      ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
+      isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
+    });
+    return { result, report: { ...report, diagram }, record, traces };
+  };
   return {
     get done() {
       return done;
@@ -142,65 +218,20 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
-    conclude(interrupted = false, findsCause = !interrupted, inputs = undefined) {
-      const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
-      const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
-      const { seed, why } = aggregate.runToShow();
-      const { summary, subject } = kept.get(seed)!;
-      if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
-      const { again, shown, journal } = repeated;
-      const { record, traces } = again;
-      if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
-      const setup = { scenario, models, options: { queue, shuffleTies } };
-      const run = { record, evaluations: summary.evaluations };
-      const modelCause = findsCause && modelCauseOf(setup, run, aggregated);
-      // If a family returns only advice, no rerun can test the cause. An example is a bound on the reaction to a fault.
-      const isTestable = !modelCause || modelCause.text !== undefined;
-      const explained =
-        findsCause && isTestable
-          ? explain({ ...again, evaluations: summary.evaluations }, aggregated)
-          : undefined;
-      const system =
-        options.follow &&
-        again.withFocus?.({
-          ...focusOf(scenario, aggregated.expectations, run),
-          tested: explained?.tested(),
-        });
-      const sizeCause = findsCause && !modelCause && sizeCauseOf(setup, run, aggregated);
-      const result = {
-        ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
-        ...(modelCause && { modelCause }),
-        ...(sizeCause && { sizeCause }),
-        ...(system && { system }),
-      };
-      const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
-      const { evaluations, informational } = { ...summary, ...explained };
-      const flags = { shuffleTies, settings };
-      // Without a failure, the report explains an `observe` expectation, whose cause was not tested.
-      const marked = explained && result.verdict === 'fail' ? explained.record : record;
-      const detail = detailOf(scenario, marked, {
-        file,
-        flags,
-        why,
-        evaluations,
-        informational,
-        result,
-        window,
-        chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
-      });
-      const metrics = metricsOfRun(scenario, record);
-      const report = reportWithDatasets(
-        aggregate.report(result, detail),
-        aggregate,
-        { scenario, record },
-        metrics,
+    conclude: () => present(replay(false), {}),
+    async concludeWithCause(
+      runner = createLocalRunner(version, { queue, shuffleTies }),
+      interrupted = false,
+      inputs = undefined,
+    ) {
+      const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
+      const replayed = withClockListener(
+        (clock) => progress.update(0, '', [clock]),
+        () => replay(interrupted, inputs),
       );
-      const diagram = diagramOf(scenario, models, {
-        ...{ record, metrics, expectations: result.expectations },
-        ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
-        isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
-      });
-      return { result, report: { ...report, diagram }, record, traces };
+      progress.end();
+      const causes = runner.stopped ? {} : await causesOf(replayed, runner);
+      return present(replayed, runner.stopped ? {} : causes);
     },
   };
 }

@@ -18,14 +18,18 @@ import { needsPilots, pilot } from './run/warm-up.js';
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(
-  { scenario, models, cases, followed, simulateHere }: Omit<Point, 'name' | 'modelFiles'>,
+  { scenario, models, cases, followed, timelineFaults, simulateHere }: Omit<Point, 'name' | 'modelFiles'>,
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
   if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
   if (simulateHere !== undefined) return evaluate(scenario, models, simulateHere(seed), options);
-  return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
+  if (timelineFaults === undefined)
+    return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
+  const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, 'system');
+  const system = withFocus?.({ tested: { faults: timelineFaults, isConclusive: false, without: [] } });
+  return { ...evaluate(scenario, models, record, options), ...(system && { timeline: system.timeline }) };
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
+
 import { UsageError } from '../kernel/thrown.js';
 import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -6,15 +7,16 @@ import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type ScenarioFile } from '../scenario/source.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
-import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
-import { warmedUp } from './run/pilots.js';
-import { type Runner, runAll } from './run/runs.js';
+import type { Point } from './run/job.js';
+import type { Runner } from './run/runs.js';
 import { settingText } from './run/seeds.js';
-import { type ClockListener, withClockListener } from './run/simulate/clock-listener.js';
+import type { ClockListener } from './run/simulate/clock-listener.js';
 import type { RunSummary } from './run/summary.js';
+import { type Collector, runVariant } from './run/variants.js';
 import { runShortened } from './run-shortened.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
@@ -63,12 +65,7 @@ export async function runScenario(
       ran.nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, ran.nominal, runner)) ?? 'incomplete');
-    const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
-    const concluded = withClockListener(
-      (clock) => progress.update(0, '', [clock]),
-      () => experiment.conclude(isCutShort, !runner.stopped, inputs),
-    );
-    progress.end();
+    const concluded = await experiment.concludeWithCause(runner, isCutShort, inputs);
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./explain/yearly.js');
@@ -86,53 +83,74 @@ export async function runScenario(
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
 }
 
-interface Runs {
+interface Runs extends Collector {
   readonly scenario: Scenario;
   /** Maximum number of seeds. */
   readonly seeds: number;
-  readonly experiment: Collector;
+  readonly experiment: ReturnType<typeof createExperiment>;
   readonly precision: PrecisionTracker | undefined;
   readonly options: ExperimentOptions;
   /** The first runs, if the scenario has measured inputs. */
   readonly nominal: readonly RunSummary[];
-  /** The latest simulated time that a long run has reported. */
-  readonly reached: Instant;
 }
 
+/** `reached` is the latest simulated time that a long run has reported. */
 async function runSeeds(
   file: string,
   loaded: LoadedScenario,
   request: ScenarioRequest,
   runner: Runner,
-): Promise<Runs> {
+): Promise<Runs & { readonly reached: Instant }> {
   const seeds = seedsRequested(request, loaded.scenario);
-  const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
-  const { scenario, models, modelFiles } = warm!;
-  const { version } = runner;
-  const settings = (request.settings ?? []).map(settingText);
-  const options = { ...runner.options, file, seeds, settings, version, follow: request.follow };
-  const experiment = createExperiment(scenario, models, options);
-  const { untilCi } = request;
-  const precision = untilCi
-    ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
-    : undefined;
+  let runs: Runs | undefined;
+  const collect = (variant: Point) => (runs = collectRuns(variant, seeds, request, runner));
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
-  const isBuiltIn = codeOf(modelFiles).length === 0;
-  const point = { ...warm!, simulateHere: isBuiltIn ? experiment.simulate : undefined };
-  const jobs = seeds.map((seed) => ({ point, seed }));
-  const nominal: RunSummary[] = [];
-  const nominalMax = measuredInputs(scenario).length > 0 ? END_SEEDS_MAX : 0;
+  const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
+  const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
   let reached = 0;
   const advanced: ClockListener = ({ now }) => {
     reached = Math.max(reached, now);
   };
-  const work = { label: file, jobs, runs: seeds.length, atMost: precision !== undefined, advanced };
-  for await (const { outcome } of runAll('finished', work, runner)) {
-    experiment.add(outcome);
-    if (outcome.kind === 'finished') precision?.add(outcome.summary);
-    if (outcome.kind === 'finished' && outcome.summary.stopped === undefined && nominal.length < nominalMax)
-      nominal.push(outcome.summary);
-    if (precision?.over) break;
-  }
-  return { scenario, seeds: seeds.length, experiment, precision, options, nominal, reached };
+  await runVariant({ ...loaded, name: file, simulateHere }, { seeds, collect, advanced }, runner);
+  return { ...runs!, reached };
+}
+
+function collectRuns(
+  { name: file, scenario, models, modelFiles }: Point,
+  seeds: readonly string[],
+  { settings = [], follow, untilCi }: ScenarioRequest,
+  { options: common, version }: Runner,
+): Runs {
+  const options = {
+    ...common,
+    file,
+    modelFiles,
+    seeds,
+    settings: settings.map(settingText),
+    version,
+    follow,
+  };
+  const experiment = createExperiment(scenario, models, options);
+  const precision = untilCi
+    ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
+    : undefined;
+  const nominal: RunSummary[] = [];
+  const nominalMax = measuredInputs(scenario).length > 0 ? END_SEEDS_MAX : 0;
+  return {
+    scenario,
+    seeds: seeds.length,
+    experiment,
+    precision,
+    options,
+    nominal,
+    add(outcome) {
+      experiment.add(outcome);
+      if (outcome.kind === 'lost') return;
+      precision?.add(outcome.summary);
+      if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
+    },
+    get wanted() {
+      return precision && precision.wanted + experiment.done - experiment.finished;
+    },
+  };
 }

@@ -41,7 +41,7 @@ export function runShortened(
   ];
   const experiment = createExperiment(scenario, models, { ...options, seeds: [seed], settings });
   experiment.add(runJob({ scenario, models, simulateHere: experiment.simulate }, seed) as FinishedRun);
-  const concluded = experiment.conclude(false, false);
+  const concluded = experiment.conclude();
   const reason = `interrupted during the first run; this preliminary result covers the first ${formatCount(seconds)} of ${formatCount(Math.round(full.duration / SECOND))} s`;
   // Only the commands that reproduce the run need the shorter duration. It is not one of the user's overrides.
   const { settings: _, expectations, informational, ...rest } = concluded.result;

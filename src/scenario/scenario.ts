@@ -92,7 +92,10 @@ export type CauseFinder = (failed: FailedBound) => ModelCause | undefined;
 export interface FailedBound extends DatasetRun {
   /** The expectation that the report is about. */
   readonly expectation: Expectation;
-  /** Repeats the run with the given node groups and the same seed. Returns true if that makes the failed bound hold. */
+  /**
+   * Repeats the run with the given node groups and the same seed. Returns true if that makes the failed bound hold.
+   * The finder is called again after each such run, and only its last result counts, so it must be a pure function.
+   */
   isPreventedBy(nodes: readonly NodeGroup[]): boolean;
 }
 

@@ -25,6 +25,8 @@ export interface ModelFiles {
   readonly programs: readonly ModuleFile[];
 }
 
+export const NO_MODEL_FILES: ModelFiles = { own: [], plugins: [], programs: [] };
+
 /** All files with the user's code. */
 export const codeOf = ({ own, plugins, programs }: ModelFiles): readonly ModuleFile[] => [
   ...own,

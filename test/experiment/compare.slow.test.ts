@@ -53,7 +53,8 @@ function compare({
     return { kind: 'finished', seed, summary: summarise(scenarios[side], own, content), span: undefined };
   };
   // Adds runs until there are enough.
-  seedsOf('1', runs).some((seed) => comparison.take([outcomeOf(0, seed), outcomeOf(1, seed)]));
+  for (const [done, seed] of seedsOf('1', runs).entries())
+    if (done < (comparison.wanted ?? Infinity)) comparison.take([outcomeOf(0, seed), outcomeOf(1, seed)]);
   return comparison;
 }
 

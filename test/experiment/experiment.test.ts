@@ -85,8 +85,8 @@ test('the first run is kept for the report unless it needs a trace, and gives th
       repeating.add(runOne(scenario, models, seed));
       return record;
     });
-    const concluded = keeping.conclude(false, false);
-    expect(concluded.report).toEqual(repeating.conclude(false, false).report);
+    const concluded = keeping.conclude();
+    expect(concluded.report).toEqual(repeating.conclude().report);
     return records.includes(concluded.record);
   };
   expect(isKept({ ...small, faults: [] })).toBe(true);

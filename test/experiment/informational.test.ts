@@ -150,7 +150,7 @@ test('a point of a sweep names the command that shows a violation', () => {
   const point = createPointRuns(of, { version: '0', untilCi: undefined, replay });
   for (const run of runs(1, 7)) {
     const { seed } = run;
-    point.take({ kind: 'finished', seed, summary: summarise(of, run, wrongAt7), span: undefined });
+    point.add({ kind: 'finished', seed, summary: summarise(of, run, wrongAt7), span: undefined });
   }
   expect(point.result([0]).informational).toMatchObject([
     { finding: 'fail', seeds: ['2'], replay: replay('2') },
@@ -164,7 +164,7 @@ test('a point of a sweep names no command if the observation is inconclusive', (
   };
   const point = createPointRuns(of, { version: '0', untilCi: undefined, replay: () => 'foretell run' });
   const [run] = runs(1);
-  point.take({ kind: 'finished', seed: '1', summary: summarise(of, run!, crash), span: undefined });
+  point.add({ kind: 'finished', seed: '1', summary: summarise(of, run!, crash), span: undefined });
   const [evaluated] = point.result([0]).informational;
   expect(evaluated).toMatchObject({ finding: 'inconclusive', seeds: ['1'] });
   expect(evaluated).not.toHaveProperty('replay');

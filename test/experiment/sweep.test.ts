@@ -131,7 +131,7 @@ describe('a point', () => {
   const pointOf = (outcomes: readonly RunOutcome[], untilCi?: number) => {
     const replay = (seed: string) => `foretell run x.yaml --seed ${seed}`;
     const runs = createPointRuns(of, { version: '0', untilCi, replay });
-    outcomes.some((one) => runs.take(one)); // stops once there are enough runs
+    for (const [done, one] of outcomes.entries()) if (done < (runs.wanted ?? Infinity)) runs.add(one);
     return runs;
   };
 

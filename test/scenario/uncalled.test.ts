@@ -96,12 +96,12 @@ test('a hedge that is left out of a printed file has caused no event', () => {
   expect(eventsWith('after(100ms)', '101ms')).toBeGreaterThan(eventsWith('none', '101ms'));
 });
 
-test('a slider of the page may make another setting ineffective', () => {
+test('a slider of the page may make another setting ineffective', async () => {
   const text = system('service', CALL, 'api: { attempts: 1, backoff: constant(1s) }');
   const request = { file: 'a.yaml', text, data: [], task: 'preview', fromLink: false, version: '0' } as const;
-  const readWith = (...varied: string[]) => replies({ ...request, varied }).next().value;
-  expect(readWith('nodes.it.calls.api.attempts')).toMatchObject({ kind: 'read' });
-  expect(readWith('nodes.api.count')).toMatchObject({
+  const readWith = async (...varied: string[]) => (await replies({ ...request, varied }).next()).value;
+  expect(await readWith('nodes.it.calls.api.attempts')).toMatchObject({ kind: 'read' });
+  expect(await readWith('nodes.api.count')).toMatchObject({
     kind: 'invalid',
     problems: [{ path: 'nodes.it.calls.api.backoff' }],
   });

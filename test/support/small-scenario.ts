@@ -122,6 +122,6 @@ export function pointOf(
   const seeds = seedsOf(scenario.seed, runs);
   const theory = theoryOf(scenario, models, [0.5, 0.9, 0.99]);
   const point = createPointRuns(scenario, { version: 'test', untilCi: undefined, replay: () => '', theory });
-  for (const seed of seeds) point.take(runOne(scenario, models, seed));
+  for (const seed of seeds) point.add(runOne(scenario, models, seed));
   return point.result([]);
 }

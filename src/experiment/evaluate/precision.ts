@@ -40,6 +40,8 @@ export interface PrecisionTracker {
   add(run: RunSummary): void;
   /** Whether to stop: the precision is reached, or more runs would not help. */
   readonly over: boolean;
+  /** The number of runs at the next check, or at the last check if no more runs are needed. */
+  readonly wanted: number;
   /** True if every metric has the relative precision `ratio` and, with constant load, describes the steady state. */
   readonly met: boolean;
   readonly statistics: readonly Precision[];
@@ -95,6 +97,9 @@ export function trackPrecision(
     },
     get over() {
       return over;
+    },
+    get wanted() {
+      return nextCheckpoint;
     },
     get met() {
       return isMet();

@@ -18,16 +18,14 @@ import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Followed } from '../../sim/spans/index.js';
 import type { Tested } from '../../sim/spans/timeline/relevance.js';
 import { disturbanceOf } from '../run/disturbance.js';
-import { simulateAndFollow } from '../run/follow.js';
 import { isSystem } from '../run/is-system.js';
-import type { RunOptions } from '../run/job.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
 import { hasPrograms } from '../run/simulate/programs.js';
-import type { Models } from '../run/simulate.js';
 import { summarise } from '../run/summary.js';
 import { withOverload } from './cause/overload.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
-import { type Findings, ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { ranToEnd, type Setup, trialOf } from './cause/trial.js';
 import { subjectOf } from './chain/subject.js';
 
 /** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
@@ -48,40 +46,34 @@ export interface Explained {
   /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
   readonly evaluations: readonly Evaluation[];
   /** Returns the findings in the form that the timeline needs. The first call simulates one more run. */
-  tested(): Tested;
+  tested(): Promise<Tested>;
 }
 
 /**
  * Returns a function that explains a run. That function returns `undefined` if the run has no symptom, or neither
  * faults nor an unreliable network that could cause it. It caches its last result.
  */
-export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
-  const hasTimeline = isSystem(scenario, models);
+export function createCauseFinder() {
   let last: Explained | undefined;
-  return (run: ShownRun, result: Result): Explained | undefined => {
+  return async (setup: Setup, run: ShownRun, result: Result): Promise<Explained | undefined> => {
+    const { scenario, models } = setup;
     if (scenario.faults.length === 0 && unreliabilityOf(scenario.network).length === 0) return undefined;
     const { record, evaluations, system } = run;
-    const timeline = () => (hasTimeline ? (system?.timeline ?? []) : []);
+    const timeline = isSystem(scenario, models) ? (system?.timeline ?? []) : [];
     const isOverloaded = result.verdict === 'fail' && result.steadiness.kind === 'growing';
-    const seen = { record, timeline, evaluation: (i: number) => evaluations[i]! };
-    const findings = isOverloaded ? withOverload(scenario, models, seen) : seen;
+    const seen = { violations: record.violations, timeline, evaluations };
+    const findings = isOverloaded
+      ? withOverload(scenario, models, seen, summaryWith([], setup, record))
+      : seen;
     const symptom = symptomOf(scenario.expect, result, findings);
     if (symptom === undefined) return undefined;
     if (last?.cause.seed !== record.seed || last.cause.symptom !== symptom.text)
-      last = explain({ scenario, models, options, isOverloaded }, run, symptom);
+      last = await explain({ ...setup, isOverloaded }, run, symptom);
     return scenario.faults.length + last.cause.network.length === 0 ? undefined : last;
   };
 }
 
-export interface Setup {
-  readonly scenario: Scenario;
-  readonly models: Models;
-  readonly options: RunOptions;
-  /** Whether a backlog grows in the original runs. If so, each trial is examined for a growing backlog too. */
-  readonly isOverloaded?: boolean;
-}
-
-function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
+async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<Explained> {
   const { faults, expect } = setup.scenario;
   const indexed = faults.map(({ text }, index) => ({ text, index }));
   const suspects =
@@ -92,23 +84,27 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
   const isOfTimeline = symptom.kind === 'timeline';
   const trial = (removed: Suspects, follow: boolean) =>
-    trialOf(setup, run.record, indicesOf(removed), follow);
+    trialOf(
+      { ...setup, timelineFaults: follow ? run.record.faults : undefined },
+      { faults: withoutFaults(faults, indicesOf(removed)) },
+    );
   const expectations = expect.flatMap((each, i) =>
     !isMetric(withoutWindow(each)) && run.evaluations[i]!.verdict === 'fail' ? i : [],
   );
-  /** For each set of removed faults, the expectations that still fail. Whole records are too large to keep. */
+  /** For each set of removed faults, the expectations that still fail. */
   const failing = new Map<string, readonly number[]>();
-  const { removed, alternatives, complete } = smallestRemoval(suspects.length, (some) => {
-    const seen = trial(some, isOfTimeline);
+  const { removed, alternatives, complete } = await smallestRemoval(suspects.length, async (some) => {
+    const seen = await trial(some, isOfTimeline);
+    if (seen === undefined) return undefined;
     failing.set(
       some.join(),
       expectations.filter((i) => ofExpectation(expect[i]!, i, run.evaluations[i]!).isIn(seen)),
     );
     if (symptom.isIn(seen)) return false;
-    return seen.record.stopped === undefined ? true : undefined;
+    return ranToEnd(seen) ? true : undefined;
   });
   const textsOf = (some: Suspects) => some.map((i) => suspects[i]!.text);
-  const network = complete ? neededNetwork(setup, run, symptom, removed.length === 0) : [];
+  const network = complete ? await neededNetwork(setup, symptom, removed.length === 0) : [];
   const found = {
     seed: run.record.seed,
     symptom: symptom.text,
@@ -129,16 +125,17 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   // Another failed expectation has the same cause if it appears and disappears together with the symptom.
   const still = failing.get(absent.join()) ?? [];
   const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
-  const again = evaluationsOf(setup, record);
+  const again = (i: number) => summaryWith([expect[i]!], setup, record).evaluations[0]!;
   const isMarked = marked.some(({ incidental }) => incidental);
   let without: Tested['without'] | undefined;
   return {
     cause,
     record,
     evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
-    tested() {
+    async tested() {
       // Skip the trial if it would remove every fault: it would show only the events that began before the first fault.
-      without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).timeline();
+      without ??=
+        removed.length === suspects.length || !complete ? [] : ((await trial(absent, true))?.timeline ?? []);
       return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
     },
   };
@@ -161,58 +158,22 @@ function isIndirect(
 }
 
 /** Lists the network's unreliable conditions, if the symptom disappears on a reliable network. */
-function neededNetwork(
+async function neededNetwork(
   setup: Setup,
-  run: ShownRun,
   symptom: Symptom,
   isWithoutFaults: boolean,
-): readonly string[] {
+): Promise<readonly string[]> {
   const { network, faults } = setup.scenario;
   const conditions = unreliabilityOf(network);
   if (conditions.length === 0 || symptom.kind === 'timeline') return [];
-  const scenario = { ...setup.scenario, network: reliable(network) };
-  const seen = trialOf(
-    { ...setup, scenario },
-    run.record,
-    new Set(isWithoutFaults ? faults.keys() : []),
-    false,
-  );
-  return symptom.isIn(seen) || seen.record.stopped !== undefined ? [] : conditions;
+  const seen = await trialOf(setup, { network: reliable(network), faults: isWithoutFaults ? [] : faults });
+  return ranToEnd(seen) && !symptom.isIn(seen) ? conditions : [];
 }
 
-/** Repeats the run without the `removed` faults. The timeline keeps the baseline period of the original run. */
-export function trialOf(
-  setup: Setup,
-  original: RunRecord,
-  removed: ReadonlySet<number>,
-  follow: boolean,
-): Findings & { readonly record: RunRecord } {
-  const { models, options } = setup;
-  const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
-  const { seed, faults } = original;
-  const { record, withFocus } = simulateAndFollow(
-    scenario,
-    models,
-    { ...options, seed },
-    follow ? 'system' : undefined,
-  );
-  const seen = {
-    record,
-    evaluation: evaluationsOf({ ...setup, scenario }, record),
-    timeline: () => withFocus?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
-  };
-  return setup.isOverloaded ? withOverload(scenario, models, seen) : seen;
-}
-
-/** Evaluates single expectations on demand. */
-function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['evaluation'] {
-  const disturbance = disturbanceOf(scenario, record, models, options);
-  const known: Evaluation[] = [];
-  return (i) => {
-    const alone = { ...scenario, expect: [scenario.expect[i]!], observe: [] };
-    known[i] ??= summarise(alone, record, linearizableObject, disturbance).evaluations[0]!;
-    return known[i];
-  };
+/** Summarises the shown run, and evaluates only the given expectations. */
+function summaryWith(expect: Scenario['expect'], { scenario, models, runner }: Setup, record: RunRecord) {
+  const disturbance = disturbanceOf(scenario, record, models, runner.options);
+  return summarise({ ...scenario, expect, observe: [] }, record, linearizableObject, disturbance);
 }
 
 function describe(

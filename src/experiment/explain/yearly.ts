@@ -12,7 +12,8 @@ import { SECOND } from '../../kernel/time.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { type Goodput, goodputOf, totalOf } from '../evaluate/goodput.js';
 import type { Point } from '../run/job.js';
-import { type Runner, summariesOf } from '../run/runs.js';
+import type { Runner } from '../run/runs.js';
+import { collectFinished, runVariant } from '../run/variants.js';
 
 const MINUTE = 60 * SECOND;
 const YEAR = 365 * 24 * 60 * MINUTE;
@@ -37,10 +38,8 @@ export async function lossPerYear(
   const runWith = async (rare?: Fault): Promise<Runs> => {
     const faults = scenario.faults.filter((fault) => fault === rare || fault.every === undefined);
     const alone = { ...point, scenario: { ...scenario, faults, expect: [], observe: [] } };
-    const runs = [];
-    for await (const { metrics } of summariesOf(alone, seeds, runner))
-      runs.push(goodputOf(metrics, scenario.expect));
-    return runs;
+    const collect = () => collectFinished(({ summary }) => goodputOf(summary.metrics, scenario.expect));
+    return (await runVariant(alone, { seeds, isPart: true, collect }, runner))?.values ?? [];
   };
   const calm = await runWith();
   if (calm.length < seeds.length || totalOf(calm.flat(), 'good') === 0) return undefined;

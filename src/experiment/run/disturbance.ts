@@ -14,8 +14,10 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { lastOfLoad } from './constant-load.js';
+import { isSameData } from './same-data.js';
 import { type Models, type SimulateOptions, simulate } from './simulate.js';
 
+type Baseline = ReturnType<Disturbance['without']>;
 type Last = Pick<Disturbance, 'kind' | 'what' | 'over'>;
 
 /** Returns `undefined` if the scenario has no faults and no load peaks. The baseline run is simulated on demand. */
@@ -31,14 +33,19 @@ export function disturbanceOf(
     ...clients.map((group) => lastOfPeak(group, scenario)).filter(({ over }) => over > 0),
   ];
   const [last] = all.toSorted((a, b) => b.over - a.over);
-  let calm: RunRecord | undefined;
-  return (
-    last && {
-      ...last,
-      without: () =>
-        (calm ??= simulate(calmed(scenario), models, { ...options, seed, histories: 'all' }).record),
-    }
-  );
+  const without = () => baselineOf(calmed(scenario), models, { ...options, histories: 'all', seed });
+  return last && { ...last, without };
+}
+
+/** The last baseline run of this thread, which the trials of a cause share. Histories are large, so only one is kept. */
+let latest: { readonly inputs: unknown; readonly baseline: Baseline } | undefined;
+
+function baselineOf(...inputs: Parameters<typeof simulate>): Baseline {
+  if (latest !== undefined && isSameData(latest.inputs, inputs)) return latest.baseline;
+  latest = undefined; // frees its memory for the next run
+  const { clients, stopped } = simulate(...inputs).record;
+  latest = { inputs, baseline: { clients, stopped } };
+  return latest.baseline;
 }
 
 function lastOfFault({ from, to, settledAt = to }: FaultRecord, end: Instant): Last {

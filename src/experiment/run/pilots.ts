@@ -1,7 +1,9 @@
 /** Pilot runs, which detect the end of the warm-up before the measured runs. */
+
 import type { Point } from './job.js';
+import { memoFor } from './memo.js';
 import { type Runner, runAll } from './runs.js';
-import { needsPilots, PILOTS, type Pilot, settleWarmUp } from './warm-up.js';
+import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from './warm-up.js';
 
 /**
  * Detects the warm-up of each point's scenario with pilot runs. A point is returned unchanged if its warm-up is already
@@ -15,10 +17,14 @@ export async function warmedUp<P extends Point>(
   const pilots = new Map<Point, Pilot[]>();
   for (const point of points) if (needsPilots(point.scenario)) pilots.set(point, []);
   if (pilots.size === 0) return points;
-  const jobs = [...pilots.keys()].flatMap((point) => seeds.slice(0, PILOTS).map((seed) => ({ point, seed })));
-  const work = { label: 'warm-up', jobs, runs: jobs.length };
-  for await (const { outcome, job } of runAll('pilot', work, runner))
-    if (outcome.kind === 'pilot') pilots.get(job.point)!.push(outcome.pilot);
+  const jobs = [...pilots.keys()].flatMap((point) => pilotSeeds(seeds).map((seed) => ({ point, seed })));
+  const memo = memoFor(jobs.length, runner);
+  // The cost of the first run shows whether worker threads are worthwhile for the others.
+  for (const part of [jobs.slice(0, 1), jobs.slice(1)]) {
+    const work = { label: 'warm-up', jobs: part, runs: part.length, isPart: true, memo };
+    for await (const { outcome, job } of runAll('pilot', work, runner))
+      if (outcome.kind === 'pilot') pilots.get(job.point)!.push(outcome.pilot);
+  }
   if (runner.stopped) return points;
   return points.map((point) => {
     const own = pilots.get(point);

@@ -1,10 +1,6 @@
 /**
  * Executes jobs concurrently, and yields their outcomes in job order until the caller leaves the loop.
- *
- *     for await (const { outcome } of runAll('finished', { jobs, ... }, runner)) {
- *       experiment.add(outcome);
- *       if (precise()) break;
- *     }
+ * Only `runVariants`, its pilot runs and hunts use this loop directly.
  *
  * The results depend neither on the executor nor on the order in which jobs finish. When the caller leaves the loop,
  * runs in progress are cancelled.
@@ -12,7 +8,7 @@
 
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { FinishedRun, LostRun, Outcomes, Point, RunOptions } from './job.js';
+import type { LostRun, Outcomes, Point, RunOptions } from './job.js';
 import type { ClockListener, RunClock } from './simulate/clock-listener.js';
 
 /** One run, defined by a scenario and a seed. */
@@ -107,6 +103,8 @@ export interface Work<P extends Point = Point> {
   readonly isPart?: boolean;
   /** The progress display of that longer experiment, if it has one. */
   readonly progress?: Progress;
+  /** Returns the job's outcome if it is known, and otherwise calls `run`. */
+  readonly memo?: ((job: Job, run: () => Promise<Outcome>) => Promise<Outcome>) | undefined;
 }
 
 /**
@@ -125,7 +123,7 @@ type Wanted<K extends Outcome['kind']> = Extract<Outcome, { readonly kind: K }> 
 /** @param kind the kind of outcome that these points produce, unless a run is lost */
 export async function* runAll<K extends Outcome['kind'], P extends Point>(
   kind: K,
-  { jobs, before, advanced, isPart, progress: ofWhole, ...work }: Work<P>,
+  { jobs, before, advanced, isPart, memo, progress: ofWhole, ...work }: Work<P>,
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
   const executor = await runner.executor(work.runs, isPart);
@@ -153,12 +151,14 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     }
   };
   const carryOut = async (job: Job<P>): Promise<Outcome> => {
-    try {
-      return await executor.run(job, isOver, (clock) => {
+    const run = () =>
+      executor.run(job, isOver, (clock) => {
         clocks.set(job, clock);
         advanced?.(clock);
         showProgress();
       });
+    try {
+      return await (memo?.(job, run) ?? run());
     } catch (error) {
       enough = true; // start no further jobs
       throw withJob(job, error);
@@ -187,18 +187,6 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     await Promise.allSettled(begun.map(({ outcome }) => outcome));
     progress.end();
   }
-}
-
-/** Yields the summaries of one point's runs in seed order, skipping runs that were lost or interrupted. */
-export async function* summariesOf(
-  point: Point,
-  seeds: readonly string[],
-  runner: Runner,
-): AsyncGenerator<FinishedRun['summary'], void, void> {
-  const jobs = seeds.map((seed) => ({ point, seed }));
-  const work = { label: point.name, jobs, runs: seeds.length, isPart: true };
-  for await (const { outcome } of runAll('finished', work, runner))
-    if (outcome.kind === 'finished') yield outcome.summary;
 }
 
 const isOf = <K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is Wanted<K> =>

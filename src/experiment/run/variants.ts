@@ -3,22 +3,24 @@
  *
  * The runs take place in rounds. A round contains only the runs that a collector has asked for, so no thread starts a
  * run that an earlier one makes unnecessary. Collectors receive outcomes in the order of the seeds, so results do not
- * depend on the executor.
+ * depend on the executor. A run that the runner has already executed comes from its memo.
  */
 
-import type { Point, RunOutcome } from './job.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { FinishedRun, Point, RunOutcome } from './job.js';
+import { memoFor } from './memo.js';
 import { warmedUp } from './pilots.js';
-import { type Job, type Runner, runAll, type Work } from './runs.js';
+import { type Job, type Progress, type Runner, runAll, type Work } from './runs.js';
 
 /** Receives the runs of one variant. */
 export interface Collector {
-  /** Adds the next outcome, in the order of the seeds. */
+  /** Adds the next outcome, in the order of the seeds. The outcome is shared, and must not be changed. */
   add(outcome: RunOutcome): void;
   /**
    * The total number of runs that are known to be needed. It is read after each outcome, and the variant is complete
    * when it has that many. If it is absent, all seeds are used.
    */
-  readonly wanted?: number;
+  readonly wanted?: number | undefined;
 }
 
 export interface Plan<V extends Point, C extends Collector>
@@ -26,7 +28,9 @@ export interface Plan<V extends Point, C extends Collector>
   readonly variants: readonly V[];
   /** The seeds that every variant uses, in order. Their number is the maximum number of runs of a variant. */
   readonly seeds: readonly string[];
-  /** Creates the collector of a variant. The variant's warm-up has been determined by then. */
+  /** Whether the variants take turns, seed by seed. By default, a round runs one variant after the other. */
+  readonly isInterleaved?: boolean;
+  /** Creates the collector of a variant when it is first needed. The variant's warm-up has been determined by then. */
   collect(variant: V): C;
 }
 
@@ -38,35 +42,71 @@ export interface VariantRuns<V extends Point, C extends Collector> {
   readonly isComplete: boolean;
 }
 
+interface OpenVariant<C> {
+  collector?: C;
+  runs: number;
+}
+
+/** The runs of one variant in a round. */
+interface Batch<V> {
+  readonly point: V;
+  readonly seeds: readonly string[];
+}
+
+/**
+ * Maximum number of variants in a round, if their collectors may ask for more runs. The others wait, because a collector
+ * stays in memory until its variant is complete.
+ */
+export const GROWING_MAX = 16;
+
 /** Yields after each run. If the command is interrupted, it ends although some variants are not complete. */
 export async function* runVariants<V extends Point, C extends Collector>(
-  { variants, seeds, collect, label = variants[0]?.name ?? '', ...display }: Plan<V, C>,
+  { variants, seeds, collect, isInterleaved, label = variants[0]?.name ?? '', ...work }: Plan<V, C>,
   runner: Runner,
 ): AsyncGenerator<VariantRuns<V, C>, void, void> {
+  if (variants.length === 0 || seeds.length === 0) return;
   const warm = await warmedUp(variants, seeds, runner);
-  const open = new Map(warm.map((variant) => [variant, { collector: collect(variant), runs: 0 }]));
-  const wantedBy = ({ wanted = Infinity }: C) => Math.min(wanted, seeds.length);
-  while (open.size > 0) {
-    const jobs = [...open].flatMap(([point, { collector, runs }]) =>
-      seeds.slice(runs, wantedBy(collector)).map((seed): Job<V> => ({ point, seed })),
-    );
-    let left = jobs.length;
-    for await (const { outcome, job } of runAll(
-      'finished',
-      { label, ...display, jobs, runs: left },
-      runner,
-    )) {
-      left -= 1;
-      const state = open.get(job.point);
-      if (state === undefined) continue;
-      state.collector.add(outcome);
-      state.runs += 1;
-      const isComplete = state.runs >= wantedBy(state.collector);
-      if (isComplete) open.delete(job.point);
-      yield { variant: job.point, ...state, isComplete };
-      if (open.size === 0) return;
+  const open = new Map<V, OpenVariant<C>>(warm.map((variant) => [variant, { runs: 0 }]));
+  const collectorOf = (variant: V) => (open.get(variant)!.collector ??= collect(variant));
+  const wantedOf = (variant: V) => Math.min(collectorOf(variant).wanted ?? Infinity, seeds.length);
+  const isGrowing = collectorOf(warm[0]!).wanted !== undefined;
+  const line =
+    work.progress ?? runner.progress({ label, runs: isGrowing ? undefined : open.size * seeds.length });
+  try {
+    for (let done = 0; open.size > 0 && !runner.stopped; ) {
+      const round = [...open].slice(0, isGrowing ? GROWING_MAX : Infinity).map(([point, { runs }]) => ({
+        point,
+        seeds: isGrowing ? seeds.slice(runs, Math.max(runs + 1, wantedOf(point))) : seeds,
+      }));
+      const runs = sumOf(round, (batch) => batch.seeds.length);
+      const total = done + Math.round((runs * open.size) / round.length);
+      const ofRound = {
+        ...work,
+        label,
+        runs,
+        jobs: jobsOf(isInterleaved ? interleaved(round, seeds) : round, open),
+        // After the first round, the cost of a run is known.
+        isPart: work.isPart || done > 0,
+        progress: progressOfRound(line, done, isGrowing && !work.progress ? total : undefined),
+        memo: memoFor(total, runner),
+      };
+      const earlier = done;
+      for await (const { outcome, job } of runAll('finished', ofRound, runner)) {
+        done += 1;
+        const state = open.get(job.point);
+        if (state === undefined) continue;
+        const collector = collectorOf(job.point);
+        collector.add(outcome);
+        state.runs += 1;
+        const isComplete = state.runs >= wantedOf(job.point);
+        if (isComplete) open.delete(job.point);
+        yield { variant: job.point, collector, runs: state.runs, isComplete };
+        if (open.size === 0) return;
+      }
+      if (!isGrowing || done === earlier) return;
     }
-    if (left > 0) return;
+  } finally {
+    line.end();
   }
 }
 
@@ -79,4 +119,44 @@ export async function runVariant<V extends Point, C extends Collector>(
   for await (const { collector, isComplete } of runVariants({ ...plan, variants: [variant] }, runner))
     if (isComplete) return collector;
   return undefined;
+}
+
+/** A collector that keeps one value for each run, and skips lost runs. */
+export function collectFinished<T>(
+  read: (run: FinishedRun) => T,
+): Collector & { readonly values: readonly T[] } {
+  const values: T[] = [];
+  return {
+    values,
+    add(outcome) {
+      if (outcome.kind === 'finished') values.push(read(outcome));
+    },
+  };
+}
+
+function* jobsOf<V extends Point>(
+  round: readonly Batch<V>[],
+  open: ReadonlyMap<V, unknown>,
+): Iterable<Job<V>> {
+  for (const { point, seeds } of round) for (const seed of seeds) if (open.has(point)) yield { point, seed };
+}
+
+function interleaved<V>(round: readonly Batch<V>[], seeds: readonly string[]): readonly Batch<V>[] {
+  return seeds.flatMap((_, i) => round.map((batch) => ({ ...batch, seeds: batch.seeds.slice(i, i + 1) })));
+}
+
+/** Continues the line of the earlier rounds. `runs` is the estimated total, if the line has no total of its own. */
+function progressOfRound(line: Progress, earlier: number, runs: number | undefined): Progress {
+  return {
+    update(done, before, clocks = []) {
+      const worked = earlier + done + sumOf(clocks, ({ now, duration }) => now / duration);
+      line.update(
+        earlier + done,
+        before,
+        clocks,
+        runs === undefined ? undefined : { runs, share: worked / runs },
+      );
+    },
+    end() {},
+  };
 }

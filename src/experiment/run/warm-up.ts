@@ -11,10 +11,14 @@ import { commonTruncation } from '../../analysis/stats/warm-up.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
-import { type Models, simulate } from './simulate.js';
+import { type Models, seedsOf, simulate } from './simulate.js';
 
 /** Number of pilot runs: enough for a smooth average. */
 export const PILOTS = 5;
+
+/** A single run has one pilot run. All other numbers of runs have the same pilot runs, and so the same warm-up. */
+export const pilotSeeds = (seeds: readonly string[]): readonly string[] =>
+  seeds.length > 1 ? seedsOf(seeds[0]!, PILOTS) : seeds;
 
 /** The data of one pilot run, which can be sent between threads. */
 export interface Pilot {
@@ -24,6 +28,7 @@ export interface Pilot {
    * If the warm-up is a number of operations, the time at which the last of them arrived, or `undefined` if it never did.
    */
   readonly reachedAt: Instant | undefined;
+  readonly events: number;
 }
 
 /** Whether the scenario needs pilot runs. */
@@ -36,7 +41,7 @@ export function pilot(scenario: Scenario, models: Models, seed: string): Pilot {
   const series = new Map<string, BatchSeries>();
   let seen = 0;
   let reachedAt: Instant | undefined;
-  simulate(scenario, models, {
+  const { record } = simulate(scenario, models, {
     seed,
     watcher: {
       began(intendedAt) {
@@ -51,7 +56,7 @@ export function pilot(scenario: Scenario, models: Models, seed: string): Pilot {
       },
     },
   });
-  return { series, reachedAt };
+  return { series, reachedAt, events: record.events };
 }
 
 /**
@@ -73,7 +78,7 @@ export function withWarmUp(scenario: Scenario, models: Models, seeds: readonly s
   if (!needsPilots(scenario)) return scenario;
   return settleWarmUp(
     scenario,
-    seeds.slice(0, PILOTS).map((seed) => pilot(scenario, models, seed)),
+    pilotSeeds(seeds).map((seed) => pilot(scenario, models, seed)),
   );
 }
 

@@ -34,8 +34,10 @@ export interface ComparisonOptions {
 }
 
 export interface Comparison {
-  /** Adds the next pair, in the order of seeds. Returns true if no more pairs are needed. */
-  take(pair: Both<RunOutcome>): boolean;
+  /** Adds the next pair, in the order of seeds. */
+  take(pair: Both<RunOutcome>): void;
+  /** The number of pairs that are known to be needed, if `untilCi` is set. */
+  readonly wanted: number | undefined;
   /** Seeds of the complete pairs. */
   readonly seeds: readonly string[];
   /** Precision of both sides' means, if `untilCi` is set. */
@@ -64,11 +66,13 @@ export function createComparison(
   );
   const perRun: Both<PerRun> = [new Map(), new Map()];
   const paired: string[] = [];
+  let taken = 0;
   return {
     take([a, b]) {
+      taken += 1;
       for (const [side, outcome] of [a, b].entries())
         if (outcome.kind === 'lost') aggregates[side]!.lose(outcome);
-      if (a.kind === 'lost' || b.kind === 'lost') return false;
+      if (a.kind === 'lost' || b.kind === 'lost') return;
       for (const [side, run] of [a, b].entries()) {
         aggregates[side]!.add(run.summary);
         trackers[side]?.add(run.summary);
@@ -78,7 +82,10 @@ export function createComparison(
         note(perRun[side]!, run.seed, alone(borrowing?.scenario ?? scenarios[side]!, version, summary));
       }
       paired.push(a.seed);
-      return trackers.every((tracker) => tracker?.over ?? false);
+    },
+    get wanted() {
+      const [a, b] = trackers;
+      return a && b && Math.max(a.wanted, b.wanted) + taken - paired.length;
     },
     seeds: paired,
     get precision() {

@@ -36,7 +36,9 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
     data: [],
   }));
   const starts = packed ? [{ title: packed.file, section: 'Your file', ...packed }, ...examples] : examples;
-  const preview = [...replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() })];
+  const preview = [];
+  for await (const reply of replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() }))
+    preview.push(reply);
   const opened: Opened = { starts, preview };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return readFileSync(inPackage('dist/page.html'), 'utf8').replace(

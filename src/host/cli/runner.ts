@@ -117,12 +117,9 @@ export async function withRunner<T>(
           return others;
         }
         const { lastEvents, events, cpuMs } = here.cost;
-        const isLong = isPart
-          ? others !== undefined ||
-            runs * lastEvents > STEP_EVENTS_MAX ||
-            events > SEARCH_EVENTS_MAX ||
-            cpuMs > SEARCH_MS_MAX
-          : runs >= MIN_RUNS_FOR_THREADS;
+        const isCostly =
+          runs * lastEvents > STEP_EVENTS_MAX || events > SEARCH_EVENTS_MAX || cpuMs > SEARCH_MS_MAX;
+        const isLong = isPart ? others !== undefined || (runs > 1 && isCostly) : runs >= MIN_RUNS_FOR_THREADS;
         const threads = jobs ?? (isLong ? availableParallelism() : 1);
         if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');

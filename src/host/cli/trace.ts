@@ -1,10 +1,11 @@
 /** `foretell replay --trace`: prints the log of a run. */
+
 import { writeSync } from 'node:fs';
 import { printable } from '../../../reports/pages/printable.js';
 import { formatInstant } from '../../analysis/format.js';
 import { writeLog } from '../../experiment/explain/chain/log.js';
-import { warmedUp } from '../../experiment/run/pilots.js';
 import type { Runner } from '../../experiment/run/runs.js';
+import { withWarmUp } from '../../experiment/run/warm-up.js';
 import type { Instant } from '../../kernel/time.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -41,7 +42,8 @@ export async function printTrace(file: string, options: TraceOptions, runner: Ru
   const loaded = await openScenario(file).load([]);
   for (const name of nodes) checkNode(name, loaded.scenario);
   const seed = options.seed ?? loaded.scenario.seed;
-  const { scenario, models } = (await warmedUp([{ ...loaded, name: file }], [seed], runner))[0]!;
+  const { models } = loaded;
+  const scenario = withWarmUp(loaded.scenario, models, [seed]);
   let chunk = '';
   const flush = () => {
     const isOpen = write(chunk);

@@ -42,6 +42,7 @@ export function createInProcess(options: RunOptions): InProcess {
       try {
         const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
         cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
+        if (outcome.kind === 'pilot') cost.lastEvents = outcome.pilot.events;
         cost.events += cost.lastEvents;
         return outcome;
       } catch (error) {

@@ -105,9 +105,11 @@ function createThread(worker: Worker): Thread {
       if (died !== undefined) return Promise.resolve(died); // the thread exited while it was idle
       return new Promise((resolve) => {
         settle = resolve;
-        const { name, scenario, modelFiles, cases, followed } = point;
+        const { name, scenario, modelFiles, cases, followed, timelineFaults } = point;
         const plain =
-          ready === point ? undefined : withoutKeywords({ name, scenario, modelFiles, cases, followed });
+          ready === point
+            ? undefined
+            : withoutKeywords({ name, scenario, modelFiles, cases, followed, timelineFaults });
         worker.postMessage({ seed, point: plain } satisfies RunRequest);
         ready = point;
       });

@@ -13,7 +13,8 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Modules } from './modules.js';
 
 /** A scenario with the modules that it loads. */
-export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
+export interface SentPoint
+  extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed' | 'timelineFaults'> {
   readonly modules: Modules;
 }
 
@@ -51,6 +52,7 @@ const chunk = z.strictObject({
       scenario: plain,
       cases: plain.optional(),
       followed: z.string().optional(),
+      timelineFaults: z.array(plain).optional(),
       modules: z.strictObject({
         own: z.array(file),
         plugins: z.array(file),

@@ -7,6 +7,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { withoutFaults } from '../../../src/sim/faults/schedule.js';
 import type { Follow } from '../../../src/sim/spans/index.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';
+import { runnerOf } from '../../support/runner.js';
 import { models } from '../../support/small-scenario.js';
 
 function experimentOf(parts: Parameters<typeof scenarioWith>, follow?: Follow) {
@@ -34,15 +35,15 @@ const HARMLESS = [
   { at: '4500ms', for: '1s', crash: 'spare' },
 ];
 const CAUSE = ['pause db at 4s for 3s'];
-const run = (rest: object, follow?: Follow) =>
-  experimentOf([NODES, { arrivals: 'constant(50/s)' }, rest], follow).conclude().result;
+const run = async (rest: object, follow?: Follow) =>
+  (await experimentOf([NODES, { arrivals: 'constant(50/s)' }, rest], follow).concludeWithCause()).result;
 
 describe('the cause', () => {
   const faults = [HARMFUL, ...HARMLESS];
 
-  test('of a failed expectation is the harmful fault, with and without a report', () => {
+  test('of a failed expectation is the harmful fault, with and without a report', async () => {
     const rest = { faults, expect: ['availability(users) > 95%'] };
-    const [plain, { cause, system }] = [run(rest), run(rest, 'system')];
+    const [plain, { cause, system }] = [await run(rest), await run(rest, 'system')];
     expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
     expect([plain.cause, plain.system]).toEqual([cause, undefined]);
     expect(system!.findings[0]).toContain(CAUSE[0]);
@@ -50,46 +51,52 @@ describe('the cause', () => {
     expect(firstToFail(system!.timeline)!.at).toBe('a → db');
   });
 
-  test('explains the symptom in the timeline if no expectation fails', () => {
-    const { cause, system } = run({ faults }, 'system');
+  test('explains the symptom in the timeline if no expectation fails', async () => {
+    const { cause, system } = await run({ faults }, 'system');
     expect(cause).toMatchObject({
       faults: CAUSE,
       symptom: expect.stringContaining('operations of users fail'),
     });
     expect(system!.findings[0]).toBe(cause!.text);
-    expect(run({ faults }).cause).toEqual(cause);
+    expect((await run({ faults })).cause).toEqual(cause);
   });
 
-  test('is an empty set of faults if the expectation also fails without faults', () => {
-    const { cause, system } = run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
+  test('is an empty set of faults if the expectation also fails without faults', async () => {
+    const { cause, system } = await run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
     expect(cause).toMatchObject({ faults: [], complete: true, runs: 1 });
     expect(system!.findings.join()).not.toMatch(/Fault:|First sign of overload or failure/);
   });
 
-  test('is found for an expectation that has nothing to check without faults', () => {
-    expect(run({ faults, expect: ['availability(users) > 95% during faults'] }).cause!.faults).toEqual(CAUSE);
+  test('is found for an expectation that has nothing to check without faults', async () => {
+    expect(
+      (await run({ faults, expect: ['availability(users) > 95% during faults'] })).cause!.faults,
+    ).toEqual(CAUSE);
   });
 
-  test('groups the occurrences of a repeated fault into one entry', () => {
+  test('groups the occurrences of a repeated fault into one entry', async () => {
     const repeated = { at: '1s', for: '200ms', every: '1s', crash: 'db' };
-    const { cause } = run({ faults: [repeated, ...HARMLESS], expect: ['availability(users) > 95%'] });
+    const { cause } = await run({ faults: [repeated, ...HARMLESS], expect: ['availability(users) > 95%'] });
     expect(cause!.faults).toEqual(['crash db for 200ms, 9 times from 1s on']);
   });
 
-  test('is omitted if there are no faults or no symptom', () => {
-    expect(run({ expect: ['p50(users) < 1ms'] }).cause).toBeUndefined();
-    expect(run({ faults: HARMLESS.slice(1), expect: ['p50(users) < 1s'] }).cause).toBeUndefined();
+  test('is omitted if there are no faults or no symptom', async () => {
+    expect((await run({ expect: ['p50(users) < 1ms'] })).cause).toBeUndefined();
+    expect((await run({ faults: HARMLESS.slice(1), expect: ['p50(users) < 1s'] })).cause).toBeUndefined();
   });
 
-  test('is cached between calls of conclude(), and is not searched for after an interruption', () => {
+  test('is cached between calls, and is not searched for after an interruption', async () => {
     const experiment = experimentOf([NODES, {}, { faults }]);
-    expect(experiment.conclude(true).result.cause).toBeUndefined();
-    expect(experiment.conclude().result.cause!.faults).toEqual(CAUSE);
-    expect(experiment.conclude().result.cause).toBe(experiment.conclude().result.cause);
+    expect(
+      (await experiment.concludeWithCause({ ...runnerOf(), stopped: true }, true)).result.cause,
+    ).toBeUndefined();
+    expect((await experiment.concludeWithCause()).result.cause!.faults).toEqual(CAUSE);
+    expect((await experiment.concludeWithCause()).result.cause).toBe(
+      (await experiment.concludeWithCause()).result.cause,
+    );
   });
 });
 
-test('the explanation of a late message does not blame a harmless fault of the broker', () => {
+test('the explanation of a late message does not blame a harmless fault of the broker', async () => {
   const nodes = {
     a: { model: 'messaging/queue', params: { consumers: 'worker' } },
     worker: service(['call db']),
@@ -101,8 +108,8 @@ test('the explanation of a late message does not blame a harmless fault of the b
   ];
   const rest = { faults, expect: ['lag(worker) < 1s'] };
   const experiment = experimentOf([nodes, { operations: { job: '100%' }, history: true }, rest]);
-  expect(experiment.conclude(false, false).result.reasons[0]).toContain('likely cause: slow a');
-  const { result, report } = experiment.conclude();
+  expect(experiment.conclude().result.reasons[0]).toContain('likely cause: slow a');
+  const { result, report } = await experiment.concludeWithCause();
   expect(result.cause!.faults).toEqual(['pause db at 3s for 3s']);
   expect(result.reasons[0]).not.toContain('slow a');
   expect(report.detail.failure!.explanation).not.toContain('slow a');
@@ -119,13 +126,13 @@ test('removing a fault does not change the target of an otherwise identical faul
 });
 
 describe('a busy resource', () => {
-  const first = (...parts: Parameters<typeof scenarioWith>) =>
-    firstToFail(experimentOf(parts, 'system').conclude().result.system!.timeline);
+  const first = async (...parts: Parameters<typeof scenarioWith>) =>
+    firstToFail((await experimentOf(parts, 'system').concludeWithCause()).result.system!.timeline);
 
-  test('is named as the bottleneck only if an expectation fails', () => {
+  test('is named as the bottleneck only if an expectation fails', async () => {
     const nodes = { a: service(['call b']), b: service(['wait 99ms'], {}, { threads: 1 }) };
-    expect(first(nodes, {}, { expect: ['availability(users) > 50%'] })).toBeUndefined();
-    expect(first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toMatchObject({ kind: 'full', at: 'b' });
+    expect(await first(nodes, {}, { expect: ['availability(users) > 50%'] })).toBeUndefined();
+    expect(await first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toMatchObject({ kind: 'full', at: 'b' });
   });
 
   const nodes = {
@@ -135,15 +142,15 @@ describe('a busy resource', () => {
     worker: service(['wait 99ms'], {}, { threads: 1 }),
   };
 
-  test('is not blamed for the latency of clients that do not wait for it', () => {
-    expect(first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toBeUndefined();
-    const lag = first(nodes, {}, { warmUp: '2s', expect: ['lag(worker) < 50ms'] });
+  test('is not blamed for the latency of clients that do not wait for it', async () => {
+    expect(await first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toBeUndefined();
+    const lag = await first(nodes, {}, { warmUp: '2s', expect: ['lag(worker) < 50ms'] });
     expect(lag).toMatchObject({ at: 'worker', time_s: 2 });
   });
 
-  test('is not blamed for what a later fault causes', () => {
+  test('is not blamed for what a later fault causes', async () => {
     const faults = [{ at: '6s', for: '1s', crash: 'db' }];
     const expectations = ['availability(users) > 99%', 'max(jobs.done) < 50ms'];
-    expect(first(nodes, {}, { faults, expect: expectations })!.at).toBe('a → db');
+    expect((await first(nodes, {}, { faults, expect: expectations }))!.at).toBe('a → db');
   });
 });

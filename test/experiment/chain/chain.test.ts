@@ -12,15 +12,15 @@ import { PAXOS } from './paxos.js';
 describe('a violated invariant of a model that declares nothing', () => {
   const run = once(() => explained(PAXOS));
 
-  test('has both decisions, although the monitor reports only the second', () => {
-    expect(run().chain.flatMap(({ isWitness, text }) => (isWitness ? text : []))).toEqual([
+  test('has both decisions, although the monitor reports only the second', async () => {
+    expect((await run()).chain.flatMap(({ isWitness, text }) => (isWitness ? text : []))).toEqual([
       expect.stringMatching(/^db\/2 receives accepted \{ballot: 2\} from db\/3: chosen null → b/),
       expect.stringMatching(/^db\/1 receives accepted \{ballot: 3\} from db\/2: chosen null → a/),
     ]);
   });
 
-  test('has the delayed message that overwrites a vote, and the step that sent it', () => {
-    const { texts } = run();
+  test('has the delayed message that overwrites a vote, and the step that sent it', async () => {
+    const { texts } = await run();
     const sent = 1 + texts.findIndex((text) => text.endsWith('db/2 (dropped) and db/3 (delayed)'));
     expect(texts).toContain(
       `db/3 receives accept {ballot: 1, value: a} from db/1 (sent in step ${sent}, delayed by 39.0 ms): ` +
@@ -28,13 +28,13 @@ describe('a violated invariant of a model that declares nothing', () => {
     );
   });
 
-  test('has none of the 600 steps of heartbeats, nor their counters and clocks', () => {
-    expect(run().texts.length).toBeLessThan(20);
-    expect(run().texts.join('\n')).not.toMatch(/beat|tick|heardAt/);
+  test('has none of the 600 steps of heartbeats, nor their counters and clocks', async () => {
+    expect((await run()).texts.length).toBeLessThan(20);
+    expect((await run()).texts.join('\n')).not.toMatch(/beat|tick|heardAt/);
   });
 
-  test('names nodes in fields, sets and maps, but not ballots that equal a node id', () => {
-    const text = run().texts.join('\n');
+  test('names nodes in fields, sets and maps, but not ballots that equal a node id', async () => {
+    const text = (await run()).texts.join('\n');
     for (const part of [
       'leader db/1 → db/2',
       'promisers {db/1} → {db/1, db/2}',
@@ -44,8 +44,8 @@ describe('a violated invariant of a model that declares nothing', () => {
       expect(text).toContain(part);
   });
 
-  test('is drawn with exactly its steps', () => {
-    const { report, chain } = run();
+  test('is drawn with exactly its steps', async () => {
+    const { report, chain } = await run();
     const drawn = textsIn(spaceTime.spec(report));
     expect(
       [...new Set(drawn.filter((text) => /^\d+$/.test(text)).map(Number))].sort((a, b) => a - b),
@@ -53,8 +53,8 @@ describe('a violated invariant of a model that declares nothing', () => {
     expect(drawn.filter((text) => /^\d\.\d{4} s: /.test(text))).toHaveLength(chain.length);
   });
 
-  test('is printed in part on the first screen, and whole with --verbose', () => {
-    const { report, chain } = run();
+  test('is printed in part on the first screen, and whole with --verbose', async () => {
+    const { report, chain } = await run();
     const screen = summary(report, { width: 80, color: false });
     expect(heightOf(screen)).toBeLessThanOrEqual(40);
     expect(screen).toMatch(/\*\d+\. db\/2 receives accepted[\s\S]*\*\d+\. db\/1 receives accepted/);
@@ -63,8 +63,8 @@ describe('a violated invariant of a model that declares nothing', () => {
   });
 });
 
-test('a failed history check has the acknowledged write, the failover and the read that misses the write', () => {
-  const { texts } = explained(LOST_WRITE);
+test('a failed history check has the acknowledged write, the failover and the read that misses the write', async () => {
+  const { texts } = await explained(LOST_WRITE);
   const wanted = [
     /^fault begins: partition isolate\(db\/1\)/,
     /^db\/1 receives request \{write 1 to key 0\} from writer\/1: .*sends append to db\/2 \(dropped\)/,
@@ -88,22 +88,22 @@ expect:
   - linearizable(app)
 `;
 
-test('the chain of a busy run that is not shrunk keeps to the limit, and ends with the stale read', () => {
-  const { texts } = explained(STALE);
+test('the chain of a busy run that is not shrunk keeps to the limit, and ends with the stale read', async () => {
+  const { texts } = await explained(STALE);
   expect(texts.length).toBeLessThanOrEqual(STEPS_MAX);
   expect(texts.at(-1)).toMatch(/^app\/\d receives reply from db\/\d: read key \d returns /);
 });
 
-test('a restart shows what the node has forgotten', () => {
-  const { texts } = explained(
+test('a restart shows what the node has forgotten', async () => {
+  const { texts } = await explained(
     PAXOS.replace(/at: \w+, for: \w+, hold-next.*\}/, 'at: 140ms, for: 5ms, crash: db/3 }'),
   );
   const restart = texts.indexOf('db/3 crashes') + 1;
   expect(texts[restart]).toMatch(/^db\/3 restarts: vote \{ballot: 2, value: b\} → null/);
 });
 
-test('a run that passes has no chain', () => {
-  const { result, chain } = explained(PAXOS.replace(/.*hold-next.*\n/, ''));
+test('a run that passes has no chain', async () => {
+  const { result, chain } = await explained(PAXOS.replace(/.*hold-next.*\n/, ''));
   expect([result.verdict, chain]).toEqual(['pass', []]);
 });
 
@@ -120,14 +120,14 @@ expect:
   - ${bound}
 `;
 
-  test('names the message loss that it needs', () => {
-    expect(explained(lossy('availability(app) > 90%')).result.cause?.text).toMatch(
+  test('names the message loss that it needs', async () => {
+    expect((await explained(lossy('availability(app) > 90%'))).result.cause?.text).toMatch(
       /^Cause: a network with 30% message loss\. On a reliable network without faults, /,
     );
   });
 
-  test('does not name message loss if a reliable network fails too', () => {
-    const { verdict, cause } = explained(lossy('throughput(app) > 1000/s')).result;
+  test('does not name message loss if a reliable network fails too', async () => {
+    const { verdict, cause } = (await explained(lossy('throughput(app) > 1000/s'))).result;
     expect([verdict, cause]).toEqual(['fail', undefined]);
   });
 });

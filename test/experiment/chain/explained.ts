@@ -17,14 +17,14 @@ export function scenarioOf(text: string) {
 
 export const explained = (text: string) => explainedRun({ scenario: scenarioOf(text), models });
 
-export function explainedRun({ scenario, models }: Runnable) {
+export async function explainedRun({ scenario, models }: Runnable) {
   const experiment = createExperiment(scenario, models, {
     seeds: [scenario.seed],
     version: '0',
     file: 'a.yaml',
   });
   experiment.add(runOne(scenario, models, scenario.seed));
-  const { report, result } = experiment.conclude();
+  const { report, result } = await experiment.concludeWithCause();
   const chain = report.detail.failure?.chain ?? [];
   return { scenario, report, result, chain, texts: chain.map((step) => step.text) };
 }

@@ -43,39 +43,42 @@ faults: [${faults}]
 expect: [unique-ids(app)]`),
   );
 
-test.each(['traffic/load-balancer', 'caching/cache'])('the steps of a program appear behind %s', (model) => {
-  const { chain, texts } = explain(
-    `front: { model: ${model}, params: { upstream: web } }, web: { code: ./seven.ts }`,
-  );
-  expect(texts.filter((text) => text === 'web/1 prints: issuing')).toHaveLength(2);
-  const [message] = chain.find(({ text }) => text.startsWith('web/1 receives'))!.messages;
-  expect(texts[message!.sentIn - 1]).toMatch(/^front\/1 passes .* to web\/1$/);
-  expect(texts.join()).not.toMatch(/again|delayed/);
-});
+test.each(['traffic/load-balancer', 'caching/cache'])(
+  'the steps of a program appear behind %s',
+  async (model) => {
+    const { chain, texts } = await explain(
+      `front: { model: ${model}, params: { upstream: web } }, web: { code: ./seven.ts }`,
+    );
+    expect(texts.filter((text) => text === 'web/1 prints: issuing')).toHaveLength(2);
+    const [message] = chain.find(({ text }) => text.startsWith('web/1 receives'))!.messages;
+    expect(texts[message!.sentIn - 1]).toMatch(/^front\/1 passes .* to web\/1$/);
+    expect(texts.join()).not.toMatch(/again|delayed/);
+  },
+);
 
 const QUEUE = `front: { code: ./api.ts }, worker: { code: ./worker.ts },
   jobs: { model: messaging/queue, params: { consumers: worker } }`;
 
-test('the steps of a consumer appear behind a queue, and a redelivery is among the most important', () => {
-  const { chain, texts } = explain(QUEUE, '{ at: 110ms, for: 10ms, crash: worker }');
+test('the steps of a consumer appear behind a queue, and a redelivery is among the most important', async () => {
+  const { chain, texts } = await explain(QUEUE, '{ at: 110ms, for: 10ms, crash: worker }');
   expect(texts.filter((text) => text.includes('prints: mailing'))).toHaveLength(3);
   const repeated = chain.filter(({ text }) => text.endsWith('to worker/1 again'));
   expect(repeated).toHaveLength(1);
   expect(repeated[0]!.rank).toBeLessThan(8);
-  expect(explain(QUEUE).texts.join()).not.toContain('again');
+  expect((await explain(QUEUE)).texts.join()).not.toContain('again');
 });
 
-test('the marked steps name the process that the checker names', () => {
-  const { chain, report } = explain('front: { code: ./seven.ts }');
+test('the marked steps name the process that the checker names', async () => {
+  const { chain, report } = await explain('front: { code: ./seven.ts }');
   expect(report.detail.failure!.explanation).toContain('7 was issued twice to app#0 (events 1 and 3)');
   expect(chain.filter(({ isWitness }) => isWitness).map(({ text }) => text)).toEqual(
     Array(2).fill('app/1 ends generate(key 0): returns 7 (app#0)'),
   );
 });
 
-test('a fault that ended before the failing operations began is a qualified cause', () => {
-  const early = explain('front: { code: ./restarted.ts }', '{ at: 10ms, for: 10ms, crash: front }');
+test('a fault that ended before the failing operations began is a qualified cause', async () => {
+  const early = await explain('front: { code: ./restarted.ts }', '{ at: 10ms, for: 10ms, crash: front }');
   expect(early.result.cause!.text).toMatch(/^Cause: crash .* may only have changed their timing/);
-  const between = explain('front: { code: ./counter.ts }', '{ at: 300ms, for: 10ms, crash: front }');
+  const between = await explain('front: { code: ./counter.ts }', '{ at: 300ms, for: 10ms, crash: front }');
   expect(between.result.cause!.text).toMatch(/^Cause: crash .* \(seed 1\)\.$/);
 });

@@ -49,11 +49,11 @@ const { load } = programFolder({
 });
 
 /** Operations are pairs of a time in ms and an amount to add. The amount 0 stands for a read. */
-function explain(nodes: string, operations: readonly (readonly [number, number])[]) {
+async function explain(nodes: string, operations: readonly (readonly [number, number])[]) {
   const schedule = operations.map(
     ([at, value]) => `{ at: ${at}ms, key: 0, f: ${value === 0 ? 'read' : `add, value: ${value}`} }`,
   );
-  const { chain, texts } = explainedRun(
+  const { chain, texts } = await explainedRun(
     load(`
 duration: 1s
 nodes: { ${nodes} }
@@ -64,8 +64,8 @@ expect: [counter(app)]`),
   return { last: texts.at(-1), main: texts.filter((_, i) => chain[i]!.rank < 10).join('\n') };
 }
 
-test('a lost update shows the commands of the additions that raced, and ends with the read', () => {
-  const { main, last } = explain('web: { code: ./racy.ts }, cache: { model: caching/redis }', [
+test('a lost update shows the commands of the additions that raced, and ends with the read', async () => {
+  const { main, last } = await explain('web: { code: ./racy.ts }, cache: { model: caching/redis }', [
     [100, 1],
     [100, 2],
     [200, 0],
@@ -79,9 +79,9 @@ test('a lost update shows the commands of the additions that raced, and ends wit
   expect(last).toContain('ends read');
 });
 
-test('a double addition shows the timeout and the retry, however many additions follow', () => {
+test('a double addition shows the timeout and the retry, however many additions follow', async () => {
   const later = [2, 3, 4, 5, 6, 7, 8].map((value) => [200 + 20 * value, value] as const);
-  const { main, last } = explain('web: { code: ./retrying.ts }, store: { code: ./store.ts }', [
+  const { main, last } = await explain('web: { code: ./retrying.ts }, store: { code: ./store.ts }', [
     [100, 1],
     ...later,
     [450, 0],
@@ -93,8 +93,8 @@ test('a double addition shows the timeout and the retry, however many additions 
 test.each([
   [3, 'pass'],
   [4, 'fail'],
-])('with %i sales, the driver for a limit of 3 gives the verdict %s', (stock, verdict) => {
-  const { result } = explainedRun(
+])('with %i sales, the driver for a limit of 3 gives the verdict %s', async (stock, verdict) => {
+  const { result } = await explainedRun(
     load(`
 duration: 1s
 nodes: { web: { code: ./shop.ts, env: { STOCK: "${stock}" } } }

@@ -32,15 +32,15 @@ test('a promotable replica replaces a crashed primary with the votes of the othe
   expect(primariesOf({ ...IN_EAST, faults: '[{ at: 3s, crash: db/1 }]' })).toEqual(['db/1', 'db/2']);
 });
 
-test('a failover to another region is named as the cause only if the expectation holds without it', () => {
-  const causeOf = (set: Settings) => {
+test('a failover to another region is named as the cause only if the expectation holds without it', async () => {
+  const causeOf = async (set: Settings) => {
     const scenario = scenarioOf(FILE, set);
     const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
     experiment.add(runOne(scenario, models, '1'));
-    const { verdict, modelCause } = experiment.conclude().report.result;
+    const { verdict, modelCause } = (await experiment.concludeWithCause()).report.result;
     expect(verdict).toBe('fail');
     return modelCause?.text;
   };
-  expect(causeOf({})).toContain('moved the primary of db from east to west');
-  expect(causeOf({ expect: '[p50(app) < 1us]' })).toBeUndefined();
+  expect(await causeOf({})).toContain('moved the primary of db from east to west');
+  expect(await causeOf({ expect: '[p50(app) < 1us]' })).toBeUndefined();
 });

@@ -11,7 +11,7 @@ const service = (operations: string[], threads = 1) => ({
   params: { threads, operations },
 });
 
-function reportOf(faults: object[], { visibilityTimeout = '6s', runs = 1 } = {}) {
+async function reportOf(faults: object[], { visibilityTimeout = '6s', runs = 1 } = {}) {
   const read = parsed(
     JSON.stringify({
       duration: '30s',
@@ -39,7 +39,8 @@ function reportOf(faults: object[], { visibilityTimeout = '6s', runs = 1 } = {})
     follow: 'system',
   });
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
-  const { report, result } = experiment.conclude(false, faults.length === 1);
+  const { report, result } =
+    faults.length === 1 ? await experiment.concludeWithCause() : experiment.conclude();
   const saturations = result.system!.timeline.filter(({ kind }) => kind === 'full');
   return {
     result,
@@ -51,19 +52,19 @@ function reportOf(faults: object[], { visibilityTimeout = '6s', runs = 1 } = {})
 
 const CRASH = { at: '5s', crash: 'workers/1' };
 
-test('the visibility timeout is the cause if the messages of a dead consumer wait for it', () => {
-  const { text } = reportOf([CRASH]);
+test('the visibility timeout is the cause if the messages of a dead consumer wait for it', async () => {
+  const { text } = await reportOf([CRASH]);
   expect(text).toContain('visibilityTimeout (6s). With 1500ms, lag(workers) < 3s does not fail');
   expect(text).toContain('Next: Lower the timeout with --set nodes.jobs.params.visibilityTimeout=1500ms');
-  const [followed] = reportOf([CRASH], { visibilityTimeout: '1500ms', runs: 2 }).result.expectations;
+  const [followed] = (await reportOf([CRASH], { visibilityTimeout: '1500ms', runs: 2 })).result.expectations;
   expect(followed).toMatchObject({
     verdict: 'pass',
     observed: expect.stringContaining('the worst of 2 runs'),
   });
 });
 
-test('the visibility timeout is not the cause if a shorter one does not help', () => {
-  const { result } = reportOf([{ at: '5s', for: '8s', crash: 'workers' }]);
+test('the visibility timeout is not the cause if a shorter one does not help', async () => {
+  const { result } = await reportOf([{ at: '5s', for: '8s', crash: 'workers' }]);
   expect([result.verdict, result.modelCause]).toEqual(['fail', undefined]);
 });
 
@@ -71,7 +72,7 @@ test.each([
   ['on the path, in time', 'maps', '5s', true],
   ['off the path', 'db', '5s', false],
   ['after the longest wait', 'maps', '20s', false],
-])('a saturation %s', (_, slow, at, isBottleneck) => {
-  const { isBlamed } = reportOf([CRASH, { at, for: '3s', slow, by: 2 }]);
+])('a saturation %s', async (_, slow, at, isBottleneck) => {
+  const { isBlamed } = await reportOf([CRASH, { at, for: '3s', slow, by: 2 }]);
   expect(isBlamed(slow)).toEqual([isBottleneck]);
 });

@@ -14,14 +14,18 @@ import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 import { apiOf, monitoringOf, rolloutOf, usersOf } from './released.js';
 
-function reportOf(nodes: object, expectation: string, { runs = 1, ...more }: Record<string, unknown> = {}) {
+async function reportOf(
+  nodes: object,
+  expectation: string,
+  { runs = 1, ...more }: Record<string, unknown> = {},
+) {
   const clients = { users: usersOf('constant(10/s)') };
   const read = parsed(JSON.stringify({ duration: '100s', nodes, clients, expect: [expectation], ...more }));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const seeds = seedsOf('1', runs as number);
   const experiment = createExperiment(read.scenario, models, { seeds, version: 'test', file: 'test.yaml' });
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
-  const { report, result } = experiment.conclude();
+  const { report, result } = await experiment.concludeWithCause();
   return {
     ...{ report, result },
     text: summary(report, { width: 80, color: false }).replace(/\s+/g, ' '),
@@ -52,8 +56,8 @@ describe('the cause', () => {
     ],
     ['an early stop', apiOf(4, { v2: {} }, { ...EARLY, start: '20s' }), [false, false, true]],
     ['a defect and an early stop', apiOf(4, { v2: { errors: '50%' } }, EARLY), [true, false, true]],
-  ])('is %s', (_, api, named) => {
-    const { result, text, charts } = reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
+  ])('is %s', async (_, api, named) => {
+    const { result, text, charts } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
     expect(result.verdict).toBe('fail');
     expect(CAUSES.map((cause) => cause.test(text))).toEqual(named);
     expect(charts[0]).toBe('rollout');
@@ -61,9 +65,9 @@ describe('the cause', () => {
     expect(text).not.toContain('Size:');
   });
 
-  test('is the fault, if the defect of the version is too small to matter', () => {
+  test('is the fault, if the defect of the version is too small to matter', async () => {
     const nodes = { api: apiOf(4, { v2: { slowdown: 2 } }), deploy: rolloutOf({}) };
-    const { result, charts } = reportOf(nodes, AVAILABLE, {
+    const { result, charts } = await reportOf(nodes, AVAILABLE, {
       faults: [{ at: '50s', for: '20s', fail: 'api' }],
     });
     expect(result.modelCause).toBeUndefined();
@@ -75,15 +79,18 @@ describe('the cause', () => {
 test.each([
   ['50%', true],
   ['25%', false],
-])('a smaller first stage than %s of four nodes is advised only if it is possible', (stages, isAdvised) => {
-  const { next } = reportOf(canaryOf({ errors: '50%' }, stages), AVAILABLE).result.modelCause!;
-  expect(next).toContain('a gateInterval');
-  expect(next.includes('smaller first stage')).toBe(isAdvised);
-});
+])(
+  'a smaller first stage than %s of four nodes is advised only if it is possible',
+  async (stages, isAdvised) => {
+    const { next } = (await reportOf(canaryOf({ errors: '50%' }, stages), AVAILABLE)).result.modelCause!;
+    expect(next).toContain('a gateInterval');
+    expect(next.includes('smaller first stage')).toBe(isAdvised);
+  },
+);
 
 describe('the measures', () => {
-  test('the probability that a gate stops a version has the exact binomial interval', () => {
-    const { result, text } = reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
+  test('the probability that a gate stops a version has the exact binomial interval', async () => {
+    const { result, text } = await reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
       runs: 6,
     });
     expect(result.rows.find(({ measured }) => measured === 'rolled-back')!.ciLow).toBeCloseTo(
@@ -94,19 +101,21 @@ describe('the measures', () => {
     );
   });
 
-  test('an unspent error budget is not treated as a few trials without a success', () => {
-    expect(reportOf(canaryOf({}), 'mean(deploy.budget-spent) < 1%', { runs: 2 }).result.verdict).toBe('pass');
+  test('an unspent error budget is not treated as a few trials without a success', async () => {
+    expect((await reportOf(canaryOf({}), 'mean(deploy.budget-spent) < 1%', { runs: 2 })).result.verdict).toBe(
+      'pass',
+    );
   });
 
-  test('a release that passes has no time to detect', () => {
-    const { text } = reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
+  test('a release that passes has no time to detect', async () => {
+    const { text } = await reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
     expect(text).toContain('max(deploy.time-to-detect) < 2min fails: the release was not stopped.');
     expect(text).toContain('The gate passed it at 71 s (errors 0 %');
   });
 
-  test('a step that is rounded by more than a tenth gets a warning', () => {
-    expect(reportOf(canaryOf({}, '40%'), AVAILABLE).text).toContain('40 % becomes 1 node, or 25 %');
-    expect(reportOf(canaryOf({}, '27%'), AVAILABLE).text).not.toContain('Warning');
+  test('a step that is rounded by more than a tenth gets a warning', async () => {
+    expect((await reportOf(canaryOf({}, '40%'), AVAILABLE)).text).toContain('40 % becomes 1 node, or 25 %');
+    expect((await reportOf(canaryOf({}, '27%'), AVAILABLE)).text).not.toContain('Warning');
   });
 });
 
@@ -120,8 +129,8 @@ describe('a release that is still in progress', () => {
     ['max(deploy.time-to-detect) < 2min', 'inconclusive'],
     ['max(deploy.time-to-detect) < 30s', 'fail'],
     ['max(deploy.duration) < 30s', 'fail'],
-  ])('gives %s the verdict %s', (expectation, verdict) => {
-    const { result, text } = short(expectation);
+  ])('gives %s the verdict %s', async (expectation, verdict) => {
+    const { result, text } = await short(expectation);
     expect(result.verdict).toBe(verdict);
     expect(text.includes('Next: Lengthen the run')).toBe(verdict === 'inconclusive');
     expect(text).toContain('still in progress at the end of 2 of 2 runs');
@@ -132,8 +141,8 @@ describe('a release that is still in progress', () => {
 describe('the damage', () => {
   const LASTING = 'depend on the length of the run';
 
-  test('of a version that goes through is given separately, with a warning', () => {
-    const { text } = reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 80%', {
+  test('of a version that goes through is given separately, with a warning', async () => {
+    const { text } = await reportOf(canaryOf({ errors: '1%' }, '25%'), 'mean(deploy.rolled-back) > 80%', {
       runs: 10,
     });
     expect(text).toContain(LASTING);
@@ -143,13 +152,15 @@ describe('the damage', () => {
     expect(text).toContain('(one-sided 95 % limit)');
   });
 
-  test('of a version that is stopped gets no warning', () => {
-    expect(reportOf(canaryOf({ errors: '50%' }), AVAILABLE).text).not.toMatch(/Warning|so far|at that rate/);
+  test('of a version that is stopped gets no warning', async () => {
+    expect((await reportOf(canaryOf({ errors: '50%' }), AVAILABLE)).text).not.toMatch(
+      /Warning|so far|at that rate/,
+    );
   });
 
-  test('is compared with the errors before the release', () => {
+  test('is compared with the errors before the release', async () => {
     const api = apiOf(4, { v1: { errors: '10%' }, v2: { errors: '10%' } });
-    const { text } = reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
+    const { text } = await reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
     const [, percent, expected] = /release, (\S+) % of the requests failed; at that rate, (\d+) would/.exec(
       text,
     )!;
@@ -157,15 +168,15 @@ describe('the damage', () => {
     expect(text).not.toContain(LASTING);
   });
 
-  test('has a reason, if few requests fail', () => {
+  test('has a reason, if few requests fail', async () => {
     const nodes = { api: apiOf(4, { v2: { errors: '0.5%' } }), deploy: rolloutOf({}) };
-    expect(reportOf(nodes, AVAILABLE).text).toContain('Reason: internal error');
+    expect((await reportOf(nodes, AVAILABLE)).text).toContain('Reason: internal error');
   });
 });
 
-test('no-pages says that none of the runs paged', () => {
+test('no-pages says that none of the runs paged', async () => {
   const prom = monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '30s' } } });
-  expect(reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 }).text).toContain(
+  expect((await reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 })).text).toContain(
     'no page in any of 2 runs',
   );
 });
@@ -173,7 +184,7 @@ test('no-pages says that none of the runs paged', () => {
 test.each([
   ['260ms', true],
   ['480ms', false],
-])('the interpolation of a p99 of %s is mentioned: %s', (time, isMentioned) => {
+])('the interpolation of a p99 of %s is mentioned: %s', async (time, isMentioned) => {
   const deploy = rolloutOf({
     strategy: 'canary',
     stages: '50%',
@@ -181,16 +192,16 @@ test.each([
     monitoring: 'prom',
     gate: 'p99 < 1s',
   });
-  const { text } = reportOf(
+  const { text } = await reportOf(
     { api: apiOf(4, { v2: {} }, {}, `wait ${time}`), prom: monitoringOf(), deploy },
     AVAILABLE,
   );
   expect(text.includes('interpolated within the bucket from 250 ms to 500 ms')).toBe(isMentioned);
 });
 
-test('with few requests, the chart shows a lower percentile, and no errors before the release', () => {
+test('with few requests, the chart shows a lower percentile, and no errors before the release', async () => {
   const nodes = { api: apiOf(4, { v2: { errors: '5%', after: '40s' } }), deploy: rolloutOf({ at: '41s' }) };
-  const { level, releases } = rolloutData.in(reportOf(nodes, AVAILABLE).report)!;
+  const { level, releases } = rolloutData.in((await reportOf(nodes, AVAILABLE)).report)!;
   const [latency, errors] = usersPanels(level, releases, 90);
   expect(latency!.title).toBe('p90(users)');
   expect(latency!.lines[0]!.points[0]!.value).toBeGreaterThan(1);
@@ -210,7 +221,10 @@ test('the label of an event is not placed to the left of an earlier event', () =
 
 test('both charts are legible, and are plain JSON', async () => {
   const alerts = { failing: { when: 'errors(api) > 1%', window: '30s' } };
-  const { report } = reportOf({ ...canaryOf({ errors: '50%' }), prom: monitoringOf({ alerts }) }, AVAILABLE);
+  const { report } = await reportOf(
+    { ...canaryOf({ errors: '50%' }), prom: monitoringOf({ alerts }) },
+    AVAILABLE,
+  );
   const { drawn } = chooseCharts(report, ['rollout', 'dashboard']);
   const own = drawn.filter(({ name }) => name === 'rollout' || name === 'dashboard');
   expect(own).toHaveLength(2);
@@ -233,8 +247,8 @@ describe('an outage of all targets', () => {
       { duration: '200s', faults: [{ at, crash: 'api' }] },
     );
 
-  test('pages nobody, leaves a gap in the dashboard, and is not named as the cause of the silence', () => {
-    const { report, text, charts } = outage('70s');
+  test('pages nobody, leaves a gap in the dashboard, and is not named as the cause of the silence', async () => {
+    const { report, text, charts } = await outage('70s');
     expect(text).toContain('No alert fired');
     expect(text).not.toMatch(/Cause|window of the alert/);
     expect(charts[0]).toBe('dashboard');
@@ -242,7 +256,7 @@ describe('an outage of all targets', () => {
     expect([points[3]!.value, points.at(-1)!.value]).toEqual([0, null]);
   });
 
-  test('gets a warning if it begins before the window has filled', () => {
-    expect(outage('30s').text).toContain('window of the alert failing has filled');
+  test('gets a warning if it begins before the window has filled', async () => {
+    expect((await outage('30s')).text).toContain('window of the alert failing has filled');
   });
 });

@@ -127,10 +127,17 @@ test('shrinking rejects a scenario whose file would be invalid, or would have ot
   expect(candidates.map((each) => isReadable(each, models))).toEqual([true, false, false, false]);
 });
 
-test.each(['preview', 'runs'] as const)('the page has metrics for a release: %s', (task) => {
+test.each(['preview', 'runs'] as const)('the page has metrics for a release: %s', async (task) => {
   const text = `${EVERYTHING}\nclients: { users: { target: api, arrivals: poisson(1/s) } }`;
   const kinds: string[] = [];
-  for (const { kind } of replies({ file: 'a.yaml', text, data: [], task, fromLink: false, version: '0' }))
+  for await (const { kind } of replies({
+    file: 'a.yaml',
+    text,
+    data: [],
+    task,
+    fromLink: false,
+    version: '0',
+  }))
     if (kinds.push(kind) && kind === 'metrics') break;
   expect([kinds[0], kinds.at(-1)]).toEqual(['read', 'metrics']);
 });

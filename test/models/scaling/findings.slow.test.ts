@@ -18,11 +18,11 @@ function scenarioOf(scaled: Scaled, settings: Settings = {}) {
   return read.scenario;
 }
 
-function reportOf(scaled: Scaled, settings?: Settings) {
+async function reportOf(scaled: Scaled, settings?: Settings) {
   const scenario = scenarioOf(scaled, settings);
   const experiment = createExperiment(scenario, models, { seeds: ['1'], version: 'test', file: 'test.yaml' });
   experiment.add(runOne(scenario, models, '1'));
-  return experiment.conclude().report;
+  return (await experiment.concludeWithCause()).report;
 }
 
 /** A node serves 5 requests per second. At 40 s the load rises from 2 to 18 per second, for which six nodes are wanted. */
@@ -39,14 +39,14 @@ const STEP: Scaled = {
 const SLOW_START = { 'nodes.api.lifecycle.start': '30s' };
 
 describe('a step in load', () => {
-  test('has no cause if nodes start at once, may be many and need no machines', () => {
-    const { verdict, sizeCause, sizes } = reportOf(STEP).result;
+  test('has no cause if nodes start at once, may be many and need no machines', async () => {
+    const { verdict, sizeCause, sizes } = (await reportOf(STEP)).result;
     expect({ verdict, sizeCause }).toEqual({ verdict: 'pass', sizeCause: undefined });
     expect(sizes).toEqual([{ group: 'api', min: 1, peak: expect.any(Number), mean: expect.any(Number) }]);
   });
 
-  test('with a slow start, capacity is late by the time of the start, and the first chart shows when', () => {
-    const report = reportOf(STEP, SLOW_START);
+  test('with a slow start, capacity is late by the time of the start, and the first chart shows when', async () => {
+    const report = await reportOf(STEP, SLOW_START);
     const { kind, late_s } = report.result.sizeCause!;
     expect(kind).toBe('late');
     // The queue fills in about a second, the metric covers 2 s, and a window of the report lasts 2 s.
@@ -58,13 +58,15 @@ describe('a step in load', () => {
     expect(summary(report, { width: 200, color: false })).toMatch(/Cause: Capacity arrived about \d+ s late/);
   });
 
-  test('nodes that never become ready are dated from their first request, and a preceding scale-in is named', () => {
-    const { sizeCause } = reportOf(STEP, {
-      'nodes.api.count': '6',
-      'nodes.api.lifecycle.start': '10min',
-      'nodes.scaler.params.scaleDownWindow': '5s',
-      'clients.users.arrivals': 'profile(0s 18/s, 10s 18/s, 10s 2/s, 40s 2/s, 100s 18/s)',
-    }).result;
+  test('nodes that never become ready are dated from their first request, and a preceding scale-in is named', async () => {
+    const { sizeCause } = (
+      await reportOf(STEP, {
+        'nodes.api.count': '6',
+        'nodes.api.lifecycle.start': '10min',
+        'nodes.scaler.params.scaleDownWindow': '5s',
+        'clients.users.arrivals': 'profile(0s 18/s, 10s 18/s, 10s 2/s, 40s 2/s, 100s 18/s)',
+      })
+    ).result;
     // The rate passes the target of one node at 45 s, and its capacity only at 51 s.
     expect(sizeCause!.text).toMatch(/requested at 4\d s were not ready.*scaled in from \d nodes to 1 by/);
   });
@@ -77,13 +79,13 @@ describe('a step in load', () => {
       { ...STEP, nodes: { pool: { model: 'scaling/machine', params: { nodesPerMachine: 2 } } } },
       { 'nodes.api.lifecycle.machines': 'pool' },
     ],
-  ])('the cause can be: %s', (kind, scaled, settings) => {
-    expect(reportOf(scaled, settings).result.sizeCause).toMatchObject({ kind, groups: ['api'] });
+  ])('the cause can be: %s', async (kind, scaled, settings) => {
+    expect((await reportOf(scaled, settings)).result.sizeCause).toMatchObject({ kind, groups: ['api'] });
   });
 
-  test('the autoscaler is not blamed for a bottleneck elsewhere', () => {
+  test('the autoscaler is not blamed for a bottleneck elsewhere', async () => {
     const nodes = { db: service({ threads: 1, queueLimit: 2, operations: 'wait 100ms' }) };
-    const report = reportOf(
+    const report = await reportOf(
       { ...STEP, nodes },
       { ...SLOW_START, 'nodes.api.params.operations': '[call db]' },
     );
@@ -104,20 +106,20 @@ describe('a step in load', () => {
     expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   });
 
-  test('a backlog is not said to grow without bound while nodes are still starting', () => {
+  test('a backlog is not said to grow without bound while nodes are still starting', async () => {
     const unlimited = {
       'nodes.api.params.queueLimit': 'unlimited',
       'clients.users.timeout': '10min',
       expect: '[]',
     };
-    const kindOf = (settings: Settings) =>
-      reportOf(STEP, { ...unlimited, ...settings }).result.steadiness.kind;
-    expect(kindOf({ 'nodes.api.lifecycle.start': '100s' })).toBe('too short');
-    expect(kindOf({ 'nodes.scaler.params.max': '2' })).toBe('growing');
+    const kindOf = async (settings: Settings) =>
+      (await reportOf(STEP, { ...unlimited, ...settings })).result.steadiness.kind;
+    expect(await kindOf({ 'nodes.api.lifecycle.start': '100s' })).toBe('too short');
+    expect(await kindOf({ 'nodes.scaler.params.max': '2' })).toBe('growing');
   });
 });
 
-test('nodes that are removed while requests wait for a dependency are named as the cause', () => {
+test('nodes that are removed while requests wait for a dependency are named as the cause', async () => {
   const slow: Scaled = {
     duration: '200s',
     api: {
@@ -130,8 +132,10 @@ test('nodes that are removed while requests wait for a dependency are named as t
     users: { count: 10, arrivals: 'closed(think=800ms)' },
     more: { faults: [{ at: '20s', slow: 'db', by: 40 }], expect: ['p90(users) < 7s'] },
   };
-  expect(reportOf(slow).result.sizeCause!.kind).toBe('scaled in');
-  expect(reportOf(slow, { 'nodes.scaler.params.min': '4' }).result.expectations[0]!.verdict).toBe('pass');
+  expect((await reportOf(slow)).result.sizeCause!.kind).toBe('scaled in');
+  expect((await reportOf(slow, { 'nodes.scaler.params.min': '4' })).result.expectations[0]!.verdict).toBe(
+    'pass',
+  );
 });
 
 describe('the report', () => {
@@ -145,24 +149,25 @@ describe('the report', () => {
     more: { expect: ['lag(api) < 10s'] },
   };
 
-  test('warns of a metric that is always zero, suggests the queue, and cites a size with spare capacity', () => {
-    const text = summary(reportOf(QUEUED), WIDE).replace(/\s+/g, ' ');
+  test('warns of a metric that is always zero, suggests the queue, and cites a size with spare capacity', async () => {
+    const text = summary(await reportOf(QUEUED), WIDE).replace(/\s+/g, ' ');
     expect(text).toMatch(/read zero for queue\(api\) .* try metric: queue\(jobs\)/);
     expect(text).toMatch(/api fixed at 4 nodes.* Next: Scale on queue\(jobs\)/);
-    const { notes, verdict } = reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }).result;
+    const { notes, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
+      .result;
     expect({ notes, verdict }).toEqual({ notes: undefined, verdict: 'pass' });
   });
 
-  test('has the cause, the size and the next step with --verbose', () => {
-    expect(summary(reportOf(STEP, SLOW_START), { ...WIDE, verbose: true })).toMatch(
+  test('has the cause, the size and the next step with --verbose', async () => {
+    expect(summary(await reportOf(STEP, SLOW_START), { ...WIDE, verbose: true })).toMatch(
       /Cause: Capacity arrived.*Size: api has.*Next: Keep more/s,
     );
   });
 
-  test('does not mention more nodes if a fault is the cause', () => {
+  test('does not mention more nodes if a fault is the cause', async () => {
     const more = { faults: [{ at: '20s', for: '10s', crash: 'db' }], expect: ['availability(users) > 99%'] };
     const nodes = { db: service({ operations: 'wait 1ms' }) };
-    const report = reportOf({
+    const report = await reportOf({
       api: service({ operations: 'call db' }),
       scaler: { metric: 'rate(api)', target: '20/s' },
       nodes,
@@ -172,34 +177,36 @@ describe('the report', () => {
     expect(summary(report, WIDE)).not.toContain('fixed at');
   });
 
-  test('explains a gap in the line of a percentile', () => {
-    const chartOf = (arrivals: string) =>
+  test('explains a gap in the line of a percentile', async () => {
+    const chartOf = async (arrivals: string) =>
       JSON.stringify(
-        autoscaling.spec(reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } })),
+        autoscaling.spec(
+          await reportOf({ scaler: { schedule: [{ at: '9s', min: 2 }] }, users: { arrivals } }),
+        ),
       );
-    expect(chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('"too few","samples"');
-    expect(chartOf('constant(200/s)')).not.toContain('"too few","samples"');
+    expect(await chartOf('profile(0s 1/s, 10s 1/s, 10s 200/s)')).toContain('"too few","samples"');
+    expect(await chartOf('constant(200/s)')).not.toContain('"too few","samples"');
   });
 });
 
 describe('oscillation', () => {
-  const oscillationOf = (scaled: Scaled) =>
-    reportOf({ duration: '300s', ...scaled }).result.sizes![0]!.oscillation;
+  const oscillationOf = async (scaled: Scaled) =>
+    (await reportOf({ duration: '300s', ...scaled })).result.sizes![0]!.oscillation;
 
-  test('is found with its range and period if the size swings under a constant load', () => {
+  test('is found with its range and period if the size swings under a constant load', async () => {
     const schedule = [
       { at: '10s', min: 8, every: '70s' },
       { at: '40s', min: 2, every: '70s' },
     ];
-    expect(oscillationOf({ scaler: { schedule }, users: { arrivals: 'poisson(5/s)' } })).toEqual({
+    expect(await oscillationOf({ scaler: { schedule }, users: { arrivals: 'poisson(5/s)' } })).toEqual({
       low: 2,
       high: 8,
       period_s: 70,
     });
   });
 
-  test('is found if workers are scaled on the length of their queue', () => {
-    const found = oscillationOf({
+  test('is found if workers are scaled on the length of their queue', async () => {
+    const found = await oscillationOf({
       api: { lifecycle: { start: '10s' }, ...service({ threads: 1, operations: 'wait 1s' }) },
       scaler: { max: 30, metric: 'queue(jobs)', target: '3 per node', scaleDownWindow: '40s' },
       nodes: { jobs: { model: 'messaging/queue', params: { consumers: 'api', prefetch: 1 } } },
@@ -215,9 +222,9 @@ describe('oscillation', () => {
   );
   test.each(['daily(10/s, peak=2.5, day=75s)', `profile(${sine.join(', ')})`])(
     'is not found if the size follows the load %#',
-    (arrivals) => {
+    async (arrivals) => {
       const scaler = { metric: 'rate(users)', target: '3/s per node', window: '5s', scaleDownWindow: '10s' };
-      const { result, sizeCourse } = reportOf({ duration: '300s', scaler, users: { arrivals } });
+      const { result, sizeCourse } = await reportOf({ duration: '300s', scaler, users: { arrivals } });
       const { desired } = sizeCourse!.groups[0]!;
       const rises = desired.filter((size, i) => size! > 5 && desired[i - 1]! <= 5);
       expect(rises.length).toBeGreaterThanOrEqual(3);

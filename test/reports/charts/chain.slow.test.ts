@@ -10,7 +10,7 @@ test.each([
   ['an invariant', PAXOS],
   ['a history check', LOST_WRITE],
 ])('the chain of %s matches the Vega-Lite schema, and fits a page', async (_, text) => {
-  const spec = spaceTime.spec(explained(text).report);
+  const spec = spaceTime.spec((await explained(text)).report);
   expect(vegaLite.safeParse(spec).error?.issues[0]).toBeUndefined();
   const renderer = await createRenderer();
   expect(layoutProblems(spec, await renderer.svg(spaceTime.name, spec))).toEqual([]);

@@ -9,12 +9,12 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith, service, station } from '../../sim/spans/followed.js';
 import { models } from '../../support/small-scenario.js';
 
-function reportOf(...parts: Parameters<typeof scenarioWith>) {
+async function reportOf(...parts: Parameters<typeof scenarioWith>) {
   const scenario = scenarioWith(...parts);
   const options = { seeds: ['1'], version: '0', file: 'test.yaml', follow: 'system' } as const;
   const experiment = createExperiment(scenario, models, options);
   experiment.add(runOne(scenario, models, '1'));
-  return experiment.conclude().report;
+  return (await experiment.concludeWithCause()).report;
 }
 
 const partOf = ({ nodes, edges }: Scene, name: string) =>
@@ -27,19 +27,19 @@ const fast = { arrivals: 'constant(100/s)' };
 const pair = { a: service(['call b'], { count: 2 }), b: station({ service: '5ms' }) };
 const slowed = { faults: [{ at: '4s', for: '2s', slow: 'b', by: 3 }] };
 
-test('a node shows its replicas and busiest resource, and an edge its rate and latency', () => {
-  const scene = sceneOf(reportOf(pair, fast, { duration: '20s' }).diagram!);
+test('a node shows its replicas and busiest resource, and an edge its rate and latency', async () => {
+  const scene = sceneOf((await reportOf(pair, fast, { duration: '20s' })).diagram!);
   expect(textsOf(scene, 'a')).toEqual(['a', 'service × 2']);
   expect(textsOf(scene, 'b')).toEqual(['b', 'service', 'servers', '50 %']);
   expect(textsOf(scene, 'a → b')).toEqual(['100/s', 'p99 7 ms']);
   expect(scene.title).toBe('At 100 requests/s, b is busiest, with 50 % utilisation of its servers');
 });
 
-test('a region frames its groups, a lost zone is named, and a controller is linked to its group', () => {
+test('a region frames its groups, a lost zone is named, and a controller is linked to its group', async () => {
   const hpa = { model: 'scaling/autoscaler', params: { group: 'a', min: 4, max: 4, target: '50%' } };
   const nodes = { a: service(['compute 1ms'], { count: 4 }), hpa };
   const faults = [{ at: '4s', for: '2s', outage: 'zone(us-b)' }];
-  const { diagram } = reportOf(nodes, fast, { regions: { us: {} }, faults });
+  const { diagram } = await reportOf(nodes, fast, { regions: { us: {} }, faults });
   const [before, during] = [2, 5].map((at_s) => sceneOf(diagram!, { at_s }));
   expect(textsOf(before!, 'a').slice(2, 5)).toEqual(['a × 2', 'b × 1', 'c × 1']);
   expect(textsOf(during!, 'a').slice(2, 5)).toEqual(['a × 2', 'b lost', 'c × 1']);
@@ -48,8 +48,8 @@ test('a region frames its groups, a lost zone is named, and a controller is link
   expect(diagram!.links).toEqual([{ from: 'hpa', to: 'a' }]);
 });
 
-test('a moment shows the utilisation, queue and faults of its time window', () => {
-  const { diagram } = reportOf(pair, fast, slowed);
+test('a moment shows the utilisation, queue and faults of its time window', async () => {
+  const { diagram } = await reportOf(pair, fast, slowed);
   const [before, during] = [2, 5.9].map((at_s) => sceneOf(diagram!, { at_s }));
   expect(textsOf(before!, 'b')).toEqual(['b', 'service', 'servers', '50 %']);
   expect(textsOf(before!, 'a → b')[0]).toMatch(/^(99|100|101)\/s$/);
@@ -63,9 +63,12 @@ test('a moment shows the utilisation, queue and faults of its time window', () =
   ]);
 });
 
-test('red marks the cause only if an expectation fails, and only from its beginning', () => {
-  const [passing, failing] = ['2s', '50ms'].map(
-    (bound) => reportOf(pair, fast, { ...slowed, expect: [`p90(users) < ${bound}`] }).diagram!,
+test('red marks the cause only if an expectation fails, and only from its beginning', async () => {
+  const [passing, failing] = await Promise.all(
+    ['2s', '50ms'].map(
+      async (bound) =>
+        (await reportOf(pair, fast, { ...slowed, expect: [`p90(users) < ${bound}`] })).diagram!,
+    ),
   );
   const source = { scenario: 'test', version: '0', seeds: ['1'] };
   const hasRed = [passing, failing].map((each) =>
@@ -78,33 +81,35 @@ test('red marks the cause only if an expectation fails, and only from its beginn
   );
 });
 
-test('errors are traced to the edge on which they begin', () => {
+test('errors are traced to the edge on which they begin', async () => {
   const nodes = { a: service(['call c', 'call b']), b: service(['fail 10%']), c: service(['wait 1ms']) };
-  const scene = sceneOf(reportOf(nodes, fast, { expect: ['availability(users) > 99%'] }).diagram!);
+  const scene = sceneOf((await reportOf(nodes, fast, { expect: ['availability(users) > 99%'] })).diagram!);
   expect(red(scene)).toEqual(['a → b']);
   expect(textsOf(scene, 'a → b')[1]).toMatch(/^[\d.]+ % fail$/);
   expect(partOf(scene, 'a → c').state).toBe('normal');
 });
 
-test('a slow dependency is red even if nothing saturates', () => {
+test('a slow dependency is red even if nothing saturates', async () => {
   const nodes = { a: service(['call b', 'call c']), b: service(['wait 1ms']), c: service(['wait 80ms']) };
-  expect(red(sceneOf(reportOf(nodes, fast, { expect: ['p50(users) < 50ms'] }).diagram!))).toEqual(['c']);
+  expect(red(sceneOf((await reportOf(nodes, fast, { expect: ['p50(users) < 50ms'] })).diagram!))).toEqual([
+    'c',
+  ]);
 });
 
-test('messages to a consumer have a rate at every moment, and meters have a bar', () => {
+test('messages to a consumer have a rate at every moment, and meters have a bar', async () => {
   const nodes = {
     a: service(['publish q']),
     q: { model: 'messaging/queue', params: { consumers: 'w' } },
     w: service(['wait 5ms'], {}, { threads: 1, kind: 'store' }),
   };
-  const scene = sceneOf(reportOf(nodes, fast).diagram!, { at_s: 5 });
+  const scene = sceneOf((await reportOf(nodes, fast)).diagram!, { at_s: 5 });
   expect(scene.nodes.map(({ kind }) => kind)).toEqual(['client', 'service', 'queue', 'store']);
   expect(textsOf(scene, 'q → w')[0]).toMatch(/^(99|100|101)\/s$/);
   expect(scene.nodes[2]!.bar?.utilisation).toBeGreaterThan(0);
 });
 
 test('a lone cluster has a diagram in its report, although it is not traced', async () => {
-  const report = reportOf({ a: { model: 'consensus/raft', count: 3 } }, {}, { warmUp: '2s' });
+  const report = await reportOf({ a: { model: 'consensus/raft', count: 3 } }, {}, { warmUp: '2s' });
   expect(report.result.system).toBeUndefined();
   expect(textsOf(sceneOf(report.diagram!), 'users → a')[0]).toBe('10/s');
   const { files } = await renderReport(report);

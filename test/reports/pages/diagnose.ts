@@ -6,7 +6,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith } from '../../sim/spans/followed.js';
 import { models } from '../../support/small-scenario.js';
 
-export function diagnose(seeds: readonly string[], ...parts: Parameters<typeof scenarioWith>) {
+export async function diagnose(seeds: readonly string[], ...parts: Parameters<typeof scenarioWith>) {
   const scenario = scenarioWith(...parts);
   const experiment = createExperiment(scenario, models, {
     seeds,
@@ -15,7 +15,7 @@ export function diagnose(seeds: readonly string[], ...parts: Parameters<typeof s
     follow: 'system',
   });
   for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
-  const { report } = experiment.conclude();
+  const { report } = await experiment.concludeWithCause();
   const { findings, steps, numbers } = composePage(report, { charts: [], missing: [] }).overview;
   const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
   return { report, lines, table: JSON.stringify(numbers), diagram: titleOf(report.diagram!) };

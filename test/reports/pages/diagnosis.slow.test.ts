@@ -13,8 +13,8 @@ const workers = {
 };
 const crash = (group: string) => ({ duration: '12s', faults: [{ at: '2s', for: '5s', crash: group }] });
 
-test('a missed bound on lag is explained by the saturated consumers', () => {
-  const { report, lines, table, diagram } = diagnose(['1'], workers, load, {
+test('a missed bound on lag is explained by the saturated consumers', async () => {
+  const { report, lines, table, diagram } = await diagnose(['1'], workers, load, {
     ...crash('w/1'),
     expect: ['lag(w) < 1s'],
   });
@@ -32,8 +32,8 @@ test('a missed bound on lag is explained by the saturated consumers', () => {
   ).not.toContain('operations');
 });
 
-test('a resource that merely waits for another is not the busiest', () => {
-  const { report, lines, diagram } = diagnose(['1'], workers, load);
+test('a resource that merely waits for another is not the busiest', async () => {
+  const { report, lines, diagram } = await diagnose(['1'], workers, load);
   const [threads, slots] = report.result.resources!;
   expect(slots!.utilisation).toBeGreaterThan(threads!.utilisation!); // negative control
   expect(lines.Busiest).toMatch(/^threads of w/i);
@@ -41,13 +41,13 @@ test('a resource that merely waits for another is not the busiest', () => {
   expect(report.result.system!.findings[0]).toContain('The busiest resource is threads at w/');
 });
 
-test('latency is blamed on what saturates, not on calls that fail earlier, and one run is labelled', () => {
+test('latency is blamed on what saturates, not on calls that fail earlier, and one run is labelled', async () => {
   const nodes = {
     a: service(['call b', { 'if failed': ['call c'] }]),
     b: service(['wait 1ms']),
     c: service(['wait 80ms'], {}, { threads: 1 }),
   };
-  const { lines, diagram } = diagnose(['1', '2'], nodes, load, {
+  const { lines, diagram } = await diagnose(['1', '2'], nodes, load, {
     ...crash('b'),
     expect: ['p90(users) < 200ms'],
   });
@@ -55,20 +55,20 @@ test('latency is blamed on what saturates, not on calls that fail earlier, and o
   expect(lines.Bottleneck).toMatch(/threads of c .*\(seed 1\)\.$/);
 });
 
-test('the measures of a group are shown only if the result concerns that group', () => {
+test('the measures of a group are shown only if the result concerns that group', async () => {
   const light = { arrivals: 'constant(5/s)' };
-  expect(diagnose(['1'], workers, light).lines).not.toHaveProperty('Measured');
-  expect(diagnose(['1'], workers, light, crash('q')).lines).toHaveProperty('Measured');
+  expect((await diagnose(['1'], workers, light)).lines).not.toHaveProperty('Measured');
+  expect((await diagnose(['1'], workers, light, crash('q'))).lines).toHaveProperty('Measured');
 });
 
-test('the hit ratio of a cache is not repeated as a measure', () => {
+test('the hit ratio of a cache is not repeated as a measure', async () => {
   const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
-  const { lines } = diagnose(['1'], nodes, load, crash('c'));
+  const { lines } = await diagnose(['1'], nodes, load, crash('c'));
   expect(lines).toHaveProperty('Hit ratio');
   expect(lines).not.toHaveProperty('Measured');
 });
 
-test('a stale read is not said to happen during a fault that has ended', () => {
+test('a stale read is not said to happen during a fault that has ended', async () => {
   const nodes = { a: { model: 'replication/leader-follower', count: 3, params: { replication: 'async' } } };
   const clients = {
     count: 6,
@@ -79,7 +79,7 @@ test('a stale read is not said to happen during a fault that has ended', () => {
     timeout: '500ms',
   };
   const faults = [{ at: '2s', for: '5s', partition: 'isolate(leader(a))' }];
-  const { report, lines } = diagnose(['1'], nodes, clients, {
+  const { report, lines } = await diagnose(['1'], nodes, clients, {
     duration: '10s',
     faults,
     expect: ['linearizable(users)'],
@@ -89,9 +89,9 @@ test('a stale read is not said to happen during a fault that has ended', () => {
   expect(Object.keys(lines).slice(0, 3)).toEqual(['Cause', 'Measured', 'Evidence']);
 });
 
-test('a prefetch limit that starves idle consumers is the first thing to raise', () => {
+test('a prefetch limit that starves idle consumers is the first thing to raise', async () => {
   const starved = { ...workers, w: service(['wait 200ms'], { count: 2 }, { threads: 8 }) };
-  const { lines } = diagnose(['1'], starved, load, { duration: '12s', expect: ['lag(w) < 1s'] });
+  const { lines } = await diagnose(['1'], starved, load, { duration: '12s', expect: ['lag(w) < 1s'] });
   expect(lines.Next).toMatch(
     /prefetch slots of q are all in use, while the threads of w are only at 1[23] %/,
   );
@@ -111,8 +111,8 @@ describe('a failover that leaves one replica', () => {
   };
   const run = (more: object) => diagnose(['1'], nodes, clients, { duration: '20s', ...more });
 
-  test('the outage of the writes is shown, and the later saturation is not blamed for it', () => {
-    const { lines, table } = run({
+  test('the outage of the writes is shown, and the later saturation is not blamed for it', async () => {
+    const { lines, table } = await run({
       faults: [{ at: '2s', crash: 'primary(db)' }],
       expect: ['availability(users) > 99.9%'],
     });
@@ -123,17 +123,19 @@ describe('a failover that leaves one replica', () => {
     expect(lines.Next).toContain('how the design handles the fault');
   });
 
-  test('more nodes are suggested if several replicas are saturated, but not if only the primary is', () => {
-    const next = (operations: object) =>
-      diagnose(
-        ['1'],
-        nodes,
-        { ...clients, arrivals: 'constant(260/s)', operations },
-        { duration: '10s', expect: ['p99(users) < 100ms'] },
+  test('more nodes are suggested if several replicas are saturated, but not if only the primary is', async () => {
+    const next = async (operations: object) =>
+      (
+        await diagnose(
+          ['1'],
+          nodes,
+          { ...clients, arrivals: 'constant(260/s)', operations },
+          { duration: '10s', expect: ['p99(users) < 100ms'] },
+        )
       ).lines;
-    expect(next({ read: '100%' }).Next).toContain('nodes.db.count=6');
-    expect(next({ write: '100%' }).Next).toContain('more nodes may not help');
-    expect(next({ write: '100%' })).not.toHaveProperty('Evidence');
+    expect((await next({ read: '100%' })).Next).toContain('nodes.db.count=6');
+    expect((await next({ write: '100%' })).Next).toContain('more nodes may not help');
+    expect(await next({ write: '100%' })).not.toHaveProperty('Evidence');
   });
 });
 
@@ -149,28 +151,28 @@ describe('an overload that a fault makes worse', () => {
       { faults: [{ at: '3s', ...fault }], expect: ['p90(users) < 500ms'] },
     );
   const down = { crash: 'b/1' };
-  const textsOf = ({ report }: ReturnType<typeof diagnose>, kind: string) =>
+  const textsOf = ({ report }: Awaited<ReturnType<typeof diagnose>>, kind: string) =>
     report.result.system!.timeline.flatMap((event) => (event.kind === kind ? event.text : []));
 
   test.each([
     ['cores', ['compute 50ms'], { cores: 1 }],
     ['places in the batch', [{ 'batch(size=2, wait=1ms, concurrency=1)': ['wait 100ms'] }], {}],
-  ])('threads that wait for saturated %s are a symptom', (name, steps, params) => {
-    const texts = textsOf(overload(steps, params, down), 'full');
+  ])('threads that wait for saturated %s are a symptom', async (name, steps, params) => {
+    const texts = textsOf(await overload(steps, params, down), 'full');
     expect(texts.join()).toContain('As a result, the threads are exhausted too');
     for (const text of texts) expect(text).toMatch(new RegExp(`^The ${name}`));
   });
 
-  test('threads that are held for another reason are the bottleneck', () => {
-    const { lines } = overload(['compute 20ms', 'wait 400ms'], { cores: 1 }, down);
+  test('threads that are held for another reason are the bottleneck', async () => {
+    const { lines } = await overload(['compute 20ms', 'wait 400ms'], { cores: 1 }, down);
     expect(lines.Bottleneck).toContain('the threads of b are exhausted');
   });
 
   test.each([
     ['a crash', down, {}, false],
     ['a slowdown', { slow: 'b/1', by: 20 }, { timeout: '300ms', attempts: 2 }, true],
-  ])('retries are blamed only if they repeat work: %s', (_, fault, client, isBlamed) => {
-    const seen = overload(['compute 50ms'], { cores: 1 }, fault, client);
+  ])('retries are blamed only if they repeat work: %s', async (_, fault, client, isBlamed) => {
+    const seen = await overload(['compute 50ms'], { cores: 1 }, fault, client);
     expect(textsOf(seen, 'retries')).not.toEqual([]);
     expect(seen.lines.Next!.includes('add to the overload')).toBe(isBlamed);
   });
@@ -183,14 +185,19 @@ describe('threads that wait for a lock', () => {
   });
   const bound = { duration: '12s', expect: ['availability(users) > 99%'] };
 
-  test('a saturated lock is the bottleneck', () => {
-    const { lines } = diagnose(['1'], system({ 'with lock(locks, name=x)': 'wait 100ms' }, 4), load, bound);
+  test('a saturated lock is the bottleneck', async () => {
+    const { lines } = await diagnose(
+      ['1'],
+      system({ 'with lock(locks, name=x)': 'wait 100ms' }, 4),
+      load,
+      bound,
+    );
     expect(lines.Bottleneck).toContain('busiest lock of locks is saturated');
     expect(lines.Next).toContain('More nodes do not help');
   });
 
-  test('a backlog at a lock states how busy the busiest lock is', () => {
-    const { lines } = diagnose(
+  test('a backlog at a lock states how busy the busiest lock is', async () => {
+    const { lines } = await diagnose(
       ['1'],
       system({ 'with lock(locks, name=x)': 'wait 100ms' }, 1000),
       {
@@ -202,23 +209,23 @@ describe('threads that wait for a lock', () => {
     expect(lines.Bottleneck).toMatch(/The busiest lock is in use for 9\d/);
   });
 
-  test('negative control: the threads are the bottleneck if the lock is mostly free', () => {
+  test('negative control: the threads are the bottleneck if the lock is mostly free', async () => {
     const steps = [{ 'with lock(locks, name=x)': 'wait 1ms' }, 'wait 100ms'];
-    expect(diagnose(['1'], system(steps, 1), load, bound).lines.Bottleneck).toContain('threads of a');
+    expect((await diagnose(['1'], system(steps, 1), load, bound)).lines.Bottleneck).toContain('threads of a');
   });
 });
 
-test('more nodes are suggested for replicas, but not for shards that all receive each request', () => {
+test('more nodes are suggested for replicas, but not for shards that all receive each request', async () => {
   const b = service(['compute 250ms'], { count: 2 }, { cores: 1 });
-  const next = (call: string) =>
-    diagnose(['1'], { a: service([call]), b }, load, { expect: ['p50(users) < 300ms'] }).lines.Next;
-  expect(next('call b')).toMatch(/nodes\.b\.count=4/);
-  expect(next('call every b')).toMatch(/more nodes do not share that load/);
+  const next = async (call: string) =>
+    (await diagnose(['1'], { a: service([call]), b }, load, { expect: ['p50(users) < 300ms'] })).lines.Next;
+  expect(await next('call b')).toMatch(/nodes\.b\.count=4/);
+  expect(await next('call every b')).toMatch(/more nodes do not share that load/);
 });
 
-test('a run that passes describes the clients that have a bound, and does not lead with its cost', () => {
+test('a run that passes describes the clients that have a bound, and does not lead with its cost', async () => {
   const client = { target: 'a', arrivals: 'constant(50/s)' };
-  const { report, lines } = diagnose(
+  const { report, lines } = await diagnose(
     ['1'],
     { a: service(['call b'], { price: { node: '$99/month' } }), b: service(['wait 10ms']) },
     {},
@@ -237,36 +244,37 @@ describe('consumers with a limit per key', () => {
     w: service(['call b'], { calls: { b: { keyLimit: 'pool(1)' } } }, { threads: 4 }),
     b: service(['wait 100ms']),
   };
-  const linesWith = (keys: string) =>
-    diagnose(['1'], nodes, { arrivals: 'constant(60/s)', keys }, { expect: ['throughput(w) > 50/s'] }).lines;
+  const linesWith = async (keys: string) =>
+    (await diagnose(['1'], nodes, { arrivals: 'constant(60/s)', keys }, { expect: ['throughput(w) > 50/s'] }))
+      .lines;
 
-  test('the limit is the bottleneck if its waiters hold the threads', () => {
-    const lines = linesWith('hot(1000, 1, 80%)');
+  test('the limit is the bottleneck if its waiters hold the threads', async () => {
+    const lines = await linesWith('hot(1000, 1, 80%)');
     expect(lines.Bottleneck).toContain('limit per key to b is reached at w');
     expect(lines.Next).toContain('busy key');
   });
 
-  test('negative control: without a hot key, more consumers help', () => {
-    expect(linesWith('uniform(1000)').Next).toContain('nodes.w.count=2');
+  test('negative control: without a hot key, more consumers help', async () => {
+    expect((await linesWith('uniform(1000)')).Next).toContain('nodes.w.count=2');
   });
 });
 
-test('bursts from a schedule have a bottleneck, with the rates of one burst, and need no steady state', () => {
+test('bursts from a schedule have a bottleneck, with the rates of one burst, and need no steady state', async () => {
   const a = service([{ 'repeat 60': ['publish q'] }], {}, { schedule: { tick: '5s' } });
   const rest = { clients: undefined, duration: '24s', expect: ['mean(q.wait) < 100ms'] };
-  const { report, lines } = diagnose(['1'], { ...workers, a }, {}, rest);
+  const { report, lines } = await diagnose(['1'], { ...workers, a }, {}, rest);
   expect(lines.Bottleneck).toMatch(/threads of w .* Until 5(\.\d+)? s, items arrive/);
   expect(report.result.steadiness.kind).toBe('changing');
 });
 
-test('a real failure is explained before an expectation that had nothing to check', () => {
+test('a real failure is explained before an expectation that had nothing to check', async () => {
   const nodes = { ...workers, a: service(['wait 1ms']) };
   const explained = (...bounds: string[]) =>
     diagnose(['1'], nodes, load, { ...crash('a'), expect: ['at-least-once(q)', ...bounds] });
-  const { report, lines } = explained('availability(users) > 99%');
+  const { report, lines } = await explained('availability(users) > 99%');
   expect(report.detail.failure?.expectation).toBe('availability(users) > 99%');
   expect(lines.Cause).toContain('crash a');
-  expect(explained().report.detail.failure?.expectation).toBe('at-least-once(q)'); // negative control
+  expect((await explained()).report.detail.failure?.expectation).toBe('at-least-once(q)'); // negative control
 });
 
 describe('a region that takes over after a DNS failover', () => {
@@ -297,14 +305,17 @@ describe('a region that takes over after a DNS failover', () => {
       },
     );
 
-  test.each(['99%', '50%'])('cores that fail no request are no bottleneck (availability > %s)', (bound) => {
-    const { lines, report } = run('35ms', `availability(users) > ${bound}`);
-    expect(lines).not.toHaveProperty('Bottleneck');
-    expect(report.result.system!.timeline.find(({ kind }) => kind === 'full')?.text).toContain('are busy');
-  });
+  test.each(['99%', '50%'])(
+    'cores that fail no request are no bottleneck (availability > %s)',
+    async (bound) => {
+      const { lines, report } = await run('35ms', `availability(users) > ${bound}`);
+      expect(lines).not.toHaveProperty('Bottleneck');
+      expect(report.result.system!.timeline.find(({ kind }) => kind === 'full')?.text).toContain('are busy');
+    },
+  );
 
-  test('cores at which requests time out are exhausted', () => {
-    expect(run('70ms', 'availability(users) > 99%').lines.Bottleneck).toContain(
+  test('cores at which requests time out are exhausted', async () => {
+    expect((await run('70ms', 'availability(users) > 99%')).lines.Bottleneck).toContain(
       'cores of b-eu are exhausted',
     );
   });

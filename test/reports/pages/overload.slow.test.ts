@@ -19,21 +19,25 @@ describe('one consumer of six partitions, which get 60 records a second', () => 
     );
   const PAUSE = { faults: [{ at: '5s', for: '25s', pause: 'w' }] };
 
-  test('fails if it is overloaded, although the backlog of each partition rises and falls', () => {
-    expect(run('29ms').report.result).toMatchObject({ verdict: 'fail', steadiness: { kind: 'growing' } });
-    expect(run('10ms').report.result.verdict).toBe('pass');
+  test('fails if it is overloaded, although the backlog of each partition rises and falls', async () => {
+    expect((await run('29ms')).report.result).toMatchObject({
+      verdict: 'fail',
+      steadiness: { kind: 'growing' },
+    });
+    expect((await run('10ms')).report.result.verdict).toBe('pass');
   });
 
-  test('has its bottleneck at the partition with the largest backlog', () => {
-    const { resources, system } = run('2ms', PAUSE).report.result;
+  test('has its bottleneck at the partition with the largest backlog', async () => {
+    const { resources, system } = (await run('2ms', PAUSE)).report.result;
     const [longest] = resources!.toSorted((a, b) => b.queue - a.queue);
     const backlogs = system!.timeline.filter(({ kind }) => kind === 'backlog');
     expect(backlogs).toMatchObject([{ text: expect.stringContaining(`at the ${longest!.resource} of w`) }]);
   });
 
-  test('misses a bound on lag because of a fault only if it keeps up without the fault', () => {
-    const resultOf = (work: string) => run(work, { ...PAUSE, expect: ['lag(w) < 20s'] }).report.result;
-    const [overloaded, healthy] = [resultOf('22ms'), resultOf('2ms')];
+  test('misses a bound on lag because of a fault only if it keeps up without the fault', async () => {
+    const resultOf = async (work: string) =>
+      (await run(work, { ...PAUSE, expect: ['lag(w) < 20s'] })).report.result;
+    const [overloaded, healthy] = [await resultOf('22ms'), await resultOf('2ms')];
     expect(overloaded.cause).toMatchObject({ symptom: 'lag(w) < 20s', faults: [] });
     expect(overloaded.reasons[0]).toMatch(/, and the backlog of w grows without bound$/);
     expect(healthy.cause!.faults).toEqual(['pause w at 5s for 25s']);
@@ -54,26 +58,26 @@ describe('a queue whose consumer completes ten messages a second', () => {
       { duration: '40s', ...rest },
     );
 
-  test('is overloaded by a fault only if it keeps up without the fault', () => {
-    const causeOf = (arrivals: string, fault: object) =>
-      run(arrivals, { faults: [fault] }).report.result.cause;
+  test('is overloaded by a fault only if it keeps up without the fault', async () => {
+    const causeOf = async (arrivals: string, fault: object) =>
+      (await run(arrivals, { faults: [fault] })).report.result.cause;
     const symptom = 'a backlog keeps growing';
-    expect(causeOf('constant(15/s)', { at: '5s', for: '3s', crash: 'a' })).toMatchObject({
+    expect(await causeOf('constant(15/s)', { at: '5s', for: '3s', crash: 'a' })).toMatchObject({
       symptom,
       faults: [],
     });
-    expect(causeOf('constant(5/s)', { at: '5s', pause: 'w' })).toMatchObject({
+    expect(await causeOf('constant(5/s)', { at: '5s', pause: 'w' })).toMatchObject({
       symptom,
       faults: ['pause w at 5s'],
     });
   });
 
-  test('is overloaded for as long as it rejects messages, and not only until it is full', () => {
-    const linesOf = (arrivals: string) =>
-      run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 }).lines;
+  test('is overloaded for as long as it rejects messages, and not only until it is full', async () => {
+    const linesOf = async (arrivals: string) =>
+      (await run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 })).lines;
     const [always, once] = [
-      linesOf('constant(20/s)'),
-      linesOf('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)'),
+      await linesOf('constant(20/s)'),
+      await linesOf('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)'),
     ];
     expect(always.Bottleneck).toContain('Until the end of the run, items arrive');
     expect(always.Impact).toMatch(/^From [\d.]+ s, /);
@@ -81,18 +85,18 @@ describe('a queue whose consumer completes ten messages a second', () => {
     expect(once.Impact).toMatch(/^From [\d.]+ s to (19\.\d|20(\.\d)?) s, /);
   });
 
-  test('says so if the overload ended in the warm-up', () => {
-    const bottleneckOf = (warmUp: string) =>
-      run('profile(0s 60/s, 3s 60/s, 3s 5/s)', { warmUp, expect: ['lag(w) < 1s'] }).lines.Bottleneck;
-    expect(bottleneckOf('5s')).toMatch(/In the warm-up, until [\d.]+ s, items arrive/);
-    expect(bottleneckOf('1s')).toMatch(/\. Until [\d.]+ s, items arrive/);
+  test('says so if the overload ended in the warm-up', async () => {
+    const bottleneckOf = async (warmUp: string) =>
+      (await run('profile(0s 60/s, 3s 60/s, 3s 5/s)', { warmUp, expect: ['lag(w) < 1s'] })).lines.Bottleneck;
+    expect(await bottleneckOf('5s')).toMatch(/In the warm-up, until [\d.]+ s, items arrive/);
+    expect(await bottleneckOf('1s')).toMatch(/\. Until [\d.]+ s, items arrive/);
   });
 });
 
-test('a bound says that its value is rough if the table omits that value', () => {
-  const textsOf = (arrivals: string) => {
+test('a bound says that its value is rough if the table omits that value', async () => {
+  const textsOf = async (arrivals: string) => {
     const rest = { duration: '60s', expect: ['p99(users) < 10s'] };
-    const { report, table } = diagnose(
+    const { report, table } = await diagnose(
       ['1'],
       { a: station({ service: 'exponential(10ms)' }) },
       { arrivals },
@@ -101,6 +105,6 @@ test('a bound says that its value is rough if the table omits that value', () =>
     const { checks } = composePage(report, { charts: [], missing: [] }).overview;
     return [checks[0]!.observed, table].map((text) => text.includes('run too short'));
   };
-  expect(textsOf('poisson(85/s)')).toEqual([true, true]);
-  expect(textsOf('poisson(20/s)')).toEqual([false, false]);
+  expect(await textsOf('poisson(85/s)')).toEqual([true, true]);
+  expect(await textsOf('poisson(20/s)')).toEqual([false, false]);
 });

@@ -7,66 +7,76 @@ import { diagnose } from './diagnose.js';
 
 const worker = () => service(['wait 100ms'], {}, { threads: 1 });
 
-test('the bottleneck is on the path of the clients whose bound fails', () => {
+test('the bottleneck is on the path of the clients whose bound fails', async () => {
   const clients = {
     users: users({ arrivals: 'constant(20/s)', from: '3s' }),
     batch: users({ target: 'b', arrivals: 'constant(20/s)' }),
   };
-  const linesFor = (bound: string) =>
-    diagnose(['1'], { a: worker(), b: worker() }, {}, { clients, expect: [bound] }).lines;
-  const lines = linesFor('p50(users) < 200ms');
+  const linesFor = async (bound: string) =>
+    (await diagnose(['1'], { a: worker(), b: worker() }, {}, { clients, expect: [bound] })).lines;
+  const lines = await linesFor('p50(users) < 200ms');
   expect(lines.Bottleneck).toContain('threads of a');
   expect(lines.Load).toBe('The load from users (20.0/s) begins at 3 s.');
-  expect(linesFor('p50(batch) < 200ms').Bottleneck).toContain('threads of b');
+  expect((await linesFor('p50(batch) < 200ms')).Bottleneck).toContain('threads of b');
 });
 
-test('a run that passes names the busy consumers of a backlog', () => {
+test('a run that passes names the busy consumers of a backlog', async () => {
   const nodes = { a: { model: 'messaging/queue', params: { consumers: 'w', prefetch: 1 } }, w: worker() };
   const load = { arrivals: 'constant(200/s)', maxOperations: 200, operations: { job: '100%' } };
-  const { lines } = diagnose(['1'], nodes, load, { expect: ['throughput(w) > 5/s'] });
+  const { lines } = await diagnose(['1'], nodes, load, { expect: ['throughput(w) > 5/s'] });
   expect(lines.Bottleneck).toContain('threads of w');
 });
 
-test('the recovery precedes a delay that breaks no bound', () => {
+test('the recovery precedes a delay that breaks no bound', async () => {
   const faults = [{ at: '3s', for: '2s', slow: 'a', by: 5 }];
   const rest = { faults, expect: ['p50(users) < 1s'] };
-  const { lines } = diagnose(['1'], { a: service(['compute 5ms']) }, { arrivals: 'constant(50/s)' }, rest);
+  const { lines } = await diagnose(
+    ['1'],
+    { a: service(['compute 5ms']) },
+    { arrivals: 'constant(50/s)' },
+    rest,
+  );
   expect(Object.keys(lines).slice(0, 3)).toEqual(['Fault', 'Recovery', 'Impact']);
 });
 
 test.each([
   ['caching/cache', { stampede: 'single-flight' }],
   ['caching/http-proxy', { collapse: true, timeout: 'unlimited' }],
-])('%s counts reads that never finish as misses', (model, params) => {
+])('%s counts reads that never finish as misses', async (model, params) => {
   const calls = model === 'caching/cache' ? { calls: { db: { timeout: 'unlimited' } } } : {};
   const nodes = {
     a: { model, params: { upstream: 'db', ttl: '1s', start: 'cold', ...params }, ...calls },
     db: service(['wait 1ms'], {}, { kind: 'store' }),
   };
   const rest = { warmUp: '0s', faults: [{ at: '2s', pause: 'db' }] };
-  const { report } = diagnose(['1'], nodes, { keys: 'uniform(1)' }, rest);
+  const { report } = await diagnose(['1'], nodes, { keys: 'uniform(1)' }, rest);
   expect(report.result.rows.find(({ measured }) => measured === 'hit')!.value).toBeLessThan(0.4);
 });
 
-test('false failovers are explained by the elections, in the findings and in the first chart', () => {
+test('false failovers are explained by the elections, in the findings and in the first chart', async () => {
   const nodes = {
     a: service([{ 'if leader(etcd)': ['compute 5ms'] }], { count: 2 }),
     etcd: { model: 'coordination/locks', count: 3, params: { like: 'etcd@3.4', lease: '2s' } },
   };
   const faults = [{ at: '5s', degrade: 'random(follower(etcd))', to: 'etcd', loss: '100%', flapping: '3s' }];
   const rest = { duration: '2min', faults, expect: ['mean(a.false-failovers) < 1'] };
-  const { lines, report } = diagnose(['1'], nodes, { arrivals: 'constant(1/s)' }, rest);
+  const { lines, report } = await diagnose(['1'], nodes, { arrivals: 'constant(1/s)' }, rest);
   expect(lines.Elections).toMatch(/etcd elect a leader \d+ times .* preVote: false/);
   expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('leadership');
 });
 
-test('latency over time shows the clients whose bound fails, even if they are too few for a p99 per window', () => {
+test('latency over time shows the clients whose bound fails, even if they are too few for a p99 per window', async () => {
   const clients = {
     users: users({ arrivals: 'constant(110/s)' }),
     others: users({ target: 'b', arrivals: 'constant(200/s)' }),
   };
   const rest = { clients, warmUp: '0s', expect: ['p99(users) < 50ms', 'p50(others) < 1s'] };
-  const { report } = diagnose(['1'], { a: service(['wait 100ms']), b: service(['wait 1ms']) }, {}, rest);
+  const { report } = await diagnose(
+    ['1'],
+    { a: service(['wait 100ms']), b: service(['wait 1ms']) },
+    {},
+    rest,
+  );
   const spec = JSON.stringify(latencyOverTime.spec(report));
   expect(spec).toContain('latency of users');
   expect(spec).not.toContain('others');

@@ -7,7 +7,7 @@ import { formatCount } from '../../../analysis/format.js';
 import { resourcesIn } from '../../../analysis/metrics/resource.js';
 import type { Result } from '../../../analysis/results/result.js';
 import type { SizeCause } from '../../../analysis/results/sizes.js';
-import type { DeploymentRecord, RunRecord } from '../../../analysis/run-record.js';
+import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { groupsCalledBy, reachedFrom } from '../../../scenario/called-groups.js';
@@ -16,21 +16,23 @@ import { resizedBy, resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { serviceLevelOf } from '../../evaluate/group-sizes/course.js';
 import { behindQueues, queuesBefore } from '../../evaluate/steadiness/clients.js';
-import { metricsOfRun } from '../../run/summary.js';
-import { type Setup, type ShownRun, trialOf } from '../cause.js';
+import { metricsOfRun, type RunSummary } from '../../run/summary.js';
+import type { ShownRun } from '../cause.js';
 import { diagnose, peakOf } from './scaling.js';
+import { findInTurn } from './search.js';
 import { ofExpectation } from './symptom.js';
+import { ranToEnd, type Setup, trialOf } from './trial.js';
 
 const FACTORS = [1, 2, 4];
 const SATURATED_MIN = 0.9;
 /** The units of the metrics that more nodes can improve. */
 const OF_SERVICE: readonly unknown[] = ['duration', 'ratio', 'rate'];
 
-export function sizeCauseOf(
+export async function sizeCauseOf(
   setup: Setup,
   { record, evaluations }: ShownRun,
   result: Result,
-): SizeCause | undefined {
+): Promise<SizeCause | undefined> {
   const { scenario, models } = setup;
   const { nodes, expect } = scenario;
   const changing = (record.deployments ?? []).filter(({ group }) => isTestable(group, setup));
@@ -39,14 +41,14 @@ export function sizeCauseOf(
     (each, i) =>
       result.expectations[i]!.verdict === 'fail' &&
       OF_SERVICE.includes(boundedBy(each)?.unit) &&
-      symptoms[i]!.isIn({ record, evaluation: () => evaluations[i]!, timeline: () => [] }),
+      symptoms[i]!.isIn({ evaluations, violations: [], timeline: [] }),
   );
   if (changing.length === 0 || index < 0 || record.stopped !== undefined) return undefined;
   const symptom = symptoms[index]!;
   const sizeOf = (deployment: DeploymentRecord, factor: number) => factor * Math.max(1, peakOf(deployment));
   let isStopped = false;
   /** Returns the repeated run if the bound does not fail in it. */
-  const helps = (fixed: readonly DeploymentRecord[], factor: number): RunRecord | undefined => {
+  const helps = async (fixed: readonly DeploymentRecord[], factor: number) => {
     if (fixed.every((each) => each.readyMin >= sizeOf(each, factor))) return undefined;
     const changed = nodes.map((group) => {
       const own = fixed.find((each) => each.group === group.name);
@@ -54,22 +56,23 @@ export function sizeCauseOf(
       const lifecycle = { ...group.lifecycle!, machines: undefined, isFixed: true as const };
       return { ...group, count: sizeOf(own, factor), lifecycle };
     });
-    const trial = trialOf({ ...setup, scenario: { ...scenario, nodes: changed } }, record, new Set(), false);
-    isStopped ||= trial.record.stopped !== undefined;
-    return isStopped || symptom.isIn(trial) ? undefined : trial.record;
+    const trial = await trialOf(setup, { nodes: changed });
+    isStopped ||= !ranToEnd(trial);
+    return trial === undefined || isStopped || symptom.isIn(trial) ? undefined : trial.summary;
   };
-  let passed: RunRecord | undefined;
-  const factor = FACTORS.find((each) => {
-    passed = helps(changing, each);
+  let passed: RunSummary | undefined;
+  const factor = await findInTurn(FACTORS, async (each) => {
+    passed = await helps(changing, each);
     return passed;
   });
   if (isStopped) return undefined;
-  const single = factor && changing.length > 1 ? changing.find((each) => helps([each], factor)) : undefined;
+  const single =
+    factor && changing.length > 1 ? await findInTurn(changing, (each) => helps([each], factor)) : undefined;
   const fixed = single ? [single] : changing;
   const groups = fixed.map(({ group }) => group);
   // If the group is saturated at the end of the run, this size may meet the bound only because the run is short.
-  const isTight = passed !== undefined && factor! > 1 && endsSaturated(scenario, passed, groups);
-  const cited = isTight && helps(fixed, 2 * factor!) ? 2 * factor! : (factor ?? FACTORS.at(-1)!);
+  const isTight = passed !== undefined && factor! > 1 && endsSaturated(passed, groups);
+  const cited = isTight && (await helps(fixed, 2 * factor!)) ? 2 * factor! : (factor ?? FACTORS.at(-1)!);
   const sizes = fixed.map((each) => `${each.group} fixed at ${formatCount(sizeOf(each, cited), 'node')}`);
   const seed = `(seed ${record.seed})`;
   if (factor === undefined && isUnrelated(scenario, expect[index]!, groups)) return undefined;
@@ -90,8 +93,8 @@ export function sizeCauseOf(
 }
 
 /** Whether a resource of one of the groups is saturated in the last quarter of the run. */
-function endsSaturated(scenario: Scenario, record: RunRecord, groups: readonly string[]): boolean {
-  return resourcesIn(metricsOfRun(scenario, record)).some(({ group, windows }) => {
+function endsSaturated({ metrics }: RunSummary, groups: readonly string[]): boolean {
+  return resourcesIn(metrics).some(({ group, windows }) => {
     const last = windows.slice(Math.floor(0.75 * windows.length));
     const capacity = sumOf(last, (each) => each.capacity ?? Infinity);
     return groups.includes(group) && sumOf(last, ({ busy }) => busy) > SATURATED_MIN * capacity;

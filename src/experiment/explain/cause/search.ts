@@ -28,49 +28,59 @@ export interface Found {
 }
 
 /** @param isGoneWithout runs a trial and returns whether the symptom disappeared, or `undefined` if that is unknown */
-export function smallestRemoval(
+export async function smallestRemoval(
   count: number,
-  isGoneWithout: (removed: Suspects) => boolean | undefined,
-): Found {
+  isGoneWithout: (removed: Suspects) => Promise<boolean | undefined>,
+): Promise<Found> {
   const trials: { readonly removed: Suspects; readonly isGone: boolean | undefined }[] = [];
   let complete = true;
-  const isEnough = (removed: Suspects): boolean => {
+  const isEnough = async (removed: Suspects): Promise<boolean> => {
     const known = trials.find(
       (trial) => isPart(removed, trial.removed) && (trial.isGone === false || isPart(trial.removed, removed)),
     );
     if (removed.length === 0 || known !== undefined) return known?.isGone === true;
-    const isGone = trials.length < TRIALS_MAX ? isGoneWithout(removed) : undefined;
+    const isGone = trials.length < TRIALS_MAX ? await isGoneWithout(removed) : undefined;
     if (trials.length < TRIALS_MAX) trials.push({ removed, isGone });
     complete &&= isGone !== undefined;
     return isGone === true;
   };
   const all = numbersFrom(0, count);
-  if (!isEnough(all)) return { removed: [], alternatives: [], complete };
+  if (!(await isEnough(all))) return { removed: [], alternatives: [], complete };
   let removed: Suspects = all;
-  const putBack = (part: Suspects): void => {
+  const putBack = async (part: Suspects): Promise<void> => {
     const rest = removed.filter((each) => !part.includes(each));
-    if (isEnough(rest)) removed = rest;
+    if (await isEnough(rest)) removed = rest;
     else if (part.length > 1) {
       // Restore later suspects first. If the symptom needs two faults, the earlier fault is then reported as the cause.
-      putBack(part.slice(part.length >> 1));
-      putBack(part.slice(0, part.length >> 1));
+      await putBack(part.slice(part.length >> 1));
+      await putBack(part.slice(0, part.length >> 1));
     }
   };
   // With few suspects, testing them one by one takes fewer trials than bisection.
-  const single = count > FEW ? undefined : all.find((each) => isEnough([each]));
-  if (single === undefined) putBack(all);
+  const single = count > FEW ? undefined : await findInTurn(all, (each) => isEnough([each]));
+  if (single === undefined) await putBack(all);
   else removed = [single];
   let candidates = 0;
   for (const smaller of setsBelow(removed.length, count)) {
     complete &&= ++candidates <= CANDIDATES_MAX;
     if (!complete) break;
-    if (!isEnough(smaller)) continue;
+    if (!(await isEnough(smaller))) continue;
     removed = smaller;
     break;
   }
   const others = removed.length === 1 ? all.filter((each) => each !== removed[0]) : [];
-  const alternatives = others.filter((each) => isEnough([each]));
+  const alternatives = [];
+  for (const each of others) if (await isEnough([each])) alternatives.push(each);
   return { removed, alternatives, complete };
+}
+
+/** Like `Array.find`, but waits for each test before it starts the next. */
+export async function findInTurn<T>(
+  all: readonly T[],
+  test: (each: T) => Promise<unknown>,
+): Promise<T | undefined> {
+  for (const each of all) if (await test(each)) return each;
+  return undefined;
 }
 
 const isPart = (part: Suspects, whole: Suspects): boolean => part.every((each) => whole.includes(each));

@@ -8,12 +8,10 @@ import type { RunRecord, ViolationRecord } from '../../../analysis/run-record.js
 import { holds } from '../../../scenario/expectations/holds.js';
 import { type Expectation, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 
-/** The findings of a run. Evaluations and timelines are expensive, so they are computed on demand. */
-export interface Findings {
-  readonly record: Pick<RunRecord, 'violations' | 'stopped'>;
-  /** The evaluation of the expectation with that index. */
-  evaluation(index: number): Evaluation;
-  timeline(): readonly TimelineEvent[];
+/** The findings of a run. */
+export interface Findings extends Pick<RunRecord, 'violations'> {
+  readonly evaluations: readonly Evaluation[];
+  readonly timeline: readonly TimelineEvent[];
   /** Set if a backlog is known to grow in this run. */
   readonly isOverloaded?: true;
 }
@@ -34,7 +32,7 @@ export function symptomOf(
 ): Symptom | undefined {
   const failed = (ofMetrics: boolean) =>
     expectations
-      .map((expectation, i) => ofExpectation(expectation, i, run.evaluation(i)))
+      .map((expectation, i) => ofExpectation(expectation, i, run.evaluations[i]!))
       .filter(
         (_, i) =>
           result.expectations[i]!.verdict === 'fail' &&
@@ -42,14 +40,14 @@ export function symptomOf(
           isMetric(withoutWindow(expectations[i]!)) === ofMetrics,
       )
       .find((symptom) => symptom.isIn(run));
-  const violations = result.verdict === 'fail' ? run.record.violations : [];
+  const violations = result.verdict === 'fail' ? run.violations : [];
   return (
     // After an exception, all other failures of the run are its consequences.
     ofViolation(violations.find(({ rule }) => rule === 'no-exception')) ??
     failed(false) ??
     ofViolation(violations[0]) ??
     failed(true) ??
-    (run.isOverloaded ? OVERLOAD : ofTimeline(run.timeline()))
+    (run.isOverloaded ? OVERLOAD : ofTimeline(run.timeline))
   );
 }
 
@@ -67,7 +65,7 @@ export const ofExpectation = (expectation: Expectation, index: number, original:
   text: expectation.text,
   absent: `${expectation.text} does not fail`,
   isIn(run) {
-    const { verdict, checked, value } = run.evaluation(index);
+    const { verdict, checked, value } = run.evaluations[index]!;
     // An expectation about faults also fails when it has nothing to check. That does not count as the original failure.
     if (verdict === 'fail') return checked > 0 || original.checked === 0;
     // A single run may be too small a sample to fail. It shows the symptom if its value violates the bound.
@@ -83,8 +81,8 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
     kind: 'invariant',
     text,
     absent: `${text} is not violated`,
-    isIn: ({ record }) =>
-      record.violations.some(({ group, rule }) => group === violation.group && rule === violation.rule),
+    isIn: ({ violations }) =>
+      violations.some(({ group, rule }) => group === violation.group && rule === violation.rule),
   };
 }
 
@@ -114,5 +112,5 @@ function ofTimeline(timeline: readonly TimelineEvent[]): Symptom | undefined {
     other.time_s >= later[0]!.time_s &&
     other.time_s < until &&
     (other.until_s ?? Infinity) > from;
-  return { kind: 'timeline', text, absent: ABSENT[kind]!(at), isIn: (run) => run.timeline().some(isSame) };
+  return { kind: 'timeline', text, absent: ABSENT[kind]!(at), isIn: (run) => run.timeline.some(isSame) };
 }

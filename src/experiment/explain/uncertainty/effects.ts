@@ -8,6 +8,7 @@
  *
  * Source: the first-order reliability method in its inverse form (Der Kiureghian, Zhang and Li, J. Eng. Mech. 120, 1994).
  */
+
 import { measure } from '../../../analysis/metrics/measure.js';
 import { emptyMetrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
 import type { MetricResult } from '../../../analysis/results/result.js';
@@ -20,8 +21,9 @@ import { metricsOf } from '../../evaluate/statistics/statistics.js';
 import { trackSteadiness } from '../../evaluate/steadiness.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
-import { type Runner, runAll } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
+import { collectFinished, runVariants } from '../../run/variants.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 
 export interface Effect {
@@ -82,24 +84,24 @@ export async function inputEffects(
   };
   /** Simulates each position with the seeds of `base`, and returns the change of every target. */
   const changesAt = async (positions: readonly (readonly number[])[], base: readonly RunSummary[]) => {
-    const points = positions.map((z) => ({ ...point, scenario: withInputsAt(scenario, z) }));
-    const jobs = points.flatMap((each) => base.map(({ seed }) => ({ point: each, seed })));
-    const work = { label: `${point.name}: input uncertainty`, jobs, runs: jobs.length };
+    const variants = positions.map((z) => ({ ...point, scenario: withInputsAt(scenario, z) }));
+    const seeds = base.map(({ seed }) => seed);
+    const collect = () => collectFinished(({ summary }) => summary);
+    const plan = { label: `${point.name}: input uncertainty`, variants, seeds, collect };
     const before = valuesOf(base);
     const found = [];
-    let runs: RunSummary[] = [];
-    for await (const { outcome, job } of runAll('finished', work, runner)) {
-      if (outcome.kind === 'lost' || outcome.summary.stopped !== undefined) return undefined;
-      if (runs.push(outcome.summary) < base.length) continue;
-      const tracker = trackSteadiness(job.point.scenario, theoryOf(job.point.scenario, models, []).loads);
+    for await (const { variant, collector, runs: count, isComplete } of runVariants(plan, runner)) {
+      const runs = collector.values;
+      if (runs.length < count || runs.at(-1)!.stopped !== undefined) return undefined;
+      if (!isComplete) continue;
+      const tracker = trackSteadiness(variant.scenario, theoryOf(variant.scenario, models, []).loads);
       for (const run of runs) tracker.add(run.metrics, run.deployments);
       found.push({
         state: tracker.steadiness.kind,
         changes: valuesOf(runs).map((x, t) => x - before[t]! || 0),
       });
-      runs = [];
     }
-    return found.length === points.length ? found : undefined;
+    return found.length === variants.length ? found : undefined;
   };
 
   const steps = inputs.map(({ isFull }) => (isFull ? -Z : Z));

@@ -1,4 +1,5 @@
 /** Simulates a scenario under the conditions of one measurement, and computes the same statistics. */
+
 import { formatQuantile } from '../../../analysis/format.js';
 import {
   bucketAtRank,
@@ -22,8 +23,8 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { rateOf } from '../../run/load.js';
-import { warmedUp } from '../../run/pilots.js';
-import { type Runner, summariesOf } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
+import { collectFinished, runVariant } from '../../run/variants.js';
 
 export type Level = Measurement & { readonly rate: number };
 
@@ -74,10 +75,9 @@ export async function simulateLevel(
   const conditions = conditionsOf((await source.load(settings)).scenario, level);
   const loaded = await source.load([...settings, ...conditions.settings]);
   const scenario = { ...loaded.scenario, expect: [], observe: [] };
-  const [point] = await warmedUp([{ ...loaded, scenario, name: source.file }], seeds, runner);
-  const [runs, all] = [[] as Histogram[], createHistogram()];
+  const all = createHistogram();
   let [requests, succeeded] = [0, 0];
-  for await (const { metrics } of summariesOf(point!, seeds, runner)) {
+  const latencies = collectFinished(({ summary: { metrics } }) => {
     const latency = createHistogram();
     for (const group of conditions.groups) {
       const stats = statsOf(metrics, group, undefined, 'always');
@@ -88,15 +88,17 @@ export async function simulateLevel(
       succeeded += succeededOf(stats);
     }
     mergeHistogram(all, latency);
-    runs.push(latency);
-  }
+    return latency;
+  });
+  const point = { ...loaded, scenario, name: source.file };
+  await runVariant(point, { seeds, isPart: true, collect: () => latencies }, runner);
   if (runner.stopped) return undefined;
   const measured = [
     ...(level.mean === undefined ? [] : [{ quantile: null, value: level.mean }]),
     ...level.quantiles,
   ];
   return {
-    rows: measured.map(({ quantile, value }) => rowOf(quantile, value, all, runs)),
+    rows: measured.map(({ quantile, value }) => rowOf(quantile, value, all, latencies.values)),
     errors: 1 - succeeded / (requests || 1),
   };
 }

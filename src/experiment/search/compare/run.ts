@@ -5,15 +5,17 @@ import type { ComparedSide, ComparisonResult } from '../../../analysis/results/s
 import { worst } from '../../../analysis/verdict.js';
 import { quoted } from '../../../kernel/text.js';
 import { UsageError } from '../../../kernel/thrown.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { interruptedText } from '../../evaluate/interrupted.js';
+import { RUNS_MIN } from '../../evaluate/precision.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
 import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
-import { warmedUp } from '../../run/pilots.js';
-import { type Runner, runAll } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
-import { type Both, createComparison } from '../compare.js';
+import { type Collector, type Plan, runVariants } from '../../run/variants.js';
+import { type Both, type Comparison, createComparison } from '../compare.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
@@ -31,33 +33,18 @@ export async function compareScenarios(
   const { scenario: base } = sides[0].loaded;
   const seeds = seedsRequested(options, base.runs > 1 ? base : { ...base, runs: RUNS_DEFAULT });
   const followed = options.report ? seeds[0] : undefined;
-  const points = await warmedUp(
-    sides.map(({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` })),
-    seeds,
+  const variants = sides.map(
+    ({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` }),
+  );
+  const { comparison, systems, done } = await runPairs(
+    { label: sides[0].file, variants, seeds },
+    untilCi,
     runner,
   );
-  const [a, b] = points.map(({ scenario }) => scenario);
-  const comparison = createComparison([a!, b!], { version, untilCi });
   const all = 2 * seeds.length;
-  const work = {
-    label: sides[0].file,
-    jobs: seeds.flatMap((seed) => points.map((point) => ({ point, seed }))),
-    runs: all,
-    atMost: untilCi !== undefined,
-  };
-  const systems: Pick<ComparedSide, 'system'>[] = [];
-  let done = 0;
-  let first: RunOutcome | undefined;
-  for await (const { outcome } of runAll('finished', work, runner)) {
-    if (outcome.kind === 'finished' && outcome.system) systems[done % 2] = { system: outcome.system };
-    done += 1;
-    const pair = first === undefined ? undefined : ([first, outcome] as const);
-    first = pair === undefined ? outcome : undefined;
-    if (pair !== undefined && comparison.take(pair)) break;
-  }
   if (runner.stopped) runner.report(`interrupted after ${done} of ${all} runs`);
   const name = [...new Set(sides.map(({ file }) => file))].join(' and ');
-  if (comparison.seeds.length === 0) {
+  if (comparison === undefined || comparison.seeds.length === 0) {
     if (runner.stopped) return undefined;
     throw new UsageError(`${name}: there is no result, because a run crashed for every seed`);
   }
@@ -85,7 +72,7 @@ export async function compareScenarios(
   return {
     kind: 'comparison',
     scenario: [...new Set(results.map(({ scenario }) => scenario))].join(' / '),
-    question: a!.question,
+    question: base.question,
     version,
     seeds: counted,
     a: { ...resultOf(sides[0], results[0]), ...systems[0], ...(courses[0] && { sizeCourse: courses[0] }) },
@@ -96,6 +83,41 @@ export async function compareScenarios(
     rerun: rerunOf(sides, seeds, options, runner.options),
     files: {},
   };
+}
+
+/** Runs both variants seed by seed. There is no comparison before the first pair of runs. */
+async function runPairs(
+  plan: Omit<Plan<Point, Collector>, 'collect'>,
+  untilCi: number | undefined,
+  runner: Runner,
+) {
+  const scenarios: Scenario[] = [];
+  const systems: Pick<ComparedSide, 'system'>[] = [];
+  let comparison: Comparison | undefined;
+  let first: RunOutcome | undefined;
+  let done = 0;
+  const pairs: Collector = {
+    add(outcome) {
+      if (outcome.kind === 'finished' && outcome.system) systems[done % 2] = { system: outcome.system };
+      if (done++ % 2 === 0) first = outcome;
+      else {
+        comparison ??= createComparison([scenarios[0]!, scenarios[1]!], { version: runner.version, untilCi });
+        comparison.take([first!, outcome]);
+      }
+    },
+    get wanted() {
+      if (untilCi === undefined) return undefined;
+      // Only a complete pair can end the comparison.
+      return done % 2 === 1 ? Infinity : (comparison?.wanted ?? RUNS_MIN);
+    },
+  };
+  const collect = ({ scenario }: Point) => {
+    scenarios.push(scenario);
+    return pairs;
+  };
+  for await (const { isComplete } of runVariants({ ...plan, collect, isInterleaved: true }, runner))
+    if (isComplete && done % 2 === 0) break;
+  return { comparison, systems, done };
 }
 
 /** The command that repeats the comparison. */

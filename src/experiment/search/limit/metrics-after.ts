@@ -3,6 +3,7 @@
  *
  * To measure only the time after the peak, the overload is repeated with a warm-up that covers the peak.
  */
+
 import type { Overload } from '../../../analysis/results/limit.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
@@ -12,7 +13,8 @@ import { ANY_LENGTH } from '../../evaluate/steadiness.js';
 import { createAggregate } from '../../explain/aggregate.js';
 import { NO_THEORY } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
-import { type Runner, summariesOf } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
+import { collectFinished, runVariant } from '../../run/variants.js';
 import { TO, WITHIN } from './peak.js';
 
 export type Recovery = Pick<Overload, 'after' | 'within_s' | 'why'>;
@@ -78,10 +80,7 @@ async function evaluatedAfter(
   const clients = point.scenario.clients.map((group) => ({ ...group, history: false }));
   const scenario = { ...point.scenario, clients, warmUp: (TO + windows) * step, expect, observe: [] };
   const aggregate = createAggregate(scenario, runner.version, NO_THEORY, ANY_LENGTH);
-  let runs = 0;
-  for await (const summary of summariesOf({ ...point, scenario }, seeds, runner)) {
-    aggregate.add(summary);
-    runs += 1;
-  }
-  return runs < seeds.length ? undefined : aggregate.result().expectations;
+  const collect = () => collectFinished(({ summary }) => aggregate.add(summary));
+  const runs = await runVariant({ ...point, scenario }, { seeds, isPart: true, collect }, runner);
+  return runs?.values.length === seeds.length ? aggregate.result().expectations : undefined;
 }

@@ -1,4 +1,5 @@
 /** Runs peaks of 1.2 and 2 times the limit, to measure success rate and latency during each, and recovery after it. */
+
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import { measureQuantile, p99Of } from '../../../analysis/metrics/measure.js';
 import {
@@ -17,7 +18,8 @@ import type { ScenarioFile } from '../../../scenario/source.js';
 import { qualifiersOf } from '../../evaluate/bounds/bounded.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import type { Load } from '../../run/load.js';
-import { type Runner, summariesOf } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
+import { collectFinished, runVariant } from '../../run/variants.js';
 import { withBacklogs } from './backlogs-after.js';
 import { type Recovery, withMetrics } from './metrics-after.js';
 import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
@@ -65,13 +67,13 @@ export async function runOverloads(
     const scenario = withPeak(loaded.scenario, at(high - usual).scenario, load, step);
     const point = { ...loaded, scenario, name: `${source.file}: ${factor} times the limit` };
     const metrics = emptyMetrics(scenario);
-    const informational: Evaluation[] = [];
-    for await (const summary of summariesOf(point, seeds, runner)) {
+    const checks = collectFinished(({ summary }) => {
       mergeMetrics(metrics, summary.metrics);
-      informational.push(...summary.informational);
-    }
+      return summary.informational;
+    });
+    await runVariant(point, { seeds, isPart: true, collect: () => checks }, runner);
     if (metrics.runs < seeds.length) continue;
-    const ofClients = withBacklogs(afterPeak(informational, step / SECOND), metrics, loaded.scenario);
+    const ofClients = withBacklogs(afterPeak(checks.values.flat(), step / SECOND), metrics, loaded.scenario);
     const recovery = await withMetrics(ofClients, loaded.scenario.expect, { point, seeds, step }, runner);
     if (recovery === undefined) continue;
     overloads.push({

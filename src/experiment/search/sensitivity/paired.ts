@@ -1,4 +1,5 @@
 /** Sensitivity analysis for `run` and `compare`. Changed and unchanged scenarios are compared seed by seed. */
+
 import { emptyMetrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.js';
@@ -12,8 +13,9 @@ import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Metric, metricOf, textOf } from '../../evaluate/read-metric.js';
 import { createAggregate } from '../../explain/aggregate.js';
 import { theoryOf } from '../../predict/theory.js';
-import { warmedUp } from '../../run/pilots.js';
-import { type Runner, summariesOf } from '../../run/runs.js';
+import type { Point } from '../../run/job.js';
+import type { Runner } from '../../run/runs.js';
+import { collectFinished, runVariant } from '../../run/variants.js';
 import type { Both } from '../compare.js';
 import type { Design, VariedInput } from './inputs.js';
 import { type Changed, distance, inputsIn, rankInputs } from './run.js';
@@ -188,34 +190,39 @@ async function run(
   runner: Runner,
 ): Promise<(Measured & { readonly expectations: readonly ExpectationResult[] }) | undefined> {
   const name = [source.file, ...changes.map(({ path }) => path)].join(': ');
-  const [point] = await warmedUp([{ ...source.loadAgain([...settings, ...changes]), name }], seeds, runner);
-  const { scenario, models } = point!;
-  const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
-  const metrics = emptyMetrics(scenario);
-  const { expect } = scenario;
-  const each = [];
-  const perRun = [];
-  const goodPerRun = [];
-  for await (const summary of summariesOf(point!, seeds, runner)) {
-    aggregate.add(summary);
-    mergeMetrics(metrics, summary.metrics);
-    each.push({ measures: summary.measures, evaluations: summary.evaluations });
-    perRun.push(metric.read({ expect, merged: summary.metrics, each: [summary] }).value);
-    const windows = goodputOf(summary.metrics, scenario.expect);
-    goodPerRun.push(totalOf(windows, 'good') / Math.max(1, totalOf(windows, 'offered')));
-  }
-  if (perRun.length < seeds.length) return undefined;
+  const point = { ...source.loadAgain([...settings, ...changes]), name };
+  const collect = (variant: Point) => collectMetric(variant, metric, runner.version);
+  const runs = await runVariant(point, { seeds, isPart: true, collect }, runner);
+  if (runs?.values.length !== seeds.length) return undefined;
+  const { aggregate, merged, values: each } = runs;
+  const goodPerRun = each.map(({ good }) => good);
   const { verdict, steadiness, expectations } = aggregate.result();
-  const { value, text } = metric.read({ expect, merged: metrics, each });
+  const { value, text } = metric.read({ expect: point.scenario.expect, merged, each });
   const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
   return {
     value,
     text: `${text}${growing}`,
     verdict,
     expectations,
-    perRun,
+    perRun: each.map((own) => own.value),
     good: mean(goodPerRun),
     goodPerRun,
     isTooShort: steadiness.kind === 'too short',
   };
+}
+
+function collectMetric({ scenario, models }: Point, metric: Metric, version: string) {
+  const aggregate = createAggregate(scenario, version, theoryOf(scenario, models, []));
+  const merged = emptyMetrics(scenario);
+  const { expect } = scenario;
+  const collector = collectFinished(({ summary }) => {
+    const { metrics, measures, evaluations } = summary;
+    aggregate.add(summary);
+    mergeMetrics(merged, metrics);
+    const { value } = metric.read({ expect, merged: metrics, each: [summary] });
+    const windows = goodputOf(metrics, expect);
+    const good = totalOf(windows, 'good') / Math.max(1, totalOf(windows, 'offered'));
+    return { measures, evaluations, value, good };
+  });
+  return { ...collector, aggregate, merged };
 }

@@ -13,8 +13,9 @@ import { type PrecisionTracker, trackPrecision } from '../../evaluate/precision.
 import { createAggregate } from '../../explain/aggregate.js';
 import { withDatasets } from '../../explain/datasets.js';
 import type { ScenarioTheory } from '../../predict/theory.js';
-import type { LostRun, RunOutcome } from '../../run/job.js';
+import type { LostRun } from '../../run/job.js';
 import { seedList } from '../../run/seeds.js';
+import type { Collector } from '../../run/variants.js';
 
 export interface PointOptions {
   readonly version: string;
@@ -28,11 +29,7 @@ export interface PointOptions {
   readonly untilCi: number | undefined;
 }
 
-export interface PointRuns {
-  /** Adds the next outcome, in the order of seeds. Returns true if no more are needed. */
-  take(outcome: RunOutcome): boolean;
-  /** Number of outcomes so far. */
-  readonly done: number;
+export interface PointRuns extends Collector {
   /** Precision of the means, if `untilCi` is set. */
   readonly precision: PrecisionTracker | undefined;
   /** The result of the runs so far. */
@@ -49,20 +46,19 @@ export function createPointRuns(
   let finished = 0;
   let system: SweepPoint['system'];
   return {
-    take(outcome) {
+    add(outcome) {
       if (outcome.kind === 'lost') {
         aggregate.lose(outcome);
         lost.push(outcome);
-        return false;
+        return;
       }
       aggregate.add(outcome.summary);
       finished += 1;
       system ??= outcome.system;
       tracker?.add(outcome.summary);
-      return tracker?.over ?? false;
     },
-    get done() {
-      return finished + lost.length;
+    get wanted() {
+      return tracker && tracker.wanted + lost.length;
     },
     precision: tracker,
     result(at) {

@@ -10,9 +10,9 @@ import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, seedsText } from '../../evaluate/until-ci.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
-import { warmedUp } from '../../run/pilots.js';
-import { type Job, type Runner, runAll } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
 import { flagsText, runCommand, settingText } from '../../run/seeds.js';
+import { runVariants } from '../../run/variants.js';
 import { describePoint, sweepResult } from '../sweep.js';
 import { POINTS_HELD } from './grid.js';
 import type { PlannedPoint, SweepPlan } from './plan.js';
@@ -33,7 +33,7 @@ export async function runSweep(
   store: PointStore,
   runner: Runner,
 ): Promise<SweepResult | undefined> {
-  const { file, parameters, size, seeds, followed } = plan;
+  const { file, parameters, size, followed } = plan;
   for (let index = 0; index < size && !runner.stopped; ) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
@@ -41,7 +41,7 @@ export async function runSweep(
       const { loaded, ...point } = await plan.point(index);
       batch.push({ ...loaded, ...point, followed, name: `${file}: ${describePoint(parameters, point.at)}` });
     }
-    if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
+    if (batch.length > 0) await runPoints(batch, plan, store, runner);
   }
   if (store.size < size)
     runner.report(
@@ -51,41 +51,27 @@ export async function runSweep(
 }
 
 async function runPoints(
-  points: readonly GridPoint[],
+  variants: readonly GridPoint[],
   { file, size, seeds, untilCi }: SweepPlan,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
-  const open = new Set(points);
-  const start = ({ scenario, models, settings }: GridPoint): PointRuns => {
+  const collect = ({ scenario, models, settings }: GridPoint): PointRuns => {
     const flags = { settings: settings.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
     const replay = (seed: string) => runCommand(file, seed, 1, flags);
     const theory = theoryOf(scenario, models, ROW_QUANTILES);
     return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });
   };
-  const jobs = function* (): Generator<Job<GridPoint>, void, void> {
-    for (const point of points) for (const seed of seeds) if (open.has(point)) yield { point, seed };
-  };
-  const work = {
-    label: file,
-    jobs: jobs(),
-    runs: (size - store.size) * seeds.length,
-    atMost: untilCi !== undefined,
-    before: () => `${store.size} of ${size} points, `,
-  };
-  /** Outcomes come in order, so one point is aggregated at a time. */
-  let runs: PointRuns | undefined;
-  for await (const { outcome, job } of runAll('finished', work, runner)) {
-    const { point } = job;
-    if (!open.has(point)) continue; // ignore surplus runs of a completed point
-    runs ??= start(point);
-    if (!runs.take(outcome) && runs.done < seeds.length) continue;
-    open.delete(point);
-    store.add(runs.result(point.at));
-    const { precision } = runs;
+  const left = (size - store.size) * seeds.length;
+  const progress = runner.progress({ label: file, runs: left, atMost: untilCi !== undefined });
+  const before = () => `${store.size} of ${size} points, `;
+  const plan = { variants, seeds, collect, progress, before };
+  for await (const { variant, collector, runs, isComplete } of runVariants(plan, runner)) {
+    if (!isComplete) continue;
+    store.add(collector.result(variant.at));
+    const { precision } = collector;
     if (untilCi !== undefined && precision !== undefined && !precision.met)
-      runner.report(precisionNote(point.name, runs.done, untilCi, precision));
-    runs = undefined;
+      runner.report(precisionNote(variant.name, runs, untilCi, precision));
   }
 }
 

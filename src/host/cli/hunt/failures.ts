@@ -55,7 +55,7 @@ export async function reportFailures(
     const modelPath = (model: string) => modelPathFrom(folder, file, model);
     contents.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
     const report = `failure-${i + 1}`;
-    const replayed = replayOf(minimised, models, scenario, runner);
+    const replayed = await replayOf(minimised, models, scenario, runner);
     for (const [part, content] of await contentsOf(
       { scenario: minimised.scenario, models },
       replayed,
@@ -101,15 +101,15 @@ function shrinkFailure(
   return minimised;
 }
 
-/** Runs the minimal case again, for its report. */
+/** Runs the minimal case again, for its report. The case is small, so its cause is tested in this thread. */
 function replayOf(
   { scenario }: Minimised,
   models: Models,
   file: string,
   { options: common, version }: Runner,
-): Experiment {
+): Promise<Experiment> {
   const { seed } = scenario;
   const experiment = createExperiment(scenario, models, { ...common, seeds: [seed], version, file });
   experiment.add(runOne(scenario, models, seed, common));
-  return experiment.conclude();
+  return experiment.concludeWithCause();
 }

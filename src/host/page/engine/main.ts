@@ -13,7 +13,7 @@ addEventListener('message', async ({ data: { id, request } }: MessageEvent<Sent>
   const isNewest = () => new Promise((resolve) => setTimeout(() => resolve(newest === id)));
   newest = id;
   try {
-    for (const reply of replies({ ...request, version: VERSION })) {
+    for await (const reply of replies({ ...request, version: VERSION })) {
       send(reply);
       if (!(await isNewest())) return;
     }

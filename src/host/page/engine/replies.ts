@@ -9,16 +9,19 @@ import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
 import { formatCount } from '../../../analysis/format.js';
 import { createExperiment } from '../../../experiment/experiment.js';
+import { createLocalRunner } from '../../../experiment/local-runner.js';
 import { isSystem } from '../../../experiment/run/is-system.js';
+import type { Point } from '../../../experiment/run/job.js';
 import { settingText } from '../../../experiment/run/seeds.js';
 import { seedsOf, simulate } from '../../../experiment/run/simulate.js';
-import { needsPilots, PILOTS, withWarmUp } from '../../../experiment/run/warm-up.js';
-import { runOne } from '../../../experiment/run-one.js';
+import { runVariants } from '../../../experiment/run/variants.js';
+import { needsPilots, PILOTS } from '../../../experiment/run/warm-up.js';
 import type { Problem } from '../../../language/problem.js';
 import { modelsOf } from '../../../scenario/family.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
+import { NO_MODEL_FILES } from '../../../scenario/source.js';
 import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
@@ -40,9 +43,9 @@ const NODES_MAX = 2000;
 const EVENTS_MAX = 5_000_000;
 
 /** The replies to a request. Every run yields at least one, so that the caller can stop after any run. */
-type Replies = Generator<Reply, void, void>;
+type Replies = AsyncGenerator<Reply, void, void>;
 
-export function* replies(request: PendingRequest): Replies {
+export async function* replies(request: PendingRequest): Replies {
   const parsed = parse(request, []);
   if (!parsed.ok) return yield { kind: 'invalid', problems: parsed.problems.map(withFileHint) };
   const { scenario } = parsed;
@@ -56,9 +59,9 @@ export function* replies(request: PendingRequest): Replies {
   if (request.fromLink && scenario.duration > longest)
     return yield tooLarge(`more than ${formatCount(EVENTS_MAX, 'event')} in a run`);
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
-  const experiment = experimentOf(request, start, [start.seed], []);
-  experiment.add(runOne(start, MODELS, start.seed));
-  yield metricsOf('preview', start, experiment.conclude(false, false).report);
+  const plan = planOf(request, start, [start.seed], []);
+  for await (const { collector } of runVariants(plan, createLocalRunner(request.version)))
+    yield metricsOf('preview', start, collector.conclude().report);
 }
 
 /** Shortens the scenario to its first events and removes its expectations, for the preview. */
@@ -75,7 +78,7 @@ function startOf(scenario: Scenario): Scenario {
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings the overrides for extended runs; `undefined` while the file's own runs are executed
  */
-function* runs(
+async function* runs(
   request: PendingRequest,
   requested: Scenario,
   longest: number,
@@ -83,19 +86,18 @@ function* runs(
 ): Replies {
   const seeds = seedsOf(requested.seed, Math.max(requested.runs, RUNS_MAX));
   const least = settings ? PILOTS : requested.runs;
-  const scenario = withWarmUp(requested, MODELS, seeds.slice(0, least));
-  const experiment = experimentOf(request, scenario, seeds, settings ?? []);
-  for (const seed of seeds) {
-    experiment.add(runOne(scenario, MODELS, seed));
-    const { done } = experiment;
+  const hasOnePilot = needsPilots(requested) && least === 1;
+  const plan = planOf(request, requested, hasOnePilot ? seeds.slice(0, 1) : seeds, settings ?? []);
+  const runner = createLocalRunner(request.version);
+  for await (const { variant, collector, runs: done } of runVariants(plan, runner)) {
     const isOfFile = settings === undefined && done <= least;
     yield { kind: 'progress', done, total: isOfFile ? least : seeds.length, isOfFile };
     const isDue = done === least || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
-    const { report } = experiment.conclude(false, done >= least);
+    const { report } = done < least ? collector.conclude() : await collector.concludeWithCause(runner);
     yield metricsOf(
       settings || done > least ? 'refined' : done < least ? 'partial' : 'complete',
-      scenario,
+      variant.scenario,
       report,
     );
     if (done < least) continue;
@@ -109,25 +111,24 @@ function* runs(
       if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer);
     }
     // Start again with the full number of pilot runs, because they may detect a different warm-up period.
-    if (needsPilots(requested) && least < PILOTS) return yield* runs(request, requested, longest, []);
+    if (hasOnePilot) return yield* runs(request, requested, longest, []);
   }
   yield ended(`Done after ${formatCount(seeds.length, 'run')}.`);
 }
 
-function experimentOf(
+function planOf(
   { file, version }: PendingRequest,
   scenario: Scenario,
   seeds: readonly string[],
   settings: readonly Setting[],
 ) {
   const follow = scenario.clients.length === 0 || isSystem(scenario, MODELS) ? 'system' : 'spans';
-  return createExperiment(scenario, MODELS, {
-    file,
+  const options = { file, seeds, version, settings: settings.map(settingText), follow } as const;
+  return {
+    variants: [{ name: file, scenario, models: MODELS, modelFiles: NO_MODEL_FILES }],
     seeds,
-    version,
-    settings: settings.map(settingText),
-    follow,
-  });
+    collect: (variant: Point) => createExperiment(variant.scenario, MODELS, options),
+  };
 }
 
 function parse({ file, text, data, varied }: PendingRequest, settings: readonly Setting[]) {

@@ -1,0 +1,88 @@
+/**
+ * Remembers the outcomes of a runner, so that the same variant and seed are simulated only once.
+ *
+ * Outcomes are shared, so no reader may change them. When a limit is reached, the variants that were used least recently
+ * are forgotten. A variant that fills the memo by itself keeps its first runs.
+ */
+import { cached } from '../../kernel/cached.js';
+import { sumOf } from '../../kernel/collect.js';
+import { isOwnKeyword } from '../../language/outside.js';
+import type { Point } from './job.js';
+import type { Job, Outcome, Runner, Work } from './runs.js';
+import { isSameData } from './same-data.js';
+
+export const MEMO_BYTES_MAX = 32 * 2 ** 20;
+const MEMO_VARIANTS_MAX = 64;
+/** Work with more runs than this bypasses the memo, because it would displace its own outcomes before any reuse. */
+export const MEMO_RUNS_MAX = 200;
+
+interface Entry {
+  readonly content: unknown;
+  /** Includes the runs in progress. */
+  readonly outcomes: Map<string, Promise<Outcome>>;
+  bytes: number;
+  isFull: boolean;
+}
+
+/** The variants of a runner, with the most recently used one last. */
+const entriesOf = cached((_: Runner): Entry[] => []);
+
+/** Returns the runner's memo, for work that has the given number of runs. */
+export function memoFor(runs: number, runner: Runner): Work['memo'] {
+  if (runs > MEMO_RUNS_MAX) return undefined;
+  const entries = entriesOf(runner);
+  return (job, run) => recall(entries, job, run);
+}
+
+async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise<Outcome>): Promise<Outcome> {
+  const entry = entryFor(entries, point);
+  const key = JSON.stringify([seed, seed === point.followed]);
+  const known = entry.outcomes.get(key);
+  if (known !== undefined) return known;
+  const promised = run();
+  entry.outcomes.set(key, promised);
+  let isKept = false;
+  try {
+    const outcome = await promised;
+    isKept = outcome.kind !== 'lost' && reserve(entry, outcome);
+    return outcome;
+  } finally {
+    if (!isKept) entry.outcomes.delete(key);
+    while (entries.length > MEMO_VARIANTS_MAX || sumOf(entries, ({ bytes }) => bytes) > MEMO_BYTES_MAX)
+      entries.shift();
+  }
+}
+
+function entryFor(entries: Entry[], { scenario, models, timelineFaults }: Point): Entry {
+  // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
+  const content = [{ ...scenario }, timelineFaults, models];
+  const index = entries.findLastIndex((each) => isSameData(each.content, content));
+  const entry =
+    index < 0
+      ? { content, outcomes: new Map(), bytes: bytesOf(scenario), isFull: false }
+      : entries.splice(index, 1)[0]!;
+  entries.push(entry);
+  return entry;
+}
+
+/** Adds the size of the outcome to the entry. Returns false if it does not fit. */
+function reserve(entry: Entry, outcome: Outcome): boolean {
+  if (entry.isFull) return false;
+  const bytes = entry.bytes + bytesOf(outcome);
+  entry.isFull = bytes > MEMO_BYTES_MAX;
+  if (!entry.isFull) entry.bytes = bytes;
+  return !entry.isFull;
+}
+
+/** Approximate overheads in V8. */
+const BYTES = { value: 12, object: 48, typedArray: 200 };
+
+/** Estimates the memory that the data occupies. Keywords and families stay loaded in any case. */
+function bytesOf(data: unknown, seen = new Set<object>()): number {
+  if (typeof data === 'string') return BYTES.value + data.length;
+  if (typeof data !== 'object' || data === null || seen.has(data) || isOwnKeyword(data)) return BYTES.value;
+  if (ArrayBuffer.isView(data)) return BYTES.typedArray + data.byteLength;
+  seen.add(data);
+  const parts: unknown[] = data instanceof Map || data instanceof Set ? [...data] : Object.values(data);
+  return BYTES.object + sumOf(parts, (part) => bytesOf(part, seen));
+}
