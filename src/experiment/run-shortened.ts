@@ -40,7 +40,7 @@ export function runShortened(
   ];
   const experiment = createExperiment(scenario, models, { ...options, seeds: [seed], settings });
   experiment.add(runJob({ scenario, models, simulateHere: experiment.simulate }, seed) as FinishedRun);
-  const concluded = experiment.conclude(false, false);
+  const concluded = experiment.conclude();
   const reason = { kind: 'shortened', covered_s: seconds, duration_s: full.duration / SECOND } as const;
   // Only the commands that reproduce the run need the shorter duration. It is not one of the user's overrides.
   const { settings: _, expectations, informational, ...rest } = concluded.result;
