@@ -1,5 +1,123 @@
-/** Puts into words why an expectation does not pass. */
-import type { ExpectationResult } from '../src/analysis/results/result.js';
+/** Puts into words why an expectation does not pass, and what a passing bound hides. */
 
-/** The explanation alone, without the text of the expectation. */
-export const expectationReasonText = ({ reason, observed }: ExpectationResult): string => reason ?? observed;
+import { CURRENCIES, costUnit, formatCost } from '../src/analysis/cost.js';
+import {
+  formatBeside,
+  formatCount,
+  formatInstant,
+  formatRate,
+  seedList,
+  trimZeros,
+} from '../src/analysis/format.js';
+import type { ExpectationResult, MetricResult } from '../src/analysis/results/result.js';
+import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
+import { firstFew } from '../src/kernel/text.js';
+import { SECOND } from '../src/kernel/time.js';
+import { growthText } from './steadiness-text.js';
+
+/** The explanation alone, without the text of the expectation. A second sentence gives advice. */
+export const expectationReasonText = (result: ExpectationResult): string =>
+  [causeText(result), adviceText(result)].filter(Boolean).join('. ');
+
+/** Why the expectation does not pass, without advice. */
+export function causeText({ reason, observed, verdict, metric }: ExpectationResult): string {
+  const format = (value: number, digits?: number) => formatterOf(metric!)(value, digits);
+  const rangeText = ({ low, high }: { low: number; high: number | null }, digits?: number) =>
+    high === null ? `${format(low, digits)} or more` : `${format(low, digits)} to ${format(high, digits)}`;
+  switch (reason?.kind) {
+    case undefined:
+      return observed;
+    case 'check':
+      return reason.explanation;
+    case 'runs':
+      return `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(reason.seeds.length)} of ${formatCount(reason.runs, 'run')} (${seedList(reason.seeds)}); seed ${reason.seed}: ${reason.explanation}`;
+    case 'close':
+      return closeText(metric!, observed, reason.runs);
+    case 'too few':
+      return `observed ${observed}, but the true share may be as ${reason.limit < metric!.bound ? 'low' : 'high'} as ${formatBeside(reason.limit, metric!.bound, formatRatio)} (one-sided 95 % limit)`;
+    case 'too short':
+      return `observed ${observed}, but the runs are too short; the steady-state value may be ${rangeText(reason, 2)}`;
+    case 'inputs':
+      return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
+    case 'backlog': {
+      const growth = `the backlog of ${reason.backlog.group} ${growthText(reason.backlog)}`;
+      return reason.isViolated
+        ? `${reason.observed}, and ${growth}`
+        : `observed ${reason.observed} so far, but ${growth}`;
+    }
+  }
+}
+
+/** Says how close a value is to its bound. */
+function closeText(metric: MetricResult, observed: string, runs: number): string {
+  const { value, ciLow, ciHigh, bound, unit } = metric;
+  const after = `after ${formatCount(runs, 'run')}`;
+  if (value === null || ciLow === null || ciHigh === null || bound < ciLow || ciHigh < bound)
+    return `observed ${observed}, but ${after} chance can still explain this`;
+  const [estimate, low, high] = [value, ciLow, ciHigh].map((each) =>
+    formatBeside(each, bound, formatterOf(metric)),
+  );
+  const gap =
+    unit === 'ratio' || bound === 0
+      ? ''
+      : `, ${formatRatio(Math.abs(value / bound - 1), 2)} ${value < bound ? 'below' : 'above'} the bound`;
+  return `${after} the estimate is ${estimate}${gap}, and its 95 % interval (${low} to ${high}) contains the bound`;
+}
+
+/** If a close bound needs more runs than this, the difference is too small to matter. */
+const RUNS_WORTHWHILE = 500;
+
+function adviceText({ reason }: ExpectationResult): string | undefined {
+  if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
+  const { kind, runsNeeded } = reason;
+  if (kind === 'close' && (runsNeeded ?? Infinity) > RUNS_WORTHWHILE)
+    return 'The design has no measurable margin, so improve it or choose another bound';
+  if (runsNeeded === undefined) return undefined;
+  const longer =
+    kind !== 'check' && reason.durationNeeded_s ? `--set duration=${reason.durationNeeded_s}s or ` : '';
+  const lead =
+    kind === 'too few'
+      ? `A sample of about ${formatCount(reason.needed!)} is needed`
+      : 'A larger sample may decide it';
+  return `${lead}: use ${longer}--runs ${runsNeeded}`;
+}
+
+/** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
+export function caveatText({ reason, metric, isUnconfirmed }: ExpectationResult): string {
+  if (isUnconfirmed) return ' (one run, no interval)';
+  if (reason?.kind === 'too short') return ', runs too short';
+  if (reason?.kind === 'too few') return ', too few to decide';
+  return metric?.isRough ? ' (rough: run too short for a precise value)' : '';
+}
+
+/** Warns of each bound that the quiet part of the run dilutes. */
+export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
+  expectations.flatMap(({ text, metric, dilution }) => {
+    if (dilution === undefined) return [];
+    const { value, observed, from_s, to_s, faults, isBurst, expectation } = dilution;
+    const during = [
+      faults.length > 0 && `a fault (${firstFew(faults, 2)})`,
+      isBurst && 'a burst of load',
+    ].filter(Boolean);
+    const when = `from ${formatInstant(from_s * SECOND)} to ${formatInstant(to_s * SECOND)}`;
+    const found = value === null ? observed : `it is ${formatterOf(metric!)(value)} ${when}`;
+    return `${text} is violated around ${during.join(' and ')}: ${found}. The rest of the run hides this. To check it, expect "${expectation}"`;
+  });
+
+const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {
+  ms: (value, digits) => formatDuration(value * 1e6, digits),
+  ratio: formatRatio,
+  '1/s': formatRate,
+  ...Object.fromEntries(CURRENCIES.map((currency) => [costUnit(currency), formatCost(currency)])),
+};
+
+/** A whole number, such as a number of nodes, has no decimals. */
+const formatAmount = (value: number, digits?: number): string =>
+  Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
+
+export const formatterOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatAmount;
+
+const BOUND_DIGITS = 6;
+
+export const boundText = (metric: MetricResult): string =>
+  trimZeros(formatterOf(metric)(metric.bound, BOUND_DIGITS));

@@ -1,9 +1,12 @@
 /** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
+
 import { formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
+import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
+import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
-import { expectationReasonText } from './expectation-reason.js';
-import { growingReasonText, unclearTrendText } from './steadiness-text.js';
+import { dilutionTexts, expectationReasonText } from './expectation-reason.js';
+import { exemptText, growingReasonText, unclearTrendText } from './steadiness-text.js';
 
 export function reasonText(reason: Reason): string {
   switch (reason.kind) {
@@ -15,6 +18,10 @@ export function reasonText(reason: Reason): string {
       return growingReasonText(reason);
     case 'unclear backlog':
       return unclearTrendText(reason);
+    case 'too short':
+      return reason.needs_s === null
+        ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
+        : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':
@@ -82,3 +89,14 @@ function warmUpText({ operations, isLate }: ReasonOf<'warm-up'>): string {
   const why = isLate ? 'is beyond the middle of the run' : 'cannot be determined from so few operations';
   return `the end of the warm-up (${what}) ${why}; a longer run is needed`;
 }
+
+/** The warnings that do not affect the verdict: those in the notes, and the exempt backlogs. */
+export const warningTexts = ({
+  notes,
+  steadiness,
+  expectations,
+}: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
+  ...dilutionTexts(expectations),
+  ...warningsIn(notes),
+  ...(steadiness?.exempt ?? []).map(exemptText),
+];

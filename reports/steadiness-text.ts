@@ -1,6 +1,5 @@
 /** Explains why runs did not reach a steady state, and what to do about it. */
 import { formatCount, formatDuration, formatNumber, formatRate } from '../src/analysis/format.js';
-import { warningsIn } from '../src/analysis/results/notes.js';
 import type { ReasonOf } from '../src/analysis/results/reason.js';
 import type {
   BacklogResult,
@@ -9,7 +8,6 @@ import type {
   SteadinessResult,
   UnclearTrend,
 } from '../src/analysis/results/steadiness.js';
-import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
 
 const IF_BOUNDED = 'If this queue has a limit, a longer run shows what happens once it is full.';
@@ -56,12 +54,6 @@ export function unclearTrendText({ backlog, duration_s, needs_s, isChanging, day
 /** Describes a growing backlog that does not fail the run. */
 export const exemptText = ({ backlog }: { readonly backlog: BacklogResult }): string =>
   `The backlog of ${nameOf(backlog)} grows by ${formatRate(backlog.growth_per_s)}. It does not fail the run, because the key classes that the expectations select do not wait behind it.`;
-
-/** The warnings that do not affect the verdict: those in the notes, and the exempt backlogs. */
-export const warningTexts = ({ notes, steadiness }: Pick<SweepPoint, 'notes' | 'steadiness'>): string[] => [
-  ...warningsIn(notes),
-  ...(steadiness?.exempt ?? []).map(exemptText),
-];
 
 function tooShortText(found: Extract<SteadinessResult, { slowest: object }>): string {
   const { slowest, duration_s, needs_s, runs } = found;

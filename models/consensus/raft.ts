@@ -12,6 +12,7 @@
  */
 
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
+import { electsLeader } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
@@ -56,7 +57,7 @@ const store: Model<Raft> = {
   primary: 'optional',
   measures,
   rules: RULES,
-  traits: [fencedBy('fencing')],
+  traits: [fencedBy('fencing'), electsLeader(true)],
   checkParams: ({ heartbeat, lease }) => [
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
   ],

@@ -1,7 +1,9 @@
 /** Writes the findings of `foretell limit`: the sustainable load, the bottleneck, and the recovery from overload. */
+
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import { AS_BUSY } from '../../src/analysis/metrics/resource.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
+import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import {
   lastSteps,
   nextCheaperText,
@@ -10,6 +12,7 @@ import {
   sloText,
   stoppedText,
 } from './sizing.js';
+import { stepText } from './step-text.js';
 import { counted, listed, number } from './text.js';
 
 /** Formats a load, such as `700/s` or `40 clients`. */
@@ -22,10 +25,12 @@ export const timeText = (seconds: number): string => formatDuration(seconds * 1e
 const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'load';
 
 /** Whether a load fails on the bound that decides the search, and not on another expectation. */
-const failsOnMetric = ({ verdict, failsOn }: LimitResult['steps'][number]): boolean =>
-  verdict === 'fail' && failsOn === undefined;
+const failsOnMetric =
+  ({ slo, deciding = slo }: LimitResult) =>
+  ({ verdict, expectations }: SizingStep): boolean =>
+    verdict === 'fail' && expectations.some((each) => each.text === deciding && each.verdict === 'fail');
 
-/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms (at least 95 % confidence)`. */
+/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms (95 % confidence, …)`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
@@ -33,7 +38,7 @@ export function limitFinding(result: LimitResult): string {
   if (answer === null) {
     const loads = lastSteps(result).map((step) => loadText(result, step.number));
     const { deciding } = result;
-    const failing = lastSteps(result).filter(failsOnMetric).length;
+    const failing = lastSteps(result).filter(failsOnMetric(result)).length;
     const reason =
       deciding !== undefined && failing > loads.length / 2
         ? `. ${deciding} fails at ${failing} of ${counted(loads.length, 'load')}`
@@ -65,14 +70,15 @@ export function beyondText(result: LimitResult): string | undefined {
     (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
   );
   // If no load passes, the lowest loads may fail only because they give too little work to check.
-  const failing = (answer === null && above.find(failsOnMetric)) || above[0];
+  const failing = (answer === null && above.find(failsOnMetric(result))) || above[0];
   if (failing === undefined && result.interrupted) return 'No load has failed yet';
   if (failing === undefined)
     return answer === null
-      ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${steps[0]!.observed}`
+      ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${stepText(steps[0]!)}`
       : 'All tested loads pass. To search further, set a higher load and a shorter duration';
-  const gap = nextCheaper?.verdict === 'inconclusive' ? '. Loads in between need more or longer runs' : '';
-  return `${loadText(result, failing.number)} fails: ${failing.observed}${gap}`;
+  const gap =
+    nextCheaper?.verdict === 'inconclusive' ? '. Loads in between are too close to the limit to decide' : '';
+  return `${loadText(result, failing.number)} fails: ${stepText(failing)}${gap}`;
 }
 
 export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;

@@ -1,9 +1,12 @@
 /** Draws the chart of `foretell size`: the SLO's metric at every tested value, with the bound and the chosen value. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
+import { greatest } from '../../src/kernel/collect.js';
 import { frame, sentences } from './frame.js';
 import { searchPanel } from './search-panel.js';
+import { briefReason, isOverBudget, stepText } from './step-text.js';
 import { setting } from './sweep-variants.js';
 import { brief, counted, joinedRange, listed, MAXIMUM_REPORTED, quantity, short } from './text.js';
 
@@ -16,7 +19,7 @@ export const sizing: Chart<Search> = {
       `Each mark is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
         result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
-      `A value passes or fails only with at least ${quantity(result.confidence, 'ratio')} confidence.`,
+      `A value passes or fails only with ${requiredConfidence(result)}.`,
     ),
   needs: 'values that were tried and measured',
   applies: (result) => lastSteps(result).some(({ value }) => value !== null),
@@ -39,18 +42,42 @@ export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated
 export const faultCauseTexts = ({ faultCause }: Pick<Search, 'faultCause'>): readonly string[] =>
   faultCause === undefined ? [] : [`Cause: ${faultCause.text}`, `Next: ${faultCause.command}`];
 
+/** A value this close to the answer is not worth more runs. Nor is any value that needs as many runs as `RUNS_MAX`. */
+const GAP_MIN = 0.1;
+const RUNS_MAX = 200;
+
 /** Suggests how many runs would turn an inconclusive value into a pass or a fail. */
 export function runsNeededTexts(result: Search): readonly string[] {
   const { answer, nextCheaper, parameter } = result;
-  const [step] = (answer === null ? lastSteps(result) : [nextCheaper])
-    .flatMap((each) => (each?.runsNeeded === undefined ? [] : { ...each, runsNeeded: each.runsNeeded }))
-    .sort((a, b) => a.runsNeeded - b.runsNeeded);
+  const neededBy = ({ reasons }: SizingStep) =>
+    Math.max(
+      0,
+      ...reasons.map((each) => {
+        const reason = each.kind === 'expectation' ? each.expectation.reason : undefined;
+        return (reason && 'runsNeeded' in reason && reason.runsNeeded) || Infinity;
+      }),
+    );
+  const isWorthwhile = (step: SizingStep) =>
+    answer === null ||
+    (step.number === nextCheaper?.number &&
+      Math.abs(step.number / answer.number - 1) > GAP_MIN &&
+      neededBy(step) < RUNS_MAX);
+  const open = lastSteps(result).filter(
+    (each) => each.verdict === 'inconclusive' && neededBy(each) < Infinity && isWorthwhile(each),
+  );
+  const step = greatest(open, (each) => -neededBy(each));
   if (step === undefined) return [];
-  const { runs, runsNeeded } = step;
   return [
-    `${counted(runs, 'run')} have too few operations to decide ${setting(parameter, step.number)}. About ${counted(runsNeeded, 'run')} are needed: use --runs ${runsNeeded}`,
+    `${counted(step.runs, 'run')} have too few operations to decide ${setting(parameter, step.number)}. About ${counted(neededBy(step), 'run')} are needed: use --runs ${neededBy(step)}`,
   ];
 }
+
+/** The standard that every verdict of a search meets. */
+export const requiredConfidence = ({
+  confidence,
+  tolerance,
+}: Pick<Search, 'confidence' | 'tolerance'>): string =>
+  `${quantity(confidence, 'ratio')} confidence, ${quantity(tolerance, 'ratio')} tolerance on the metric`;
 
 /** The metric whose values are shown: `p99(users)`. */
 export const metricName = ({ slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>): string =>
@@ -64,7 +91,7 @@ function survivingText(faults: Search['surviving'], worstPlace: string | undefin
 
 /**
  * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1
- * ms), at least 95 % confidence`.
+ * ms), 95 % confidence, …`.
  */
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
@@ -75,7 +102,13 @@ export function sizingFinding(result: Search): string {
     return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${requiredConfidence(result)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
-  const { violated } = steps.findLast((step) => step.violated !== undefined) ?? {};
+  const unsafe = steps.findLast(({ reasons }) => reasons.some(isOfSafety));
+  const costly = (goal === 'smallest' ? steps : steps.toReversed()).find(
+    (each) => isOverBudget(each) && each.expectations.every(({ verdict }) => verdict === 'pass'),
+  );
+  const violated = costly
+    ? `at ${costly.text}, which meets the other bounds, ${stepText(costly)}`
+    : unsafe && stepText(unsafe);
   const [nearest] = steps.filter(({ value }) => value !== null).sort((a, b) => gap(a) - gap(b));
   const near =
     nearest === undefined
@@ -94,7 +127,7 @@ export const stoppedText = (tested: string, result: Parameters<typeof sloText>[0
 const noEffectText = ({ parameter, answer, identicalTo }: Search): string =>
   `The varied value had no effect: the runs with ${setting(parameter, answer!.number)} and with ${quantity(identicalTo!, parameter.unit ?? 'count')} are identical`;
 
-/** Describes the next cheaper value: `3 fails: 95.3 ms, at least 95 % confidence`; or says that there is none. */
+/** Describes the next cheaper value: `3 fails: 95.3 ms`; or says that there is none. */
 export function nextCheaperText(result: Search): string | undefined {
   const { answer, nextCheaper, parameter } = result;
   if (answer === null) return undefined;
@@ -105,43 +138,16 @@ export function nextCheaperText(result: Search): string | undefined {
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
   const metric = metricOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fail';
-  const summary = `${value}, the next ${next} value${result.interrupted ? ' tested' : ''}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
-  if (nextCheaper.confidenceReached === null) return summary;
-  const confidence = confidenceText(nextCheaper.confidenceReached);
-  return fails
-    ? `${summary}, ${requiredConfidence(result)}`
-    : `${summary}; the runs reach only ${confidence}`;
+  return `${value}, the next ${next} value${result.interrupted ? ' tested' : ''}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
 }
 
-/**
- * The confidence level that every verdict must reach. Findings state this level, and only the table of steps lists the
- * levels actually reached.
- */
-export const requiredConfidence = ({ confidence }: Search): string =>
-  `at least ${confidenceText(confidence)}`;
-
-/** The confidence, rounded down: `99.3 % confidence`. */
-export function confidenceText(confidenceReached: number | null): string {
-  if (confidenceReached === null) return 'unknown confidence';
-  if (confidenceReached >= 0.9999) return 'more than 99.99 % confidence';
-  return `${Number((Math.floor(confidenceReached * 10_000 + 1e-9) / 100).toFixed(2))} % confidence`;
-}
-
-function metricOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
-  if (value === null || violated !== undefined) return observed;
+function metricOf(step: SizingStep, result: Search): string {
+  const { value, ciLow, ciHigh } = step;
+  if (value === null || briefReason(step, result) !== undefined) return stepText(step);
   const { unit, deciding } = result;
   const metric = `${deciding === undefined ? '' : `${metricName(result)} is `}${brief(value, unit)}`;
   if (ciLow === null || ciHigh === null) return metric;
   return `${metric} (${joinedRange(brief(ciLow, unit), brief(ciHigh, unit))})`;
-}
-
-/** The note beside a verdict: `label` for the answer, or the reason for a verdict that the metric does not show. */
-export function verdictNote(
-  { failsOn, undecidedBy }: Pick<SizingStep, 'failsOn' | 'undecidedBy'>,
-  label: string | false,
-): { small?: string } {
-  const text = label || (failsOn ?? undecidedBy);
-  return text === undefined ? {} : { small: `(${short(text, 40)})` };
 }
 
 /** The steps of the search, sorted by value. If a value was tried repeatedly, only its last result is kept. */

@@ -157,4 +157,4 @@ export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): 
 }
 
 export const MAXIMUM_REPORTED =
-  'The metric is a maximum, so it describes these runs only. Its interval is the confidence interval of the mean over the runs, extended to the worst run.';
+  'The metric is the worst case within a run. The value is the mean over the runs, or the worst run for a safety property.';

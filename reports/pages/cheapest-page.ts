@@ -1,9 +1,12 @@
 /** Composes the report of `foretell size` with several `--vary`. */
+
 import { table as csvTable } from '../../src/analysis/csv.js';
 import { type CheapestResult, type TestedDesign, testedDesign } from '../../src/analysis/results/cheapest.js';
 import { columnsOf } from '../../src/analysis/results/definition.js';
+import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import { cheapestFinding } from '../charts/cheapest.js';
-import { metricName, unevaluatedTexts } from '../charts/sizing.js';
+import { metricName, requiredConfidence, unevaluatedTexts } from '../charts/sizing.js';
+import { briefReason, isOverBudget, stepText, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { counted, listed, quantity } from '../charts/text.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { basisOf, type ResultPage, remark, sentence } from './overview.js';
@@ -33,8 +36,15 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     answer === null ? sorted.length - AROUND - 1 : sorted.findIndex(({ text }) => text === answer.text);
   const near = sorted.slice(Math.max(0, at - AROUND), at + AROUND + 1);
   const stop = result.interrupted ? ['interrupted before the search finished'] : [];
-  const warnings = [...stop, ...doubts, ...notes, ...unevaluatedTexts(result)];
-  const overBudget = answer === null ? sorted.find(({ violated }) => violated !== undefined) : undefined;
+  const warnings = [
+    ...stop,
+    ...doubts,
+    ...notes,
+    ...stepWarnings(answer, designs),
+    ...unevaluatedTexts(result),
+  ];
+  const overBudget =
+    answer === null ? sorted.find((each) => isOverBudget(each) || each.reasons.some(isOfSafety)) : undefined;
   const margin = result.nextCheaper ?? overBudget ?? (answer === null ? sorted.at(-1) : undefined);
   const findings = [
     remark('Search', searchText(result)),
@@ -60,7 +70,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
       ...titled('Tested designs', 'search', [
         ...withKey(designTable(sorted, result), ROWS_MAX),
         note(
-          `A verdict requires ${quantity(result.confidence, 'ratio')} confidence. Costs are extrapolated from the measured period.`,
+          `Each verdict has ${requiredConfidence(result)}. Costs are extrapolated from the measured period.`,
         ),
       ]),
       ...reproduce(result, { rerun, digests: [], files }),
@@ -71,8 +81,8 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
 /** Terminal output. */
 export const cheapestSummary = printed(composeCheapest);
 
-const marginText = ({ text, cost, verdict, observed }: TestedDesign, { costUnit }: CheapestResult): string =>
-  `${text} costs ${quantity(cost, costUnit)}, but ${verdict === 'fail' ? 'fails' : 'is inconclusive'}: ${observed}`;
+const marginText = (design: TestedDesign, { costUnit }: CheapestResult): string =>
+  `${design.text} costs ${quantity(design.cost, costUnit)}, but ${design.verdict === 'fail' ? 'fails' : 'is inconclusive'}: ${stepText(design)}`;
 
 function searchText({ designs, grid }: CheapestResult): string {
   const reasons = [
@@ -84,15 +94,13 @@ function searchText({ designs, grid }: CheapestResult): string {
   return `${designs.length} of ${counted(grid.designs, 'design')} were tested${others.length === 0 ? '' : `. Of the others, ${listed(others)}`}`;
 }
 
-const noteOf = (text: string | undefined) => (text === undefined ? {} : { small: `(${text})` });
-
 function designTable(designs: readonly TestedDesign[], result: CheapestResult) {
   const { parameters, unit, costUnit, answer } = result;
   const rows = designs.map((each) => [
     ...each.values,
     measuredCell({ value: each.cost, unit: costUnit }),
     measuredCell({ ...each, unit }),
-    verdictCell(each.verdict, noteOf(each.text === answer?.text ? 'answer' : each.reason)),
+    verdictCell(each.verdict, verdictNote(each.text === answer?.text ? 'answer' : briefReason(each, result))),
   ]);
   const metric = right(metricName(result), 9, { interval: '95 % interval' });
   return table(

@@ -30,11 +30,9 @@ import {
   runsNeededTexts,
   sizingFinding,
   unevaluatedTexts,
-  verdictNote,
 } from '../charts/sizing.js';
-import { MAXIMUM_REPORTED } from '../charts/text.js';
-import { reasonText } from '../reason-text.js';
-import { warningTexts } from '../steadiness-text.js';
+import { briefReason, stepWarnings, verdictNote } from '../charts/step-text.js';
+import { reasonText, warningTexts } from '../reason-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import {
@@ -261,7 +259,11 @@ function searchOverview(
   const keyRows = near.flatMap((step, i) => (key.includes(step) ? i : []));
   const rows = near.map((step) => {
     const { brief: _, ...cell } = measuredCell({ ...step, unit });
-    return [step.text, cell, verdictCell(step.verdict, verdictNote(step, step === steps[at] && 'answer'))];
+    return [
+      step.text,
+      cell,
+      verdictCell(step.verdict, verdictNote(step === steps[at] ? 'answer' : briefReason(step, result))),
+    ];
   });
   const columns = [
     parameter.label,
@@ -270,9 +272,7 @@ function searchOverview(
   ];
   return {
     question: questionText(result),
-    warnings: [...notes, ...unevaluatedTexts(result), ...(result.maximum ? [MAXIMUM_REPORTED] : [])].map(
-      sentence,
-    ),
+    warnings: [...notes, ...stepWarnings(answer, result.steps), ...unevaluatedTexts(result)].map(sentence),
     checks: [],
     numbers: { table: table(columns, rows), noun: 'value', keyRows },
     steps: searchSteps(result),

@@ -19,16 +19,16 @@ import {
   signedRange,
 } from '../charts/comparison-text.js';
 import {
-  confidenceText,
   faultCauseTexts,
   metricName,
   nextCheaperText,
+  requiredConfidence,
   runsNeededTexts,
   sizingFinding,
   unevaluatedTexts,
-  verdictNote,
 } from '../charts/sizing.js';
-import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { briefReason, stepText, stepWarnings, verdictNote } from '../charts/step-text.js';
+import { MAXIMUM_REPORTED } from '../charts/text.js';
 import { reasonText } from '../reason-text.js';
 import { checkTable } from './check-table.js';
 import { comparisonOverview, sizingOverview } from './decision-overviews.js';
@@ -157,6 +157,7 @@ export function composeSizing(result: SizingResult, drawn: Drawn): ResultPage {
           ...(result.notes ?? []),
           sizingFinding(result),
           ...faultCauseTexts(result),
+          ...stepWarnings(result.answer, result.steps),
           ...runsNeededTexts(result),
           ...unevaluatedTexts(result),
           ...(next === undefined ? [] : [next]),
@@ -173,19 +174,13 @@ export function composeSizing(result: SizingResult, drawn: Drawn): ResultPage {
 /** Terminal output of `foretell size`. */
 export const sizingSummary = printed(composeSizing);
 
-function confidenceCell({ confidenceReached }: SizingStep): Cell {
-  if (confidenceReached === null) return { text: '–' };
-  const text = confidenceText(confidenceReached);
-  return { text, brief: text.replace(' confidence', '').replace('more than', '>') };
-}
-
 /** Whether the reason for a missing value fits in a cell. */
 const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
   at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
 
 /** Builds the table of the values that the search tested. */
 export function searchBlocks(result: Search): Block[] {
-  const { steps, unit, parameter, slo, confidence, answer } = result;
+  const { steps, unit, parameter, slo, answer } = result;
   const resources = [...new Set(steps.flatMap(({ resource }) => resource ?? []))];
   const loadCell = ({ load, resource }: SizingStep) =>
     load === null ? '–' : `${formatRatio(load)}${resources.length > 1 ? ` (${resource})` : ''}`;
@@ -193,11 +188,11 @@ export function searchBlocks(result: Search): Block[] {
   const rows = steps.map((step, i) => [
     String(i + 1),
     step.text,
-    step.value === null && !isBrief(step) ? step.observed : measuredCell({ ...step, unit }),
+    step.value === null && !isBrief(step) ? stepText(step) : measuredCell({ ...step, unit }),
     loadCell(step),
     String(step.runs),
-    confidenceCell(step),
-    verdictCell(step.verdict, verdictNote(step, step === chosen && 'chosen')),
+
+    verdictCell(step.verdict, verdictNote(step === chosen ? 'chosen' : briefReason(step, result))),
   ]);
   const columns = [
     right('Step', 0),
@@ -205,13 +200,13 @@ export function searchBlocks(result: Search): Block[] {
     right(result.deciding === undefined ? 'Metric' : metricName(result), 10, { interval: '95 % interval' }),
     right(resources.length === 1 ? `Offered load of ${resources[0]}` : 'Offered load', 4),
     right('Runs', 3),
-    left('Confidence', 7),
+
     left('Verdict', 9),
   ];
   return titled('Search steps', 'search', [
     ...withKey(table(columns, rows), ROWS_MAX),
     note(
-      `The values are listed in the order tested against ${slo}. A verdict requires ${quantity(confidence, 'ratio')} confidence, after a correction for repeated checks and several bounds.`,
+      `The values are listed in the order tested against ${slo}. Each verdict has ${requiredConfidence(result)}.`,
     ),
     ...(result.maximum ? [note(MAXIMUM_REPORTED)] : []),
   ]);

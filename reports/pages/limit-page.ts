@@ -11,6 +11,7 @@ import {
   timeText,
 } from '../charts/limit-text.js';
 import { faultCauseTexts, runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
+import { stepWarnings } from '../charts/step-text.js';
 import { limitOverview } from './decision-overviews.js';
 import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './metric-cells.js';
@@ -36,6 +37,7 @@ export function composeLimit(result: LimitResult, drawn: Drawn): ResultPage {
   const texts = [
     limitFinding(result),
     ...faultCauseTexts(result),
+    ...stepWarnings(result.answer, result.steps),
     ...runsNeededTexts(result),
     ...unevaluatedTexts(result),
     ...detailTexts(result),

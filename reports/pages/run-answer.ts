@@ -1,15 +1,6 @@
 /** Writes the answer of a run: one sentence that says what was found, with the numbers. */
 
-import { CURRENCIES, costUnit, formatCost } from '../../src/analysis/cost.js';
-import {
-  formatBeside,
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatRate,
-  formatRatio,
-  trimZeros,
-} from '../../src/analysis/format.js';
+import { formatBeside, formatCount } from '../../src/analysis/format.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type {
   ExpectationResult,
@@ -17,9 +8,9 @@ import type {
   ReportData,
   Result,
 } from '../../src/analysis/results/result.js';
-import { inReportOrder } from '../../src/analysis/results/subject.js';
+import { inReportOrder, isViolated } from '../../src/analysis/results/subject.js';
 import { listed } from '../charts/text.js';
-import { expectationReasonText } from '../expectation-reason.js';
+import { boundText, expectationReasonText, formatterOf } from '../expectation-reason.js';
 import { reasonText } from '../reason-text.js';
 import { measuredCell } from './metric-cells.js';
 import { sentence } from './overview.js';
@@ -62,7 +53,9 @@ export function answerOf(data: ReportData): Answer {
       reason,
     };
   return {
-    text: sentence(`${text} fails${head.startsWith('fails ') ? head.slice('fails'.length) : `: ${head}`}`),
+    text: sentence(
+      `${text} fails${subject.reason?.kind === 'runs' ? head.slice('fails'.length) : `: ${head}`}`,
+    ),
     reason,
     rest,
   };
@@ -95,25 +88,8 @@ function split(text: string): { readonly head: string; readonly rest: string } {
   return { head, rest: others.join(' ') };
 }
 
-const isViolated = ({ value, bound, better }: MetricResult): boolean =>
-  value !== null && (better === 'lower' ? value > bound : value < bound);
-
-const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {
-  ms: (value, digits) => formatDuration(value * 1e6, digits),
-  ratio: formatRatio,
-  '1/s': formatRate,
-  ...Object.fromEntries(CURRENCIES.map((currency) => [costUnit(currency), formatCost(currency)])),
-};
-/** A whole number, such as a number of nodes, has no decimals. */
-const formatAmount = (value: number, digits?: number): string =>
-  Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
-const formatOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatAmount;
-const BOUND_DIGITS = 6;
-
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatOf(metric))}${metric.window ? ` ${metric.window.text}` : ''}`;
-const boundText = (metric: MetricResult): string => trimZeros(formatOf(metric)(metric.bound, BOUND_DIGITS));
-
+  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.window ? ` ${metric.window.text}` : ''}`;
 /** The answer of a passing run. It names the first expectation and the tightest bound, and then other findings. */
 function passed(result: Result): string {
   const { expectations, informational } = result;

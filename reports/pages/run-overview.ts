@@ -6,8 +6,9 @@ import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
-import { reasonText } from '../reason-text.js';
-import { steadinessText, warningTexts } from '../steadiness-text.js';
+import { caveatText } from '../expectation-reason.js';
+import { reasonText, warningTexts } from '../reason-text.js';
+import { steadinessText } from '../steadiness-text.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
@@ -71,6 +72,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
   );
   return [
     ...others.map(reasonText),
+
     ...(warnsOfSteadiness ? [steadinessText(steadiness)] : []),
     ...warningTexts(result),
   ];
@@ -80,7 +82,7 @@ function checksOf(data: ReportData): Check[] {
   const { expectations, informational } = data.result;
   const required = expectations.map((each) => ({
     ...{ verdict: each.verdict, text: each.text },
-    observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + roughText(each),
+    observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
   }));
   const optional = informational.map(({ text, finding, observed, checked }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -88,12 +90,6 @@ function checksOf(data: ReportData): Check[] {
   });
   return [...worstFirst(required), ...worstFirst(optional)];
 }
-
-/** A value that is far from its bound decides the verdict, even if the tables omit it because the run is too short. */
-const roughText = ({ verdict, metric }: ExpectationResult): string =>
-  verdict !== 'inconclusive' && metric?.missing === 'too short'
-    ? ' (rough: run too short for a precise value)'
-    : '';
 
 /** A checker reports only how much it has checked, so the text adds what it found. */
 function heldText({

@@ -11,8 +11,8 @@ import type { Failure, OperationRow, ReportData } from '../../src/analysis/resul
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
-import { reasonText } from '../reason-text.js';
-import { steadinessText, warningTexts } from '../steadiness-text.js';
+import { reasonText, warningTexts } from '../reason-text.js';
+import { steadinessText } from '../steadiness-text.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
 import { type Overview, type ResultPage, remark } from './overview.js';

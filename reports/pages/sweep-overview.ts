@@ -9,13 +9,14 @@ import { findings } from '../charts/index.js';
 import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
-import { firstReasonText } from '../reason-text.js';
-import { warningTexts } from '../steadiness-text.js';
+import { firstReasonText, warningTexts } from '../reason-text.js';
 import { type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
 
 const NAMED_MAX = 2;
 const FINDINGS_MAX = 2;
+
+const ONE_RUN = 'Some verdicts rest on one run, without an interval. Use --runs 5 or more';
 
 /**
  * @param found the findings of the charts, most important first
@@ -50,6 +51,10 @@ export function sweepOverview(
       ...(undone > 0 ? [`only ${pointsDone(result)} of ${counted(pointsAll, 'point')} were run`] : []),
       ...(lost > 0 ? [`${counted(lost, 'run')} ended with an internal error`] : []),
       ...(result.unlisted ? [`the findings use a coarser grid of ${counted(points.length, 'point')}`] : []),
+      ...(points.some(({ expectations }) => expectations?.some(({ isUnconfirmed }) => isUnconfirmed))
+        ? [ONE_RUN]
+        : []),
+
       ...steadinessWarnings(result),
       ...familyWarnings(result),
     ].map(sentence),

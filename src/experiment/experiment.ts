@@ -63,6 +63,8 @@ export interface Collector {
   add(outcome: RunOutcome): void;
   /** Number of outcomes, including lost runs. */
   readonly done: number;
+  /** Number of runs that the stopping rule asks for. */
+  readonly needed: number;
   /** Number of runs that were not lost. */
   readonly finished: number;
   /** Returns the result of the runs so far, without testing any cause. At least one run must have finished. */
@@ -71,10 +73,10 @@ export interface Collector {
    * Like `conclude`, but also reruns variants of the scenario to find the cause of a failure, unless the runner stops.
    *
    * @param runner executes the reruns; by default they take place in this thread
-   * @param interrupted whether the experiment was stopped before all runs were done
+   * @param requested the number of runs that were planned, if the experiment was stopped before they were done
    * @param inputs the effects of input uncertainty, which the intervals then include
    */
-  concludeWithCause(runner?: Runner, interrupted?: boolean, inputs?: Inputs): Promise<Experiment>;
+  concludeWithCause(runner?: Runner, requested?: number, inputs?: Inputs): Promise<Experiment>;
 }
 
 type Inputs = Parameters<Aggregate['result']>[0];
@@ -118,7 +120,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       scenario,
       models,
       // A traced run shows a failure or a fault, so its history may be written.
-      { seed, queue, shuffleTies, ...(recording ?? { histories }) },
+      { seed, queue, shuffleTies, ...(recording ?? { histories, watchesDisturbances: true }) },
       // The timeline supplies the symptom if no expectation fails.
       options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
     );
@@ -132,10 +134,10 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
   let repeated: ReturnType<typeof repeat> | undefined;
   /** Aggregates the runs so far, and repeats the run to show. */
-  const replay = (interrupted: boolean, inputs?: Inputs) => {
+  const replay = (requested?: number, inputs?: Inputs) => {
     const resultOf = (revised?: Pick<RunSummary, 'seed' | 'evaluations'>) => {
       const all = { ...aggregate.result(inputs, revised), ...(settings.length > 0 && { settings }) };
-      return interrupted ? cutShort(all, done, seeds.length) : all;
+      return requested ? cutShort(all, done, requested) : all;
     };
     const { seed, why } = aggregate.runToShow();
     const { summary, subject } = kept.get(seed)!;
@@ -202,13 +204,17 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     get done() {
       return done;
     },
+    get needed() {
+      return aggregate.wanted;
+    },
     get finished() {
       return kept.size;
     },
     simulate(seed) {
       // A run with faults is repeated in any case, to trace the messages around a fault.
       if (seed !== seeds[0] || scenario.faults.length > 0)
-        return simulate(scenario, models, { seed, queue, shuffleTies, histories }).record;
+        return simulate(scenario, models, { seed, queue, shuffleTies, histories, watchesDisturbances: true })
+          .record;
       repeated = { again: follow(seed), shown: undefined };
       return repeated.again.record;
     },
@@ -223,16 +229,16 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
-    conclude: () => present(replay(false), {}),
+    conclude: () => present(replay(), {}),
     async concludeWithCause(
       runner = createLocalRunner(version, { queue, shuffleTies }),
-      interrupted = false,
+      requested = undefined,
       inputs = undefined,
     ) {
       const progress = runner.progress({ label: `${file}: replaying the reported run`, runs: 1 });
       const replayed = withClockListener(
         (clock) => progress.update(0, '', [clock]),
-        () => replay(interrupted, inputs),
+        () => replay(requested, inputs),
       );
       progress.end();
       const causes = runner.stopped ? {} : await causesOf(replayed, runner);

@@ -24,12 +24,15 @@ export function runJob(
 ): FinishedRun | PilotRun | CaseOutcome {
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
   if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
-  if (simulateHere !== undefined) return evaluate(scenario, models, simulateHere(seed), options);
+  if (simulateHere !== undefined) return evaluateRecord(scenario, models, simulateHere(seed), options);
   if (timelineFaults === undefined)
     return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
   const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, 'system');
   const system = withFocus?.({ tested: { faults: timelineFaults, isConclusive: false, without: [] } });
-  return { ...evaluate(scenario, models, record, options), ...(system && { timeline: system.timeline }) };
+  return {
+    ...evaluateRecord(scenario, models, record, options),
+    ...(system && { timeline: system.timeline }),
+  };
 }
 
 /**
@@ -50,8 +53,13 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
-  const run = evaluate(scenario, models, record, options);
+  const { record, withFocus } = simulateAndFollow(
+    scenario,
+    models,
+    { ...options, seed, watchesDisturbances: true },
+    follow,
+  );
+  const run = evaluateRecord(scenario, models, record, options);
   if (withFocus === undefined) return run;
   const { metrics, evaluations } = run.summary;
   const system = withFocus(focusOf(scenario, evaluations, { record, evaluations }));
@@ -65,7 +73,13 @@ export function runOne(
   return { ...run, system: { ...system, diagram } };
 }
 
-function evaluate(scenario: Scenario, models: Models, record: RunRecord, options: RunOptions): FinishedRun {
+/** Measures a run, and checks its expectations. */
+export function evaluateRecord(
+  scenario: Scenario,
+  models: Models,
+  record: RunRecord,
+  options: RunOptions,
+): FinishedRun {
   const summary = summarise(
     scenario,
     record,

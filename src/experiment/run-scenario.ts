@@ -6,6 +6,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type ScenarioFile } from '../scenario/source.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
+import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
@@ -54,7 +55,8 @@ export async function runScenario(
     settings = [...others, { path: 'duration', value: duration }];
     ran = await runSeeds(file, await source.load(settings), { ...request, settings }, runner);
   }
-  const { scenario, seeds, experiment, precision } = ran;
+  const { scenario, experiment, precision } = ran;
+  const seeds = isOpenEnded(request, scenario) ? experiment.needed : ran.seeds;
   const { done, finished } = experiment;
   const isCutShort = runner.stopped && done < seeds && precision?.over !== true;
   if (isCutShort) runner.report(`interrupted after ${done} of ${seeds} runs`);
@@ -65,7 +67,7 @@ export async function runScenario(
       ran.nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, ran.nominal, runner)) ?? 'incomplete');
-    const concluded = await experiment.concludeWithCause(runner, isCutShort, inputs);
+    const concluded = await experiment.concludeWithCause(runner, isCutShort ? seeds : undefined, inputs);
     let { result, detail } = concluded.report;
     if (scenario.faults.some(({ every }) => every !== undefined)) {
       const { lossPerYear } = await import('./explain/yearly.js');
@@ -82,6 +84,10 @@ export async function runScenario(
   if (runner.stopped) return runShortened(scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
 }
+
+/** Whether the stopping rule decides the number of runs. */
+const isOpenEnded = ({ runs, untilCi }: SeedOptions, scenario: Scenario): boolean =>
+  runs === undefined && untilCi === undefined && addsRuns(scenario);
 
 interface Runs extends Collector {
   readonly scenario: Scenario;
@@ -101,7 +107,8 @@ async function runSeeds(
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<Runs & { readonly reached: Instant }> {
-  const seeds = seedsRequested(request, loaded.scenario);
+  const most = isOpenEnded(request, loaded.scenario) && { runs: BUDGET.runsMax };
+  const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
   let runs: Runs | undefined;
   const collect = (variant: Point) => (runs = collectRuns(variant, seeds, request, runner));
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
@@ -118,7 +125,7 @@ async function runSeeds(
 function collectRuns(
   { name: file, scenario, models, modelFiles }: Point,
   seeds: readonly string[],
-  { settings = [], follow, untilCi }: ScenarioRequest,
+  { settings = [], follow, ...request }: ScenarioRequest,
   { options: common, version }: Runner,
 ): Runs {
   const options = {
@@ -131,8 +138,8 @@ function collectRuns(
     follow,
   };
   const experiment = createExperiment(scenario, models, options);
-  const precision = untilCi
-    ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
+  const precision = request.untilCi
+    ? trackPrecision(scenario, request.untilCi, theoryOf(scenario, models, []).loads)
     : undefined;
   const nominal: RunSummary[] = [];
   const nominalMax = measuredInputs(scenario).length > 0 ? END_SEEDS_MAX : 0;
@@ -150,6 +157,7 @@ function collectRuns(
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },
     get wanted() {
+      if (isOpenEnded(request, scenario)) return experiment.needed;
       return precision && precision.wanted + experiment.done - experiment.finished;
     },
   };

@@ -57,6 +57,9 @@ export const defineTrait = <Value>(name: string): Trait<Value> =>
  */
 export const enqueues = defineTrait<true>('enqueues');
 
+/** Declares that chance decides which node leads. A verdict needs more runs if it depends on that choice. */
+export const electsLeader = defineTrait<true>('elects leader');
+
 /** Declares that the model pulls its work from the queue that this parameter names. Producers do not wait for that work. */
 export const pullsFrom = defineTrait<string>('pulls from');
 

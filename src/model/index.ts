@@ -38,6 +38,7 @@ export {
   defineMeta,
   defineTrait,
   delivers,
+  electsLeader,
   enqueues,
   forwards,
   limitsDeliveries,

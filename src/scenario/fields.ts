@@ -60,15 +60,13 @@ const topFields = {
     .union([z.string(), z.number()], { error: 'a string or an integer' })
     .default('1')
     .meta({ description: 'The seed for all random numbers, as a string or an integer.' }),
-  runs: byDefault(
-    field({
-      is: 'count',
-      min: 1,
-      max: 1_000_000,
-      about: 'The number of runs. Each run has a different seed.',
-    }),
-    1,
-  ),
+  runs: field({
+    is: 'count',
+    min: 1,
+    max: 1_000_000,
+    about:
+      'The number of runs. Each run has a different seed. By default, foretell run adds runs until the bounds are decided, and a sweep has one run for each point.',
+  }).optional(),
   maxEvents: byDefault(
     field({
       is: 'count',

@@ -251,7 +251,7 @@ function readScenario(outer: ScenarioContext, written: Node, options: ParseOptio
   const unknown = readUnknown(context, root);
   const { question, runs, maxEvents } = values;
   if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
-  if (question === undefined || runs === undefined || maxEvents === undefined) return undefined;
+  if (question === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
   const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs, operations };

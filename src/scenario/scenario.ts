@@ -45,7 +45,8 @@ export interface Scenario {
   /** Set in a variant that measures from time 0, if its nodes must still start as if there were a warm-up. */
   readonly hadWarmUp?: boolean;
   readonly seed: string;
-  readonly runs: number;
+  /** The number of runs, if the file fixes it. */
+  readonly runs: number | undefined;
   /** The operation names that are declared as reads or writes. */
   readonly operations: DeclaredOperations;
   /** Absent if the scenario has no classes of keys. */

@@ -3,6 +3,7 @@
  */
 
 import type { Model } from '../../../src/model/index.js';
+import { electsLeader } from '../../../src/model/index.js';
 import { withCapacity } from '../../kit/capacity.js';
 import { fencedBy } from '../../kit/fencing.js';
 import { entriesOf, OPERATIONS } from '../../kit/key-value.js';
@@ -34,7 +35,7 @@ export function replicatedStore<T extends Monitored>(
     callees: [],
     primary: 'optional',
     measures: { failover: measures.failover },
-    traits: [fencedBy('fencing')],
+    traits: [fencedBy('fencing'), electsLeader(true)],
     rules: ['agreement'],
     selectors: leaderSelectors(term),
     contents: ({ machine }: Replica) => entriesOf(machine),

@@ -7,7 +7,7 @@ export const testedDesign = record('A design that was tested.', {
   ...sizingStep.omit({ number: true }).shape,
   text: text('The design, such as api count = 3, cores = 2.'),
   values: texts('The value of each parameter, as written.'),
-  reason: text('What fails or is undecided, in a few words. Absent if the design passes.').exactOptional(),
+
   cost: number('The mean cost of the whole system, in the unit given by costUnit.'),
   costLow: numberOrNull('Lower end of the 95 % confidence interval of the cost.'),
   costHigh: numberOrNull('Upper end of the confidence interval.'),

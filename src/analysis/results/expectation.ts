@@ -1,5 +1,18 @@
 /** The result of one expectation, over all runs. */
-import { count, flag, number, numberOrNull, oneOf, record, text, texts, verdict } from './definition.js';
+
+import {
+  count,
+  flag,
+  mark,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  text,
+  texts,
+  verdict,
+} from './definition.js';
+import { dilution, expectationReason } from './expectation-reason.js';
 import { circumstances, statistic } from './statistic.js';
 
 export const metric = record('The metric that an expectation bounds, over all runs.', {
@@ -12,13 +25,19 @@ export const metric = record('The metric that an expectation bounds, over all ru
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   ...circumstances,
   maximum: flag(
-    'Whether the metric is a worst-case value, which further runs could exceed. If so, ciLow and ciHigh are not a confidence interval: they span from the mean of the runs’ worst values to the overall worst value.',
+    'Whether the metric is the worst case within a run. If so, the value is the mean over the runs. For a safety property such as staleness, it is the worst value of all runs.',
   ),
-  window: record('The worst time window. Present only for a bound with the clause "in every".', {
-    from_s: number('Start of the window.'),
-    to_s: number('End of the window.'),
-    text: text('The same period as text, with the time of day if the scenario has daily traffic.'),
-  }).exactOptional(),
+  isRough: mark(
+    'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
+  ),
+  window: record(
+    'The worst time window of a typical run. Present only for a bound with the clause "in every".',
+    {
+      from_s: number('Start of the window.'),
+      to_s: number('End of the window.'),
+      text: text('The same period as text, with the time of day if the scenario has daily traffic.'),
+    },
+  ).exactOptional(),
   population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('The fields that identify this metric’s entry in `rows`.', statistic),
   measured: text('Name of the model’s measure whose mean or maximum is bounded, if any.').exactOptional(),
@@ -29,7 +48,9 @@ export const expectation = record('One expectation, over all runs.', {
   text: text('The expectation as written in the scenario.'),
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
-  reason: text('Why the expectation does not pass.').exactOptional(),
+  reason: expectationReason.exactOptional(),
+  isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),
+  dilution: dilution.exactOptional(),
   checked: count('Number of operations or checks on which the verdict is based.'),
   seeds: texts('Seeds of the runs that do not pass.'),
   metric: metric.exactOptional(),

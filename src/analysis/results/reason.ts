@@ -42,6 +42,9 @@ export const reason = z
       explanation: text('What the backlog means, if the model’s family explains it.').exactOptional(),
     }),
     worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
+    worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
+      needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
+    }),
     worded('no success', 'No operation of a client group succeeded.', {
       client: text('The client group.'),
       failed: count('Number of operations that failed without a timeout.'),

@@ -99,3 +99,7 @@ export function inReportOrder(expectations: readonly ExpectationResult[]): Expec
   const first = expectations.filter(({ metric }) => currencyOf(metric?.unit ?? '') === undefined).slice(0, 1);
   return [...new Set([...first, ...tightestFirst(expectations), ...expectations])];
 }
+
+/** Whether the value lies beyond its bound, whatever its interval. */
+export const isViolated = ({ value, bound, better }: MetricResult): boolean =>
+  value !== null && (better === 'lower' ? value > bound : value < bound);

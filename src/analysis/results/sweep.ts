@@ -212,24 +212,16 @@ export const sizingStep = record('A value that was tried.', {
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  confidenceReached: numberOrNull('The one-sided statistical confidence in the verdict, from 0.5 to 1.'),
+  reasons,
+  expectations: list('The results of the bounds that the search follows.', expectation),
   load: numberOrNull(
     'Offered load of the busiest resource divided by its capacity. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   runs: count('Number of runs.'),
-  runsNeeded: count(
-    'An estimate of the number of runs needed, if there were too few operations for a verdict.',
-  ).exactOptional(),
+
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
-  failsOn: text('What fails, in a few words, if it is not the metric that is shown.').exactOptional(),
-  undecidedBy: text(
-    'Why the value is inconclusive, in a few words, if the interval does not show it.',
-  ).exactOptional(),
-  violated: text(
-    'Why the value fails, if it violates an invariant or an expectation that has no metric.',
-  ).exactOptional(),
   ...circumstances,
 });
 
@@ -249,11 +241,12 @@ export const sizingResult = record('Output of foretell size.', {
   ).exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
-  maximum: mark('Present if the metric is the worst value over all runs.'),
+  maximum: mark('Present if the metric is the worst case within a run.'),
   deciding: text(
     'The bound that determines the result. Present only if the SLO has several bounds.',
   ).exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
+  tolerance: number('A metric within this share of its bound may get either verdict.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   interrupted: mark(
     'Present if Ctrl-C or the time limit ended the search. The answer is then the best value so far.',

@@ -17,16 +17,22 @@ export function independentQuantile(
   quantileAt: (q: number) => number | undefined,
   q: number,
   count: number,
+  confidence = CONFIDENCE,
 ): Interval | undefined {
-  const error = shareError(q, count);
+  const error = shareError(q, count, confidence);
   if (q + error >= 1) return undefined;
   const [low, high] = [q > error ? quantileAt(q - error) : 0, quantileAt(q + error)];
   return low === undefined || high === undefined ? undefined : { low, high };
 }
 
 /** The confidence interval of a mean. `squares` is the mean of the squared differences from the mean. */
-export function independentMean(mean: number, squares: number, count: number): Interval {
-  const error = normalQuantile((1 + CONFIDENCE) / 2) * Math.sqrt(squares / count);
+export function independentMean(
+  mean: number,
+  squares: number,
+  count: number,
+  confidence = CONFIDENCE,
+): Interval {
+  const error = normalQuantile((1 + confidence) / 2) * Math.sqrt(squares / count);
   return { low: mean - error, high: mean + error };
 }
 
@@ -38,9 +44,14 @@ const EULER = 0.5772156649;
  * quantile that lies beyond the expected maximum of the sample, the upper end is raised accordingly.
  * Source: Wilson & Hilferty, "The distribution of chi-square", PNAS 17 (1931).
  */
-export function roughRange(seen: number, count: number, quantile?: number): Interval {
+export function roughRange(
+  seen: number,
+  count: number,
+  quantile?: number,
+  confidence = CONFIDENCE,
+): Interval {
   if (count === 0) return { low: 0, high: Infinity };
-  const [centre, spread] = [1 - 1 / (9 * count), normalQuantile((1 + CONFIDENCE) / 2) / 3 / Math.sqrt(count)];
+  const [centre, spread] = [1 - 1 / (9 * count), normalQuantile((1 + confidence) / 2) / 3 / Math.sqrt(count)];
   const [least, most] = [centre - spread, centre + spread];
   const shown = EULER + log(Math.max(1, count));
   const hidden = quantile === undefined ? 1 : Math.max(1, -log(1 - quantile) / shown);

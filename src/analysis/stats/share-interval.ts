@@ -11,7 +11,6 @@
 import { sumOf } from '../../kernel/collect.js';
 import { normalQuantile } from '../../kernel/math.js';
 import { groupsOf } from './batches.js';
-import type { Bound, BoundVerdict } from './bound.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 import { betaCdf, studentQuantile } from './student.js';
 
@@ -90,27 +89,6 @@ export function shareInterval(of: ShareSample, confidence: number = CONFIDENCE):
   return {
     low: sample.part === 0 ? 0 : crossing((share) => confidenceAbove(sample, share) > 1 - tail),
     high: sample.part === sample.count ? 1 : crossing((share) => confidenceBelow(sample, share) < 1 - tail),
-  };
-}
-
-/**
- * Checks a bound on a proportion, like `boundVerdict`. The limit must be strictly between 0 and 1. `level` is the
- * one-sided confidence that a verdict requires. Set it higher if the bound is tested repeatedly.
- */
-export function shareVerdict(
-  sample: ShareSample,
-  { comparison, limit }: Bound,
-  level: number = CONFIDENCE,
-): BoundVerdict & { readonly confidenceReached: number; readonly limits: Interval } {
-  const isAbove = sample.part / sample.count > limit;
-  const favours = isAbove === comparison.startsWith('>') ? 'pass' : 'fail';
-  const confidenceReached = Math.max(0.5, confidenceOfSide(effectiveOf(sample, level), limit));
-  const limits = shareInterval(sample);
-  return {
-    verdict: confidenceReached >= level ? favours : 'inconclusive',
-    confidenceReached,
-    favours,
-    limits,
   };
 }
 

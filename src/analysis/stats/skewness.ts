@@ -51,17 +51,6 @@ export function skewedLimits(
   };
 }
 
-/**
- * The skewness-corrected t statistic of a mean that lies `errors` standard errors above the reference value. This is
- * the inverse of the limits of {@link skewedInterval}.
- */
-export function skewedStatistic(errors: number, deviations: readonly number[]): number {
-  const b = skewOf(deviations);
-  if (Math.abs(b) < SKEW_MIN) return errors;
-  const root = 1 + 2 * b * errors;
-  return b + (root * root * root - 1) / (6 * b);
-}
-
 /** One sixth of the skewness of the mean, or 0 if there are too few values to estimate it. */
 function skewOf(deviations: readonly number[]): number {
   const n = deviations.length;
@@ -90,3 +79,17 @@ function limit(t: number, b: number): number {
   const root = cube < 0 ? -pow(-cube, 1 / 3) : pow(cube, 1 / 3);
   return (root - 1) / (2 * b);
 }
+
+/** The interval of an estimate from the values of independent runs, or `undefined` with fewer than two. */
+export const intervalAround = (
+  value: number,
+  values: readonly number[],
+  confidence: number,
+): Interval | undefined =>
+  values.length < 2
+    ? undefined
+    : skewedInterval(
+        value,
+        values.map((each) => each - value),
+        confidence,
+      );

@@ -11,14 +11,13 @@
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.4.1 (relative precision).
  */
 
-import { meanOf } from '../../analysis/metrics/histogram.js';
-import { emptyMetrics, type Metrics, mergeMetrics, statsOf } from '../../analysis/metrics/metrics.js';
-import type { Row } from '../../analysis/results/result.js';
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import { sectionedInterval } from '../../analysis/stats/interval.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { createAggregate } from '../explain/aggregate.js';
 import type { RunSummary } from '../run/summary.js';
+import type { Reading } from './statistics/statistics.js';
+import { metricsOf, readMetrics } from './statistics/statistics.js';
 import { LONGER_RUNS } from './steadiness/length.js';
 import type { StatedQueue } from './steadiness/station.js';
 import type { Steadiness } from './steadiness/types.js';
@@ -59,7 +58,7 @@ export function trackPrecision(
   ratio: number,
   loads: ReadonlyMap<string, StatedQueue> = new Map(),
 ): PrecisionTracker {
-  const tracker = scenario.clients.length > 0 ? trackClients(scenario) : trackStations(scenario);
+  const tracker = trackMeans(scenario);
   const steadiness = trackSteadiness(scenario, loads);
   const { duration, warmUp } = scenario;
   const span = duration - warmUp;
@@ -116,55 +115,29 @@ export function trackPrecision(
   };
 }
 
-interface Tracker {
-  add(run: RunSummary): void;
-  statistics(): readonly Precision[];
-}
-
-function trackClients(scenario: Scenario): Tracker {
+/** Tracks the mean latency of each client group or, without clients, the mean response time of each station. */
+function trackMeans(scenario: Scenario) {
   const merged = emptyMetrics(scenario);
-  const perRun = scenario.clients.map((): (number | undefined)[] => []);
-  return {
-    add({ metrics }) {
-      mergeMetrics(merged, metrics);
-      scenario.clients.forEach(({ name }, i) => {
-        perRun[i]!.push(meanLatency(metrics, name));
-      });
-    },
-    statistics: () =>
-      scenario.clients.map(({ name }, i): Precision => {
-        const [mean, values] = [meanLatency(merged, name), perRun[i]!];
-        const known = values.flatMap((value) => value ?? []);
-        const complete = mean !== undefined && known.length === values.length;
-        const interval = complete ? sectionedInterval(mean, known) : undefined;
-        return precisionOf(`mean latency of ${name}`, mean, interval?.high);
-      }),
-  };
-}
-
-function meanLatency(metrics: Metrics, client: string): number | undefined {
-  const { latency } = statsOf(metrics, client, undefined, 'always');
-  return meanOf(latency);
-}
-
-function trackStations(scenario: Scenario): Tracker {
-  const aggregate = createAggregate(scenario, '');
-  return {
-    add: (run) => aggregate.add(run),
-    statistics: () => precisionOfStations(aggregate.result().rows),
-  };
-}
-
-/** Reads the precision of each station from the rows that hold its mean over all customers. */
-export function precisionOfStations(rows: readonly Row[]): readonly Precision[] {
-  return rows
-    .filter((row) => row.metric === 'sojourn' && row.quantile === undefined && row.operation === 'all')
-    .map(({ of, value, ciHigh }) =>
-      precisionOf(`mean response time of ${of}`, value ?? undefined, ciHigh ?? undefined),
+  const perRun: (readonly Reading[])[] = [];
+  const hasClients = scenario.clients.length > 0;
+  const means = () =>
+    metricsOf(scenario, hasClients ? [] : [...merged.stations.values()]).filter(
+      ({ what }) =>
+        what.metric.kind === 'mean' && what.operation === undefined && what.station?.statistic !== 'wait',
     );
-}
-
-function precisionOf(what: string, mean: number | undefined, high: number | undefined): Precision {
-  if (mean === undefined || high === undefined) return { what, relative: null };
-  return { what, relative: high === mean ? 0 : (high - mean) / mean };
+  const precisionOf = (mean: Reading, i: number): Precision => {
+    const what = `${hasClients ? 'mean latency' : 'mean response time'} of ${means()[i]!.of}`;
+    const values = perRun.map((run) => run[i]).filter((value) => typeof value === 'number');
+    if (typeof mean !== 'number' || values.length < Math.max(2, perRun.length))
+      return { what, relative: null };
+    const { high } = sectionedInterval(mean, values)!;
+    return { what, relative: high === mean ? 0 : (high - mean) / mean };
+  };
+  return {
+    add({ metrics }: RunSummary) {
+      mergeMetrics(merged, metrics);
+      perRun.push(readMetrics(means(), metrics));
+    },
+    statistics: () => readMetrics(means(), merged).map(precisionOf),
+  };
 }

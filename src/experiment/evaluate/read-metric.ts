@@ -7,10 +7,12 @@ import type { Answer } from '../../analysis/results/sensitivity.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { BoundedMetric } from '../../scenario/expectations/keyword.js';
+import { evaluateMeasured, metricsIn } from '../../scenario/expectations/measured.js';
 import { UNITS } from '../../scenario/expectations/units.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
-import { pooledValue, qualifiersOf } from './bounds/bounded.js';
+import { meanOverRuns } from './bounds/per-run.js';
+import { qualifiersOf } from './bounds/pooled.js';
 
 /** One run or several, with the expectations that were evaluated in them. */
 export interface Runs {
@@ -31,7 +33,9 @@ export interface Metric extends Pick<BoundedMetric, 'name' | 'unit'> {
 export function metricOf(expectation: Expectation | undefined, [client]: Scenario['clients']): Metric {
   const metric = expectation && boundedBy(expectation);
   if (expectation !== undefined && metric !== undefined)
-    return expectation.kind === 'bound' ? ofMetrics(metric, expectation) : ofRuns(metric, expectation);
+    return expectation.kind === 'bound' && !metric.isMaximum
+      ? ofMetrics(metric, expectation)
+      : ofRuns(metric, expectation);
   if (client !== undefined)
     return ofMetrics({ name: `p99(${client.name})`, unit: 'duration' }, p99Of(client.name));
   return {
@@ -66,14 +70,23 @@ const ofMetrics = ({ name, unit }: Pick<Metric, 'name' | 'unit'>, what: What): M
   },
 });
 
-const ofRuns = ({ name, unit }: BoundedMetric, expectation: Parameters<typeof pooledValue>[0]): Metric => ({
+const ofRuns = ({ name, unit }: BoundedMetric, expectation: Expectation): Metric => ({
   name,
   unit,
   read({ expect, each }) {
     const at = expect.findIndex((own) => boundedBy(own)?.name === name);
     const evaluations = each.flatMap((run) => run.evaluations[at] ?? []);
-    const measures = each.map((run) => run.measures);
-    const value = pooledValue(expectation, evaluations, measures);
+    const metric = boundedBy(expectation)!;
+    const value =
+      expectation.kind === 'measured' && !metric.isMaximum
+        ? evaluateMeasured(
+            expectation,
+            metricsIn(
+              expectation,
+              each.flatMap((run) => run.measures),
+            ),
+          ).value
+        : meanOverRuns(metric, evaluations);
     if (value === undefined) return NONE;
     return Number.isFinite(value) ? answerOf(value, unit) : { value: null, text: 'failed' };
   },

@@ -55,9 +55,9 @@ export function outcomeOf(
     ...reasonsByCause('stopped', stopsOf(ended)),
     ...reasonsByCause('lost', lost),
   ];
-  const failing = reasons.filter((reason) => verdictOf(reason) === 'fail');
-  const unknown = reasons.filter((reason) => verdictOf(reason) === 'inconclusive');
-  return { verdict: worst(reasons.map(verdictOf)), reasons: [...failing, ...unknown] };
+  const failing = reasons.filter((reason) => verdictOfReason(reason) === 'fail');
+  const unknown = reasons.filter((reason) => verdictOfReason(reason) === 'inconclusive');
+  return { verdict: worst(reasons.map(verdictOfReason)), reasons: [...failing, ...unknown] };
 }
 
 /** One reason for each distinct cause, with the seeds of its runs. */
@@ -70,7 +70,7 @@ export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<Lo
 
 const FAILING: readonly Reason['kind'][] = ['violation', 'growing backlog', 'no success', 'idle fault'];
 
-function verdictOf(reason: Reason): Verdict {
+export function verdictOfReason(reason: Reason): Verdict {
   if (reason.kind === 'expectation') return reason.expectation.verdict;
   return FAILING.includes(reason.kind) ? 'fail' : 'inconclusive';
 }
@@ -85,14 +85,9 @@ function brokenRules(
   expectations: readonly Expectation[],
   runs: readonly RunFacts[],
 ): ReasonOf<'violation'>[] {
-  const expected = ({ group, rule }: ViolationRecord) =>
-    expectations.some(
-      (each) =>
-        each.kind === 'invariant' && each.group === group && (each.rule === undefined || each.rule === rule),
-    );
   const broken = groupedBy(
     runs.flatMap(({ seed, violations }) =>
-      violations.filter((each) => !expected(each)).map((violation) => ({ seed, violation })),
+      violations.filter((each) => !isNamedBy(expectations, each)).map((violation) => ({ seed, violation })),
     ),
     ({ violation }) => `${violation.group}.${violation.rule}`,
   );
@@ -102,6 +97,12 @@ function brokenRules(
     return { kind: 'violation', group, rule, node, at_s: at / SECOND, explanation, seeds };
   });
 }
+
+/** Whether one of the expectations is about the rule that was violated. */
+export const isNamedBy = (expectations: readonly Expectation[], { group, rule }: ViolationRecord): boolean =>
+  expectations.some(
+    (each) => each.kind === 'invariant' && each.group === group && (each.rule ?? rule) === rule,
+  );
 
 function idleFaults(runs: readonly RunFacts[]): Reason[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));

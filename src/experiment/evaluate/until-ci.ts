@@ -22,7 +22,7 @@ const RUNS_MAX = 1000;
 
 /** All seeds that may be used. */
 export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
-  seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? scenario.runs : RUNS_MAX));
+  seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? (scenario.runs ?? 1) : RUNS_MAX));
 
 /** Builds a one-line note about the precision that the least precise metric reached. */
 export function precisionNote(

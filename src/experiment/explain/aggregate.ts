@@ -5,30 +5,17 @@
  * in memory.
  */
 
-import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
-import type {
-  ExpectationResult,
-  FaultResult,
-  ReportData,
-  Result,
-  Row,
-  RunDetail,
-} from '../../analysis/results/result.js';
+import type { FaultResult, ReportData, Result, Row, RunDetail } from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
-import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
-import { behindBacklog } from '../evaluate/bounds/behind-backlog.js';
-import { boundedRows, metricResultOf } from '../evaluate/bounds/bounded.js';
-import { poolObserved } from '../evaluate/bounds/informational.js';
-import { poolExpectation } from '../evaluate/bounds/pool.js';
-import type { SeedEvaluation } from '../evaluate/bounds/pooled.js';
-import { windowSeriesOf, worstRun } from '../evaluate/bounds/windowed.js';
+import type { Evaluator, KeptRun } from '../evaluate/evaluator.js';
+import { bySeedOf, createEvaluator } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
@@ -39,13 +26,12 @@ import { failureRows } from '../evaluate/statistics/failures.js';
 import { maximumRows, measureRows, tableRows } from '../evaluate/statistics/measures.js';
 import { outageRows } from '../evaluate/statistics/outages.js';
 import { peakRows } from '../evaluate/statistics/peaks.js';
-import { countsOf, type RunMetrics, rowsOf } from '../evaluate/statistics/rows.js';
+import { boundedRows, countsOf, type RunMetrics, rowsOf } from '../evaluate/statistics/rows.js';
 import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
 import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
-import { trackSteadiness } from '../evaluate/steadiness.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { LostRun } from '../run/job.js';
@@ -56,6 +42,7 @@ import { stickyWarnings } from './sticky-clients.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
+import { windowSeriesOf } from './window-series.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -65,15 +52,14 @@ export interface Shown {
 }
 
 export interface Aggregate {
+  /** The number of runs that the stopping rule asks for. */
+  readonly wanted: number;
   /** Adds the next run, in the order of seeds. Does not keep its metrics. */
   add(run: RunSummary): void;
   /** Adds a run that crashed, in the order of seeds. */
   lose(run: LostRun): void;
-  /**
-   * Returns the result of all runs so far. At least one run must have been added. Intervals include `inputs`.
-   * `revised` replaces the evaluations of one run, so that their explanations blame only the faults that are the cause.
-   */
-  result(inputs?: InputEffects | 'incomplete', revised?: Pick<RunSummary, 'seed' | 'evaluations'>): Result;
+  /** Returns the result of all runs so far, of which there must be one. Intervals include `inputs`. */
+  result(inputs?: InputEffects | 'incomplete', ...revised: Parameters<Evaluator['expectations']>): Result;
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
@@ -86,24 +72,20 @@ export interface Aggregate {
   runToShow(): Shown;
 }
 
-type Kept = RunFacts &
-  RunMetrics &
-  Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages' | 'costs'>;
-
-/** `theory` supplies the predictions that are added to the rows. `steadiness` decides which metrics are reliable. */
+/** `theory` supplies the predictions that are added to the rows. `tracker` decides which metrics are reliable. */
 export function createAggregate(
   scenario: Scenario,
   version: string,
   theory: ScenarioTheory = NO_THEORY,
-  steadiness: SteadinessTracker = trackSteadiness(scenario, theory.loads),
+  tracker?: SteadinessTracker,
 ): Aggregate {
-  const merged = emptyMetrics(scenario);
+  const evaluator = createEvaluator(scenario, { loads: theory.loads, steadiness: tracker });
+  const { runs, lost, merged, steadiness } = evaluator;
   /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
   let statistics: readonly Metric[] = [];
   let tails = createTails([]);
   let shares = createShares([]);
-  const runs: Kept[] = [];
-  const lost: LostRun[] = [];
+  const readings: RunMetrics[] = [];
   const families = trackFamilyNotes(scenario);
   const sizes = trackSizes(scenario);
 
@@ -114,42 +96,13 @@ export function createAggregate(
       isSteady(steadiness),
     );
 
-  const evaluationsOf = (i: number) =>
-    runs.map(({ seed, evaluations }): SeedEvaluation => ({ seed, evaluation: evaluations[i]! }));
+  const estimates = () => estimate(statistics, readings, { merged, tails, shares, steadiness });
 
   const result: Aggregate['result'] = (inputs, revised) => {
     invariant(runs.length > 0, 'a result has at least one run');
-    const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const isAborted = runs.some(({ aborted }) => aborted !== undefined);
-    const pooled = scenario.expect.map((expectation, i) => {
-      const bySeed = evaluationsOf(i).map((run) =>
-        run.seed === revised?.seed ? { ...run, evaluation: revised.evaluations[i]! } : run,
-      );
-      const own = poolExpectation(expectation, bySeed, all);
-      // The metrics of an aborted run are incomplete, but a violation in another run still counts.
-      if (isAborted && (isMetric(withoutWindow(expectation)) || own.result.verdict !== 'fail'))
-        return {
-          result: { ...own.result, verdict: 'inconclusive', observed: 'not checked' } as const,
-          reason: undefined,
-        };
-      return behindBacklog(expectation, own, steadiness.steadiness, scenario);
-    });
-    const rows = rowsOf(estimate(statistics, runs, all), runs);
-    const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
-      const perRun = runs.map(({ evaluations }) => evaluations[i]!);
-      const metric = metricResultOf(scenario.expect[i]!, perRun, all, { statistics, rows });
-      const expectation = scenario.expect[i]!;
-      const worst =
-        expectation.kind === 'in every' && worstRun(expectation, evaluationsOf(i))?.evaluation.worst;
-      const window = worst && {
-        window: { from_s: worst.from / SECOND, to_s: worst.to / SECOND, text: worst.when },
-      };
-      return {
-        ...own,
-        ...(own.verdict !== 'pass' && { reason }),
-        ...(metric && { metric: { ...metric, ...window, population: own.checked } }),
-      };
-    });
+    const rows = rowsOf(estimates(), readings);
+    const expectations = evaluator.expectations(revised);
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     const ofMeasures = tableRows(measured(), runs.length);
     const costs = costRows(scenario, runs);
@@ -174,13 +127,7 @@ export function createAggregate(
         ...failureRows(scenario, merged),
         ...outageRows(scenario, runs),
         ...ofMeasures,
-        ...tableRows(
-          maximumRows(
-            runs.map(({ measures }) => measures),
-            scenario.expect,
-          ),
-          runs.length,
-        ),
+        ...maximumRows(ofMeasures, metrics),
         ...costs,
         ...boundedRows(metrics, [...rows, ...costs], runs.length),
         ...warmUpRow(scenario, runs.length),
@@ -210,12 +157,7 @@ export function createAggregate(
       reasons,
       digest: combineDigests(runs.map(({ digest }) => digest)),
       expectations: final.expectations,
-      informational: scenario.observe.map((expectation, i) => {
-        const perRun = runs.map(
-          ({ seed, informational }): SeedEvaluation => ({ seed, evaluation: informational[i]! }),
-        );
-        return poolObserved(expectation, perRun, all);
-      }),
+      informational: evaluator.informational(),
       rows: final.rows,
       resources: resourceResults(scenario, merged),
       steadiness: steadinessResultOf(steadiness, scenario, runs.length),
@@ -230,38 +172,22 @@ export function createAggregate(
   };
 
   return {
+    get wanted() {
+      return evaluator.wanted;
+    },
     add(run) {
-      const { seed, digest, stopped, faults, measures, outages, violations, evaluations, informational } =
-        run;
-      invariant(evaluations.length === scenario.expect.length, 'every expectation is evaluated in every run');
       if (runs.length === 0) {
         statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
-        const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
-        const all = [...statistics.map(({ what }) => what), ...bounds];
+        const all = statistics.map(({ what }) => what);
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
         shares = createShares(all);
       }
       tails.add(run.metrics);
       shares.add(run.metrics);
-      steadiness.add(run.metrics, run.deployments);
+      evaluator.add({ kind: 'finished', summary: run });
       sizes.add(run);
       families.add(run);
-      mergeMetrics(merged, run.metrics);
-      const own = readMetrics(statistics, run.metrics);
-      const counts = countsOf(scenario, run);
-      const facts = {
-        seed,
-        digest,
-        stopped,
-        faults,
-        measures,
-        outages,
-        violations,
-        evaluations,
-        informational,
-      };
-      const { aborted, endedAt, costs } = run;
-      runs.push({ ...facts, aborted, statistics: own, counts, endedAt, ...(costs && { costs }) });
+      readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
     },
     throughput: () => throughputOverTime(scenario, merged),
     sizeCourse: (of) => sizes.course(merged, of),
@@ -273,17 +199,14 @@ export function createAggregate(
           return data === undefined ? [] : [[dataset.name, data]];
         }),
       ),
-    lose(run) {
-      lost.push(run);
-    },
+    lose: evaluator.add,
     result,
     report(of, detail) {
-      const windows = windowSeriesOf(scenario, evaluationsOf);
-      const estimates = estimate(statistics, runs, { merged, tails, shares, steadiness });
+      const windows = windowSeriesOf(scenario, (i) => bySeedOf(runs, 'evaluations', i));
       return {
         result: of,
         detail,
-        ...chartsOf(scenario, estimates, merged, theory),
+        ...chartsOf(scenario, estimates(), merged, theory),
         ...(windows.length > 0 && { windows }),
         ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
         tables: [],
@@ -318,8 +241,8 @@ function withTheory(row: Row, { predict, holds }: ScenarioTheory): Row {
  * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
  * the longest outage, or the first run.
  */
-function mostInformative(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
-  const broke = (run: Kept, bounds: boolean) =>
+function mostInformative(expectations: readonly Expectation[], runs: readonly KeptRun[]): Shown {
+  const broke = (run: KeptRun, bounds: boolean) =>
     run.evaluations.some(
       ({ verdict }, i) => verdict === 'fail' && isMetric(withoutWindow(expectations[i]!)) === bounds,
     );
@@ -344,7 +267,7 @@ function mostInformative(expectations: readonly Expectation[], runs: readonly Ke
 }
 
 /** The longest outage of any client group. */
-const longestOf = ({ outages }: Kept): number =>
+const longestOf = ({ outages }: KeptRun): number =>
   Math.max(0, ...outages.map(({ operation, longest = 0 }) => (operation === undefined ? longest : 0)));
 
 /** Combines the fault results of all runs. Every run has the same faults in the same order. */

@@ -36,6 +36,7 @@ import type { WorldView } from '../../sim/world/options.js';
 import type { WatchFor } from '../../sim/world/resource/watch.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
 import type { World } from '../../sim/world/world.js';
+import { disturbedBounds } from './disturbed-bounds.js';
 import type { Nodes } from './node-names.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
@@ -64,6 +65,8 @@ export interface SimulateOptions {
   readonly shuffleTies?: boolean;
   /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
   readonly histories?: 'all' | 'needed';
+  /** Also measures the bounds during faults and bursts; see `disturbed-bounds.ts`. */
+  readonly watchesDisturbances?: boolean;
   /** Freezes messages and disk records, to detect models that share state. */
   readonly freeze?: boolean;
   /** Records a trace of this window. */
@@ -102,7 +105,7 @@ export interface Simulated {
 export function simulate(scenario: Scenario, models: Models, options: SimulateOptions): Simulated {
   const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
   const stations = createStationRecorders(scenario.duration);
-  const sliced = createSliceRecorder(scenario);
+  const sliced = createSliceRecorder(scenario, options.watchesDisturbances ? disturbedBounds(scenario) : []);
   const recorded = sliced?.stations(stations.watch) ?? stations.watch;
   const watch = scenario.clients.length === 0 ? watched(recorded, options.watcher, () => world) : recorded;
   const needs = needsOf(scenario);

@@ -18,6 +18,7 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { disturbedBounds } from './disturbed-bounds.js';
 
 export interface RunSummary
   extends Pick<
@@ -44,10 +45,16 @@ export interface RunSummary
   readonly evaluations: readonly Evaluation[];
   /** Evaluations of the `observe` expectations, in the scenario's order. */
   readonly informational: readonly Evaluation[];
+  /** For each expectation, its worst window during a fault or burst, if that was measured. */
+  readonly disturbed: readonly (Evaluation | undefined)[];
 }
 
 /** A text that is equal for two runs if they have the same events, costs and results. */
-export const fingerprintOf = ({ digest, costs, evaluations }: RunSummary): string =>
+export const fingerprintOf = ({
+  digest,
+  costs,
+  evaluations,
+}: Pick<RunSummary, 'digest' | 'costs' | 'evaluations'>): string =>
   JSON.stringify([digest, costs, evaluations.map(({ observed }) => observed)]);
 
 /** Measures and evaluates one run. */
@@ -85,6 +92,12 @@ export function summarise(
     collected,
     evaluations,
     informational,
+    disturbed:
+      record.slices === undefined
+        ? []
+        : disturbedBounds(scenario).map((each) =>
+            each && record.slices!.has(each.text) ? all([each])[0] : undefined,
+          ),
   };
 }
 

@@ -49,7 +49,7 @@ export const program = new Command('foretell')
   )
   .exitOverride();
 
-runs(program.command('run'))
+runs(program.command('run'), 'the file’s runs, or until the bounds are decided')
   .description('run scenario files, print verdicts and metrics, and write a report')
   .argument('<file...>', 'scenario files')
   .option(
@@ -106,7 +106,7 @@ runs(program.command('compare'), 'the file’s runs, or 3 if the file has only o
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches(program.command('size'), precisionOption(' (default: 1%; integers are exact)'))
+searches(program.command('size'), precisionOption(' (default: 1%; integers are exact)'), 100)
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
   .requiredOption(
@@ -118,7 +118,7 @@ searches(program.command('size'), precisionOption(' (default: 1%; integers are e
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches(program.command('limit'), precisionOption().default(0.03, '3%'))
+searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .description('find the maximum sustainable load, the bottleneck, and the behaviour under overload')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')

@@ -12,8 +12,8 @@ export function precisionOption(remark = ''): Option {
 }
 
 /** Adds the options of a command that searches for a value. */
-export function searches(command: Command, precision: Option): Command {
-  return runs(command)
+export function searches(command: Command, precision: Option, runsMax: number): Command {
+  return runs(command, `until a value is decided, but at most ${runsMax}`)
     .addOption(
       new Option(
         '--goal <goal>',
@@ -24,6 +24,14 @@ export function searches(command: Command, precision: Option): Command {
       share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(0.95, '95%'),
     )
     .addOption(precision)
+    .addOption(
+      share(
+        '--tolerance <share>',
+        'how close to its bound a metric may be to get either verdict; for an availability, a share of the allowed failures (default: 5%)',
+        0,
+        1,
+      ),
+    )
     .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
     .option(
       '--surviving <fault>',
@@ -33,7 +41,7 @@ export function searches(command: Command, precision: Option): Command {
 }
 
 /** Adds the options of a command that runs scenarios and reports metrics. */
-export function runs(command: Command, byDefault = 'the file’s runs'): Command {
+export function runs(command: Command, byDefault = 'the file’s runs, or 1'): Command {
   return common(command)
     .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
     .option(

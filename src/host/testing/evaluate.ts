@@ -4,23 +4,18 @@
  * If there was nothing to check, or the check was incomplete, the expectation is undecided.
  */
 
+import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { linearizableObject } from '../../analysis/check/linearizable-object.js';
-import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
-import { poolExpectation } from '../../experiment/evaluate/bounds/pool.js';
-import { createShares } from '../../experiment/evaluate/statistics/shares.js';
-import { createTails } from '../../experiment/evaluate/statistics/tails.js';
-import { trackSteadiness } from '../../experiment/evaluate/steadiness.js';
+import { bySeedOf } from '../../experiment/evaluate/evaluator.js';
 import { unrepeatable } from '../../experiment/run/determinism/unrepeatable.js';
-import { disturbanceOf } from '../../experiment/run/disturbance.js';
 import { simulate } from '../../experiment/run/simulate.js';
-import { summarise } from '../../experiment/run/summary.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
 import type { Run, Runnable } from './run.js';
+import { evaluatorOf, outcomeOfRun } from './run.js';
 
 /** The result of an expectation over several runs. */
 export interface EvaluatedExpectation {
@@ -56,31 +51,13 @@ export function expectationOf(text: string, { scenario, models }: Runnable): Exp
 export function evaluateRuns(runs: readonly Run[], expectation: Expectation): EvaluatedExpectation {
   const [first] = runs;
   if (first === undefined) throw new UsageError('there is no run to check: the list is empty');
-  const merged = emptyMetrics(first.scenario);
-  const tails = createTails(isQuantile(expectation) ? [expectation] : []);
-  const shares = createShares(expectation.kind === 'bound' ? [expectation] : []);
-  const steadiness = trackSteadiness(first.scenario, new Map());
-  const evaluations = runs.map((run) => {
-    const { scenario, record } = withNeeds(expectation, run);
-    const summary = summarise(
-      { ...scenario, expect: [expectation], observe: [] },
-      record,
-      linearizableObject,
-      disturbanceOf(scenario, record, run.models, {}),
-    );
-    tails.add(summary.metrics);
-    shares.add(summary.metrics);
-    steadiness.add(summary.metrics, summary.deployments);
-    mergeMetrics(merged, summary.metrics);
-    return { seed: record.seed, evaluation: summary.evaluations[0]! };
-  });
-  const { result, reason } = poolExpectation(expectation, evaluations, {
-    merged,
-    tails,
-    shares,
-    steadiness,
-    measures: runs.map(({ record }) => record.measures),
-  });
+  const only = { expect: [expectation], observe: [] };
+  const evaluator = evaluatorOf({ ...first, scenario: { ...first.scenario, ...only } });
+  for (const run of runs)
+    evaluator.add(outcomeOfRun({ ...withNeeds(expectation, run), scenario: { ...run.scenario, ...only } }));
+  const result = evaluator.expectations()[0]!;
+  const reason = expectationReasonText(result);
+  const evaluations = bySeedOf(evaluator.runs, 'evaluations', 0);
   const representative = evaluations.findIndex(({ evaluation }) => evaluation.verdict === result.verdict);
   const at = Math.max(0, representative);
   const { evaluation } = evaluations[at]!;
@@ -110,11 +87,6 @@ function withNeeds(expectation: Expectation, run: Run): Run {
   if (repeated.record.digest !== record.digest) throw unrepeatable(scenario, models, record.seed);
   return { ...run, record: repeated.record };
 }
-
-type Quantile = Extract<Expectation, { kind: 'bound' }>;
-
-const isQuantile = (expectation: Expectation): expectation is Quantile =>
-  expectation.kind === 'bound' && expectation.metric.kind === 'quantile';
 
 /**
  * Expands an expectation without a group: `read-your-writes` applies to every client group, `converges within 2s` to every

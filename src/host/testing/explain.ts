@@ -3,6 +3,7 @@
  *
  * A message states the cause, lists the operations and faults involved, and ends with the command that reproduces it.
  */
+
 import { operationText, processName, seconds } from '../../../reports/charts/text.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
 import { formatCount } from '../../analysis/format.js';
@@ -12,6 +13,7 @@ import { failureOf } from '../../experiment/explain/detail/failure.js';
 import { operationRows } from '../../experiment/explain/detail/operations.js';
 import { runCommand } from '../../experiment/run/seeds.js';
 import { firstFew } from '../../kernel/text.js';
+import { isStatistical } from '../../scenario/expectations/bounded.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import { pasteable } from '../files/pasteable.js';
 import type { EvaluatedExpectation } from './evaluate.js';
@@ -48,7 +50,10 @@ export function explain(
   if (finding === 'undecided')
     return compose([lines(`${text} could not be checked`, ''), lines(reason ?? observed), last]);
   const timeline = isMetric(expectation) ? undefined : timelineOf(evaluated);
-  const many = observed.startsWith('fails in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
+  const many =
+    evaluated.runs.length > 1 && !isStatistical(expectation)
+      ? ` (${observed}; this is seed ${run.record.seed})`
+      : '';
   const title = `${timeline?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
   const cause = timeline?.explanation ?? reason ?? observed;
   return compose([

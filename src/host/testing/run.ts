@@ -1,8 +1,14 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
+import type { Evaluator } from '../../experiment/evaluate/evaluator.js';
+import { createEvaluator } from '../../experiment/evaluate/evaluator.js';
+import { addsRuns, BUDGET } from '../../experiment/evaluate/stopping.js';
+import { theoryOf } from '../../experiment/predict/theory.js';
+import type { FinishedRun } from '../../experiment/run/job.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
+import { evaluateRecord } from '../../experiment/run-one.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Loaded } from './load.js';
 
@@ -35,26 +41,39 @@ export function runScenario(what: Runnable, { seed, ...parts }: RunOneOptions = 
 }
 
 /**
- * Runs the scenario once per seed, as often as its `runs` setting specifies, like `foretell run`. Pass all runs to a matcher to check metrics
- * over all of them.
+ * Runs the scenario as `foretell run` does: until its bounds are decided, unless `runs` fixes the number. Pass all runs
+ * to a matcher to check metrics over all of them.
  */
 export function runScenarios(
   what: Runnable,
   { seed, runs = what.scenario.runs, ...parts }: RunOneOptions & { readonly runs?: number } = {},
 ): readonly Run[] {
-  return runAll(what, parts, seedsOf(String(seed ?? what.scenario.seed), runs));
+  const first = String(seed ?? what.scenario.seed);
+  if (runs !== undefined || !addsRuns(what.scenario))
+    return [...runAll(what, parts, seedsOf(first, runs ?? 1))];
+  const done: Run[] = [];
+  let evaluator: Evaluator | undefined;
+  for (const run of runAll(what, parts, seedsOf(first, BUDGET.runsMax))) {
+    evaluator ??= evaluatorOf(run);
+    evaluator.add(outcomeOfRun(run));
+    if (done.push(run) >= evaluator.wanted) break;
+  }
+  return done;
 }
 
-function runAll(what: Runnable, parts: Parts, seeds: readonly string[]): readonly Run[] {
+export const evaluatorOf = ({ scenario, models }: Runnable): Evaluator =>
+  createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+
+export const outcomeOfRun = ({ scenario, models, record }: Run): FinishedRun =>
+  evaluateRecord(scenario, models, record, {});
+
+/** Matchers are synchronous and need whole records, so these runs take place in this thread. */
+function* runAll(what: Runnable, parts: Parts, seeds: readonly string[]): Iterable<Run> {
   const { models, file, settings } = what;
   const own = Object.keys(parts).length === 0;
   const scenario = withWarmUp({ ...what.scenario, ...parts }, models, seeds);
   // If parts of the scenario were replaced, the file is omitted, because no command could reproduce the run from it.
   const origin = own && file !== undefined ? { file, settings: settings ?? [] } : {};
-  return seeds.map((seed) => ({
-    ...origin,
-    scenario,
-    models,
-    record: simulate(scenario, models, { seed }).record,
-  }));
+  for (const seed of seeds)
+    yield { ...origin, scenario, models, record: simulate(scenario, models, { seed }).record };
 }

@@ -1,7 +1,3 @@
-/** A common interface for all expectations that put a bound on a number, whichever keyword defines them. */
-
-import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { sumOf } from '../../kernel/collect.js';
 import type { Bound } from './bound.js';
 import { type Expectation, isMetric, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';
@@ -28,16 +24,6 @@ export const isBounded = (expectation: Expectation): boolean => boundedBy(expect
 
 export const isLowerBetter = ({ comparison }: BoundedMetric): boolean => comparison.startsWith('<');
 
-/** The value of an expectation's metric over all runs; `undefined` if no run has one. */
-export function valueOverRuns(metric: BoundedMetric, evaluations: readonly Evaluation[]): number | undefined {
-  const known = evaluations.filter(({ value }) => value !== undefined);
-  if (known.length === 0) return undefined;
-  const worse = isLowerBetter(metric) ? Math.max : Math.min;
-  if (metric.isMaximum) return known.map(({ value }) => value!).reduce((a, b) => worse(a, b));
-  const weightOf = ({ checked }: Evaluation) => Math.max(1, checked);
-  return sumOf(known, (each) => weightOf(each) * each.value!) / sumOf(known, weightOf);
-}
-
 function chartOf({ metric, station }: Bound): string | undefined {
   if (station !== undefined)
     return metric.kind === 'utilisation' || metric.kind === 'queue' ? 'stations-over-time' : undefined;
@@ -48,3 +34,16 @@ function chartOf({ metric, station }: Bound): string | undefined {
 /** Whether an expectation is about correctness, not performance. */
 export const isCorrectness = (expectation: Expectation): boolean =>
   !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;
+
+/** Whether an expectation bounds a metric that varies by chance, so that only a confidence interval can decide it. */
+export const isStatistical = (expectation: Expectation): boolean =>
+  isBounded(expectation) && !isCorrectness(expectation);
+
+/** Whether an expectation forbids better performance, as a minimum latency or a maximum availability does. */
+export function limitsImprovement(expectation: Expectation): boolean {
+  if (expectation.kind === 'cost') return expectation.comparison.startsWith('>');
+  if (expectation.kind !== 'bound') return false;
+  const { metric, comparison } = expectation;
+  if (metric.kind === 'throughput' || metric.kind === 'utilisation') return false;
+  return (metric.kind === 'availability') === comparison.startsWith('<');
+}

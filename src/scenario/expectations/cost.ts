@@ -1,4 +1,5 @@
 /** `cost < $5000/month` bounds the cost of the whole system, and `cost(api) < $100/day` that of one node group. */
+
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
   type CostRecord,
@@ -11,7 +12,9 @@ import {
   WHOLE_SYSTEM,
 } from '../../analysis/cost.js';
 import { formatBeside } from '../../analysis/format.js';
-import { mean, meanInterval } from '../../analysis/stats/interval.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import { CONFIDENCE, mean } from '../../analysis/stats/interval.js';
+import { intervalAround } from '../../analysis/stats/skewness.js';
 import { describe, fail, isSign, ok } from '../../language/expression.js';
 import { type Money, moneyPer } from '../money.js';
 import type { NodeGroup } from '../node-group.js';
@@ -76,15 +79,15 @@ export const costsIn = (runs: readonly (readonly CostRecord[] | undefined)[], of
 /** The mean of the runs' costs, and its confidence interval. */
 export function estimateCost(values: readonly number[]) {
   const value = tidy(mean(values));
-  const interval = meanInterval(values);
+  const interval = intervalAround(value, values, CONFIDENCE);
   const isExact = values.every((each) => each === values[0]);
   return { value, interval: interval && (isExact ? { low: value, high: value } : interval) };
 }
 
 /** Checks the mean of the runs' monthly costs. The result text uses the same period as the bound, such as per day. */
-export function evaluateCost(bound: CostBound, values: readonly number[]): Evaluation {
+export function evaluateCost(bound: CostBound, values: readonly number[], interval?: Interval): Evaluation {
   if (values.length === 0) return nothingChecked('the run ended during its warm-up');
-  const { value, interval } = estimateCost(values);
+  const { value } = estimateCost(values);
   const { currency, per } = bound.written;
   const format = formatterOf(currency, per.size / SECONDS_PER_MONTH);
   const observed = `${formatBeside(value, bound.bound, format)}${per.text}${spreadText(value, interval, NOT_NEGATIVE, format)}`;

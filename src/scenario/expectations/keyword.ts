@@ -79,8 +79,8 @@ export interface BoundedMetric extends Compared {
   readonly name: string;
   readonly unit: 'duration' | 'ratio' | 'rate' | 'count' | CostUnit;
   /**
-   * Whether the metric is the worst case within a run. If so, its value over all runs is that of the worst run.
-   * Otherwise it is the mean over the runs, weighted by `Evaluation.checked`.
+   * Whether the metric is the worst case within a run. If so, its value over all runs is the mean of the runs' values,
+   * or their worst value unless the keyword has `isPerformance`. Otherwise the mean is weighted by `Evaluation.checked`.
    */
   readonly isMaximum: boolean;
   /** The chart that shows this metric. The report of `run` puts it first if the expectation fails. */

@@ -27,7 +27,7 @@ const POINTS_MAX = 300;
 export const inEvery: ExpectationKeyword<Windowed> = {
   name: 'in every',
   about:
-    'A clause after a bound. The bound then applies to every time window of this length, and the result names the worst window. Windows slide in steps of a tenth of their length. A window with too few operations for the metric is lengthened until it has enough.',
+    'A clause after a bound. The bound then applies to every time window of this length, and the result names the worst window. With several runs, the bound applies to the mean of their worst windows. Windows slide in steps of a tenth of their length. A window with too few operations for the metric is lengthened until it has enough.',
   example: WINDOW_EXAMPLE,
   groups: 'nodes',
   read: () => invariant(false, 'the clause is read together with its bound') as never,
@@ -105,10 +105,11 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
 
 /** Throughput is defined for a period of time, so its windows must lie within the time to which the bound applies. */
 function applies(
-  { inner }: Windowed,
+  { inner, periods }: Windowed,
   { from, to }: Window,
   { record, scenario }: Pick<Evidence, 'record' | 'scenario'>,
 ): boolean {
+  if (periods?.every((each) => each.to <= from || to <= each.from)) return false;
   if (inner.kind !== 'bound' || inner.metric.kind !== 'throughput' || inner.station !== undefined)
     return true;
   const group = scenario.clients.find(({ name }) => name === inner.of)!;

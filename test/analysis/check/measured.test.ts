@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
-import { poolExpectation } from '../../../src/experiment/evaluate/bounds/pool.js';
+import { poolExpectation } from '../../../src/experiment/evaluate/bounds/checks.js';
 import { createShares } from '../../../src/experiment/evaluate/statistics/shares.js';
 import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';

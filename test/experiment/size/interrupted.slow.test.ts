@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { nextCheaperText, sizingFinding } from '../../../reports/charts/sizing.js';
 import type { Progress } from '../../../src/experiment/run/runs.js';
-import { createBatches } from '../../../src/experiment/search/size/batches.js';
 import { runSizing } from '../../../src/experiment/search/size/run.js';
+import { createBatches } from '../../../src/experiment/search/size/value-runs.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';

@@ -1,60 +1,73 @@
-/** Prevents a bound on a duration from passing when that duration depends on a growing backlog. */
+/** Prevents a bound from passing when its metric depends on a growing backlog. */
 
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
-import { type Expectation, groupOf, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
+import { holds } from '../../../scenario/expectations/holds.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
+import { groupOf, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues } from '../steadiness/clients.js';
-import { growthText } from '../steadiness/text.js';
-import type { Steadiness } from '../steadiness/types.js';
-import type { Pooled } from './pooled.js';
+import { growingBacklogOf } from '../steadiness/result.js';
+import type { Steadiness, SteadinessTracker } from '../steadiness/types.js';
+import type { Finding } from './finding.js';
 
 /**
- * Corrects a passing verdict on a duration when a backlog grows without bound. Bounds on client and station metrics
- * are corrected in `long-run.ts` instead.
+ * A metric that keeps growing exceeds any bound in a long enough run, so more runs of this length are pointless.
  *
  * An expectation about a node group that feeds or drains the backlog fails. A bound on a model's own measure becomes
- * inconclusive, because the model does not declare whether the measure includes the time spent in the backlog.
- * The backlog of one class of keys fails the bounds that cover that class, and no others.
- *
- * A failed checker, such as `lag`, normally names a fault as the likely cause. If a backlog grows, this function names
- * the backlog instead.
+ * inconclusive, unless the model declares that the measure includes the time spent in the backlog. The backlog of one
+ * class of keys fails the bounds that cover that class, and no others.
  */
 export function behindBacklog(
   expectation: Expectation,
-  pooled: Pooled,
-  steadiness: Steadiness,
+  found: Finding,
+  tracker: SteadinessTracker,
   scenario: Scenario,
-): Pooled {
-  const { nodes, clients, faults } = scenario;
-  const found = backlogBehind(expectation, steadiness);
-  const { verdict, observed } = pooled.result;
-  if (found === undefined || expectation.kind === 'bound' || verdict === 'inconclusive') return pooled;
+): Finding {
+  const { steadiness } = tracker;
+  if (steadiness.kind !== 'growing' || found.value === undefined) return found;
+  const backlog = backlogBehind(expectation, steadiness);
+  const grows =
+    found.qualifiers?.missing === 'growing' ||
+    (expectation.kind === 'measured' &&
+      expectation.growsWith !== undefined &&
+      tracker.grows(expectation.group, expectation.growsWith));
+  if (!grows && (backlog === undefined || !isDelayedBy(backlog, expectation, scenario))) return found;
+  const reason = {
+    kind: 'backlog',
+    backlog: growingBacklogOf(backlog ?? steadiness),
+    isViolated: found.verdict === 'fail',
+    observed: found.observed,
+  } as const;
+  const final = { ...found, test: undefined };
+  const bound = innerOf(expectation);
+  // A failed checker, such as `lag`, would name a fault as the likely cause, so the backlog is named instead.
+  if (found.verdict === 'fail')
+    return isMetric(bound) || scenario.faults.length === 0 ? final : { ...final, reason };
+  const inTheEnd = expectation.kind === 'bound' && expectation.metric.kind === 'delayed' ? 1 : Infinity;
+  if (holds(boundedBy(expectation)!, inTheEnd)) return final;
+  if (grows) return { ...final, verdict: 'fail', observed: `${found.observed}, and growing`, reason };
+  const verdict = bound.kind === 'measured' && backlog!.keyClass === undefined ? 'inconclusive' : 'fail';
+  return { ...final, verdict, observed: `${found.observed} so far`, reason };
+}
+
+const innerOf = (expectation: Expectation) =>
+  expectation.kind === 'worst-key' ? expectation.inner : withoutWindow(expectation);
+
+/** Whether the expectation bounds a duration that the backlog may lengthen. */
+function isDelayedBy(backlog: Growing, expectation: Expectation, scenario: Scenario): boolean {
+  const { nodes, clients } = scenario;
   const metric = boundedBy(expectation);
-  if (metric?.unit !== 'duration' || !isLowerBetter(metric)) return pooled;
-  const bound = expectation.kind === 'worst-key' ? expectation.inner : withoutWindow(expectation);
+  if (expectation.kind === 'bound' || metric?.unit !== 'duration' || !isLowerBetter(metric)) return false;
+  const bound = innerOf(expectation);
   const client = bound.kind === 'bound' ? clients.find(({ name }) => name === bound.of) : undefined;
   // Clients do not wait for background work, or for the work behind a message queue.
-  if (client !== undefined && (found.isAwaited === false || behindQueues(scenario, client).has(found.of)))
-    return pooled;
+  if (client !== undefined && (backlog.isAwaited === false || behindQueues(scenario, client).has(backlog.of)))
+    return false;
   const group = client?.target ?? groupOf(expectation);
-  const isMeasure = bound.kind === 'measured';
-  const isConnected = reachedFrom(nodes, group).has(found.of) || reachedFrom(nodes, found.of).has(group);
-  if (isMeasure ? group !== found.of : !isConnected) return pooled;
-  const growth = `the backlog of ${found.of} ${growthText(found)}`;
-  if (verdict === 'fail')
-    return isMetric(bound) || faults.length === 0
-      ? pooled
-      : { ...pooled, reason: `${observed}, and ${growth}` };
-  return {
-    result: {
-      ...pooled.result,
-      verdict: isMeasure && found.keyClass === undefined ? 'inconclusive' : 'fail',
-      observed: `${observed} so far`,
-    },
-    reason: `observed ${observed} so far, but ${growth}`,
-  };
+  if (bound.kind === 'measured') return group === backlog.of;
+  return reachedFrom(nodes, group).has(backlog.of) || reachedFrom(nodes, backlog.of).has(group);
 }
 
 type Growing = Extract<Steadiness, { kind: 'growing' }>;

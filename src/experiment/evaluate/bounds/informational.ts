@@ -6,10 +6,10 @@
  */
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
-import type { InformationalResult } from '../../../analysis/results/result.js';
+import type { ExpectationResult, InformationalResult } from '../../../analysis/results/result.js';
+import { isStatistical } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
-import { type AllRuns, poolExpectation } from './pool.js';
-import type { SeedEvaluation } from './pooled.js';
+import type { SeedEvaluation } from './finding.js';
 
 const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
   idle === 'nothing to check' || (checked === 0 && verdict === 'fail');
@@ -17,7 +17,7 @@ const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
 export function poolObserved(
   expectation: Expectation,
   bySeed: readonly SeedEvaluation[],
-  all: AllRuns,
+  resultOf: (relevant: readonly SeedEvaluation[]) => ExpectationResult,
 ): InformationalResult {
   const relevant = bySeed.filter(({ evaluation }) => !nothingChecked(evaluation));
   const first = bySeed.find((each) => !relevant.includes(each));
@@ -26,16 +26,10 @@ export function poolObserved(
     const observed = first?.evaluation.observed ?? 'no run';
     return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
-  const { text, verdict, observed, checked } = poolExpectation(expectation, relevant, all).result;
+  const { text, verdict, observed, checked } = resultOf(relevant);
   const those = verdict === 'pass' ? [] : relevant.filter(({ evaluation }) => evaluation.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
-  const inRuns =
-    expectation.kind !== 'bound' &&
-    expectation.kind !== 'measured' &&
-    expectation.kind !== 'in every' &&
-    expectation.kind !== 'cost' &&
-    seeds.length > 0 &&
-    relevant.length > 1;
+  const inRuns = !isStatistical(expectation) && seeds.length > 0 && relevant.length > 1;
   const seen = inRuns
     ? `${verdict === 'fail' ? 'violated' : verdict} in ${seeds.length} of ${relevant.length} runs`
     : observed;

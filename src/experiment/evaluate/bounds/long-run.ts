@@ -1,79 +1,81 @@
 /**
- * Adjusts verdicts on latencies and queue lengths so that they describe the steady state.
+ * Adjusts the findings on latencies and queue lengths if the runs are too short to reach a steady state.
  *
- * A metric that keeps growing fails its upper bound. If the runs are too short to reach the steady state, the verdict
- * is inconclusive unless the metric is far from the bound.
+ * Runs start with empty queues, so short runs underestimate these metrics. Their interval is widened upwards by that
+ * bias. A few short runs do not even show their own variance, so a rough range from queueing theory takes its place.
  */
 
-import type { Evaluation } from '../../../analysis/check/evaluation.js';
+import { minOf } from '../../../analysis/metrics/histogram.js';
 import { roughRange, shareError } from '../../../analysis/stats/independent.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
+import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
-import { holds } from '../../../scenario/expectations/holds.js';
-import type { Measured } from '../../../scenario/expectations/measured.js';
-import { formatOf } from '../../../scenario/expectations/metrics.js';
+import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import { unitOf } from '../../../scenario/expectations/units.js';
+import type { Together } from '../statistics/statistics.js';
+import { timesOf } from '../statistics/tails.js';
 import { isOfQueues, whyUnreliable } from '../statistics/trust.js';
-import { growthText } from '../steadiness/text.js';
-import type { SteadinessTracker } from '../steadiness/types.js';
+import type { Finding, Test } from './finding.js';
+import { intervalTest } from './finding.js';
 
-export function inSteadyState(bound: Bound, evaluated: Evaluation, runs: SteadinessTracker): Evaluation {
-  const why = whyUnreliable(bound, runs);
-  const { value, verdict, observed } = evaluated;
-  if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return evaluated;
-  // Keep the verdict if it is inconclusive or was decided by failed operations rather than by the value.
-  if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return evaluated;
-  if (why === 'growing') return whileGrowing(bound, evaluated, runs);
-  const { low, high } = rangeOf(bound, value, runs);
-  // Keeps the verdict if the possible range is narrow, or lies on one side of the bound.
-  if (high < NEAR * value || holds(bound, low) === holds(bound, high)) return evaluated;
-  const text = (limit: number) => formatOf(bound.metric)(limit, 2);
-  const later = high === Infinity ? `${text(low)} or more` : `${text(low)} to ${text(high)}`;
-  const reason = `observed ${observed}, but the runs are too short; the steady-state value may be ${later}`;
-  return { ...evaluated, verdict: 'inconclusive', observed: `${observed}, runs too short`, reason };
+/** From this many runs on, the differences between the runs replace the rough range. */
+const RUNS_MIN = 5;
+/** A bias below this share is ignored, as it is for runs that are long enough. */
+const BIAS_MAX = 0.01;
+
+/** @param intervalAt the interval of the metric in runs of this length */
+export function inSteadyState(
+  bound: Bound,
+  found: Finding,
+  intervalAt: (confidence: number) => Interval | undefined,
+  all: Together,
+): Finding {
+  const why = whyUnreliable(bound, all.steadiness);
+  const { value = Infinity, test } = found;
+  if (why === undefined || value === Infinity || test === undefined) return found;
+  if (why === 'growing') return { ...found, qualifiers: { missing: why } };
+  const { missing } = all.steadiness.reliability(bound.of, bound.station?.resource, bound.operation).rough;
+  const hasVariance = all.merged.runs >= RUNS_MIN && isOfQueues(bound);
+  if (hasVariance && missing < BIAS_MAX) return found;
+
+  const rangeAt = (confidence: number): Interval => {
+    const measured = all.merged.runs > 1 ? intervalAt(confidence) : undefined;
+    if (hasVariance && measured) return { low: measured.low, high: measured.high / (1 - missing) };
+    const { low, high } = roughRangeOf(bound, value, confidence, all);
+    return { low: Math.max(low, measured?.low ?? 0), high };
+  };
+  const byRange = intervalTest(boundedBy(bound)!, value, rangeAt);
+  // The bias cannot explain a value that is too high.
+  const isTooHigh = all.merged.runs > 1 && value > bound.bound;
+  const combined: Test = (standard) => {
+    const verdict = byRange(standard);
+    return verdict === 'inconclusive' && isTooHigh ? (test(standard) ?? verdict) : verdict;
+  };
+  return { ...found, interval: rangeAt(CONFIDENCE), test: combined, isRough: true };
 }
 
-const NEAR = 1.3;
-
-/** Like {@link inSteadyState}, for a model's measure that includes the time in a queue. */
-export const measuredInSteadyState = (
-  bound: Measured,
-  evaluated: Evaluation,
-  runs: SteadinessTracker,
-): Evaluation =>
-  bound.growsWith !== undefined && evaluated.value !== undefined && runs.grows(bound.group, bound.growsWith)
-    ? whileGrowing(bound, evaluated, runs)
-    : evaluated;
-
-function whileGrowing(
-  bound: Bound | Measured,
-  evaluated: Evaluation,
-  { steadiness }: SteadinessTracker,
-): Evaluation {
-  const inTheEnd = bound.metric.kind === 'delayed' ? 1 : Infinity;
-  if (evaluated.verdict === 'fail' || holds(bound, inTheEnd)) return evaluated;
-  const growth =
-    steadiness.kind === 'growing'
-      ? `the backlog of ${steadiness.of} ${growthText(steadiness)}`
-      : 'a backlog grows without bound';
-  const observed = `${evaluated.observed}, and growing`;
-  const reason = `observed ${evaluated.observed} so far, but ${growth}`;
-  return { ...evaluated, verdict: 'fail', observed, reason };
-}
-
-/** Range of possible steady-state values of the metric. */
-function rangeOf(bound: Bound, value: number, runs: SteadinessTracker): Interval {
+/** The possible steady-state values of the metric. */
+function roughRangeOf(
+  bound: Bound,
+  value: number,
+  confidence: number,
+  { steadiness, merged }: Together,
+): Interval {
   const { metric, of, operation, station } = bound;
   // Utilisation and throughput rise while a station fills, so the observed value is only a lower bound.
   if (!isOfQueues(bound)) return { low: value, high: Infinity };
-  const { independent, missing } = runs.reliability(of, station?.resource, operation).rough;
+  const { independent, missing } = steadiness.reliability(of, station?.resource, operation).rough;
   if (metric.kind === 'delayed') {
-    const error = independent === 0 ? 1 : shareError(value, independent);
+    const error = independent === 0 ? 1 : shareError(value, independent, confidence);
     return { low: value - error, high: (value + error) / (1 - missing) };
   }
   const { low, high } = roughRange(
     value,
     independent,
     metric.kind === 'quantile' ? metric.quantile : undefined,
+    confidence,
   );
-  return { low, high: high / (1 - missing) };
+  // Queueing only adds to the time that even the fastest request needs.
+  const fastest = unitOf(bound) === 'duration' ? (minOf(timesOf(merged, bound)) ?? 0) : 0;
+  return { low: Math.max(low, fastest), high: high / (1 - missing) };
 }

@@ -16,12 +16,11 @@ import {
   sizeOf,
   sorted,
 } from '../../../analysis/metrics/sample.js';
-import type { MeasureRow, Row } from '../../../analysis/results/result.js';
+import type { MeasureRow, MetricResult, Row } from '../../../analysis/results/result.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { mean, sectionedInterval } from '../../../analysis/stats/interval.js';
 import { shareInterval } from '../../../analysis/stats/share-interval.js';
 import { formatDuration } from '../../../kernel/format.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
 import { sampleOfMeasure } from './shares.js';
 
 /** Measures of one run. */
@@ -29,7 +28,7 @@ export type Measured = readonly MeasureRecord[];
 
 /** The quantiles at which the curve of a distribution is plotted. */
 const CURVE = Array.from({ length: 99 }, (_, i) => (i + 1) / 100).concat([0.995, 0.999]);
-const TABLE: readonly number[] = [0.5, 0.9, 0.99, 1];
+const TABLE: readonly number[] = [0.5, 0.9, 0.99];
 /** A quantile is reported only if at least this many values lie beyond it. Latencies follow the same rule. */
 const BEYOND = 5;
 const NS_PER_MS = 1e6;
@@ -126,28 +125,17 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
     );
 }
 
-/** For each measure whose maximum has a bound, builds a row with the largest value of all runs, as quantile 1. */
-export function maximumRows(
-  runs: readonly Measured[],
-  expectations: readonly Expectation[],
-): readonly MeasureRow[] {
-  const isBounded = ({ group, key }: MeasureRecord) =>
-    expectations.some(
-      (each) =>
-        each.kind === 'measured' &&
-        each.metric.kind === 'max' &&
-        each.group === group &&
-        each.measure === key,
-    );
-  return series(runs.map((run) => run.filter(isBounded))).flatMap(
-    ({ of, key, measure, unit, perRun, after }) => {
-      const all = sorted(pooled(perRun));
-      const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, samples: sizeOf(all) };
-      return row.samples === 0
-        ? []
-        : [{ ...row, ...valueOrReason(all, 1, orderStatistic(all, 1)), ...after }];
-    },
-  );
+/** For each measure whose maximum has a bound, builds a row with the value of that bound's metric, as quantile 1. */
+export function maximumRows(means: readonly Row[], metrics: readonly MetricResult[]): readonly Row[] {
+  return means.flatMap(({ metric, of, operation, unit, runs, measured, quantile, unfinished }): Row[] => {
+    const bounded = metrics.find((each) => each.maximum && each.row.of === of && each.measured === measured);
+    if (bounded === undefined || measured === undefined || quantile !== undefined) return [];
+    const { value, ciLow, ciHigh } = bounded;
+    const row = { metric, of, operation, quantile: 1, value, unit, ciLow, ciHigh, runs, measured };
+    return [
+      value === null && unfinished ? { ...row, missing: 'not finished', at_least_ms: 0, unfinished } : row,
+    ];
+  });
 }
 
 interface Series {

@@ -5,6 +5,7 @@
  * has no stations, neighbouring windows must be uncorrelated (`stats/batches.ts`). For a metric that is not recorded
  * per window, the interval is computed from the number of independent observations.
  */
+
 import {
   bucketsOf,
   countOf,
@@ -22,6 +23,7 @@ import {
 } from '../../../analysis/metrics/metrics.js';
 import { imbalanceOf, type StationWindow, stationKey } from '../../../analysis/metrics/station.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
+import type { BatchOptions } from '../../../analysis/stats/batches.js';
 import { type Batch, type BatchedInterval, batchMeanInterval } from '../../../analysis/stats/batches.js';
 import { independentMean, independentQuantile } from '../../../analysis/stats/independent.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
@@ -38,29 +40,30 @@ export interface OneRun {
    * enough to be split into time windows.
    */
   readonly independent: number | undefined;
+  readonly confidence: number;
 }
 
 /** The interval in the metric's unit: ns, ratio, count or per second. */
 export function intervalOfOneRun(what: What, value: number, run: OneRun): Interval | undefined {
-  const { merged, tails, independent } = run;
+  const { merged, tails, independent, confidence } = run;
+  const options = { longEnough: independent !== undefined, confidence };
   const { metric, station } = what;
   if (station !== undefined)
-    return intervalOf(ofStation(merged, what, independent !== undefined)) ?? asIndependent(what, value, run);
-  const interval = intervalOf(ofClients(merged, what, independent !== undefined));
+    return intervalOf(ofStation(merged, what, options)) ?? asIndependent(what, value, run);
+  const interval = intervalOf(ofClients(merged, what, options));
   if (metric.kind !== 'quantile' || interval === undefined) return interval;
-  return tails.interval(what, metric.quantile, independent !== undefined);
+  return tails.interval(what, metric.quantile, options.longEnough, confidence);
 }
 
 const intervalOf = (found: BatchedInterval | undefined): Interval | undefined =>
   found?.kind === 'independent' ? found.interval : undefined;
 
 /** Computes the interval of a client metric. For a quantile it uses the mean, only to test the windows for independence. */
-function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedInterval | undefined {
+function ofClients(metrics: Metrics, what: What, options: BatchOptions): BatchedInterval | undefined {
   const windows = wholeWindows(metrics, windowsOf(metrics, what.of, what.operation));
   if (windows.reduce((sum, stats) => sum + requestsOf(stats), 0) < OBSERVATIONS_MIN) return undefined;
   const seconds = metrics.step / 1e9;
-  const over = (batch: (stats: OperationStats) => Batch) =>
-    batchMeanInterval(windows.map(batch), { longEnough });
+  const over = (batch: (stats: OperationStats) => Batch) => batchMeanInterval(windows.map(batch), options);
   switch (what.metric.kind) {
     case 'mean':
     case 'quantile':
@@ -75,7 +78,7 @@ function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedIn
 function ofStation(
   metrics: Metrics,
   { metric, of, operation, station }: What,
-  longEnough: boolean,
+  options: BatchOptions,
 ): BatchedInterval | undefined {
   const measured = station && metrics.stations.get(stationKey(of, station.resource));
   // Time windows store only sums, so they give no interval for a single class of customers or for a quantile.
@@ -83,8 +86,7 @@ function ofStation(
   const servers = measured.servers / imbalanceOf(measured);
   const windows = wholeWindows(metrics, measured.windows);
   if (windows.reduce((sum, { customers }) => sum + customers, 0) < OBSERVATIONS_MIN) return undefined;
-  const over = (batch: (window: StationWindow) => Batch) =>
-    batchMeanInterval(windows.map(batch), { longEnough });
+  const over = (batch: (window: StationWindow) => Batch) => batchMeanInterval(windows.map(batch), options);
   switch (metric.kind) {
     case 'mean':
       return over((window) => ({ total: window[`${station.statistic}Sum`], weight: window.customers }));
@@ -100,16 +102,20 @@ function ofStation(
 }
 
 /** Computes the interval as if the run were a sample of `independent` independent customers. */
-function asIndependent(what: What, value: number, { merged, independent }: OneRun): Interval | undefined {
+function asIndependent(
+  what: What,
+  value: number,
+  { merged, independent, confidence }: OneRun,
+): Interval | undefined {
   if (independent === undefined) return undefined;
   const { metric } = what;
   const times = timesOf(merged, what);
   const count = Math.min(independent, countOf(times));
   switch (metric.kind) {
     case 'quantile':
-      return independentQuantile((q) => quantileOf(times, q), metric.quantile, count);
+      return independentQuantile((q) => quantileOf(times, q), metric.quantile, count, confidence);
     case 'mean':
-      return independentMean(value, spreadOf(times, value), count);
+      return independentMean(value, spreadOf(times, value), count, confidence);
     default:
       return undefined;
   }

@@ -7,7 +7,8 @@
 
 import type { What } from '../../../analysis/metrics/measure.js';
 import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../../analysis/metrics/metrics.js';
-import type { Row } from '../../../analysis/results/result.js';
+import type { MetricResult, Row } from '../../../analysis/results/result.js';
+import { isRowOf } from '../../../analysis/results/subject.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -142,4 +143,17 @@ function countRows(runs: readonly (readonly Count[])[]): readonly Row[] {
       runs: runs.length,
     };
   });
+}
+
+/** Creates rows for the metrics that have a bound but are not in `rows` yet. */
+export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
+  const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
+  return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
+    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, succeeded }) => ({
+      ...{ ...row, value, unit, ciLow, ciHigh, runs },
+      ...(missing !== undefined && { missing }),
+      ...(at_least_ms !== undefined && { at_least_ms }),
+      ...(succeeded !== undefined && { succeeded }),
+    }),
+  );
 }

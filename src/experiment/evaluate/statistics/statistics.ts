@@ -17,7 +17,7 @@ import type { StationMetrics } from '../../../analysis/metrics/station.js';
 import type { NoResponse, NoValue } from '../../../analysis/results/result.js';
 import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { shareInterval } from '../../../analysis/stats/share-interval.js';
-import { skewedInterval } from '../../../analysis/stats/skewness.js';
+import { intervalAround } from '../../../analysis/stats/skewness.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { keyClassesOf } from '../../../sim/workload/key-classes.js';
@@ -173,6 +173,7 @@ export function intervalOf(
   value: number,
   { runs, values }: PerRun,
   { merged, tails, shares, steadiness }: Together,
+  confidence = CONFIDENCE,
 ): Interval | undefined {
   const { metric } = what;
   // If the variance does not exist, the spread of the runs says little about the error of the mean.
@@ -180,14 +181,21 @@ export function intervalOf(
   // If the load changes by design, differences between the windows of one run are not sampling error.
   if (runs === 1 && changesByDesign(steadiness)) return undefined;
   const sample = shares.sample(what, isSteady(steadiness));
-  if (sample !== undefined) return shareInterval(sample);
+  if (sample !== undefined) return shareInterval(sample, confidence);
   const { independent } = steadiness.reliability(what.of, what.station?.resource, what.operation);
-  if (runs === 1) return intervalOfOneRun(what, value, { merged, tails, independent });
-  if (metric.kind === 'quantile') return tails.interval(what, metric.quantile, independent !== undefined);
-  if (values.length < runs) return undefined;
-  const off = values.map((each) => each - value);
-  return skewedInterval(value, off, CONFIDENCE);
+  if (runs === 1) return intervalOfOneRun(what, value, { merged, tails, independent, confidence });
+  const between = values.length < runs ? undefined : intervalAround(value, values, confidence);
+  if (metric.kind !== 'quantile') return between;
+  const counted = tails.interval(what, metric.quantile, independent !== undefined, confidence);
+  if (counted === undefined || between === undefined || runs >= FEW_RUNS) return counted;
+  return { low: Math.min(counted.low, between.low), high: Math.max(counted.high, between.high) };
 }
+
+/**
+ * An interval that counts values beyond a quantile cannot reach past the largest value seen. With fewer runs than this,
+ * the next run may well do so. The interval is then widened to include the one from the runs' own quantiles.
+ */
+export const FEW_RUNS = 10;
 
 const numberIn = (reading: Reading): readonly number[] => (typeof reading === 'number' ? [reading] : []);
 

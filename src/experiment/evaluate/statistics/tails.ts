@@ -19,6 +19,7 @@ import { stationKey } from '../../../analysis/metrics/station.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import { groupsOf } from '../../../analysis/stats/batches.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
+import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
 import { countHolding } from '../../../kernel/collect.js';
 
@@ -32,7 +33,7 @@ export interface Tails {
    * Returns the confidence interval of a quantile over all runs, in ns, or `undefined` if there are too few values.
    * Unless `longEnough` is set, it first checks that the values above a high quantile come from many different runs.
    */
-  interval(what: What, quantile: number, longEnough?: boolean): Interval | undefined;
+  interval(what: What, quantile: number, longEnough?: boolean, confidence?: number): Interval | undefined;
 }
 
 /** `quantities` lists the quantities whose quantiles will be requested. Their `metric` field is ignored. */
@@ -70,7 +71,8 @@ export function createTails(quantities: readonly What[]): Tails {
       groups = Array.from({ length: GROUPS_MAX / 2 }, (_, i) => together(groups[2 * i]!, groups[2 * i + 1]!));
       size *= 2;
     },
-    interval: (what, quantile, longEnough = false) => intervalIn(merge(what), quantile, longEnough),
+    interval: (what, quantile, longEnough = false, confidence = CONFIDENCE) =>
+      intervalIn(merge(what), quantile, longEnough, confidence),
   };
 }
 
@@ -78,11 +80,12 @@ function intervalIn(
   { candidates, lows, runs }: Merged,
   quantile: number,
   longEnough: boolean,
+  confidence: number,
 ): Interval | undefined {
   const tailsAt = (value: number) => runs.map((run) => tailOf(run, value));
   if (!longEnough && quantile >= HIGH_QUANTILE && !reachedByMany(candidates, tailsAt, quantile))
     return undefined;
-  const found = pooledQuantileInterval(candidates, tailsAt, quantile);
+  const found = pooledQuantileInterval(candidates, tailsAt, quantile, confidence);
   // The quantile may lie anywhere in its bucket, so the lower end of the first possible bucket is used.
   return found && { low: lows[candidates.indexOf(found.low)]!, high: found.high };
 }

@@ -2,12 +2,12 @@
  * Checks a repeated run for a growing backlog. As in `foretell run`, such a backlog fails a bound on a duration even if
  * the run ends before the bound is exceeded.
  */
-import { boundedBy } from '../../../scenario/expectations/bounded.js';
+
 import type { Scenario } from '../../../scenario/scenario.js';
+import { createEvaluator } from '../../evaluate/evaluator.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Models } from '../../run/simulate.js';
 import type { RunSummary } from '../../run/summary.js';
-import { createAggregate } from '../aggregate.js';
 import type { Findings } from './symptom.js';
 
 /** Adds the effects of a growing backlog to the findings of a run of `scenario`. */
@@ -17,15 +17,14 @@ export function withOverload<Run extends Findings>(
   run: Run,
   summary: RunSummary,
 ): Run {
-  const bounds = scenario.expect.filter((each) => boundedBy(each)?.unit === 'duration');
-  const reduced = { ...scenario, expect: bounds, observe: [] };
-  const aggregate = createAggregate(reduced, '', theoryOf(reduced, models, []));
-  const ofBounds = run.evaluations.filter((_, i) => bounds.includes(scenario.expect[i]!));
-  aggregate.add({ ...summary, evaluations: ofBounds, informational: [] });
-  const { steadiness, expectations } = aggregate.result();
-  if (steadiness.kind !== 'growing') return run;
-  const evaluations = run.evaluations.map((own, index) => {
-    const verdict = expectations[bounds.indexOf(scenario.expect[index]!)]?.verdict;
+  const evaluator = createEvaluator(
+    { ...scenario, observe: [] },
+    { loads: theoryOf(scenario, models, []).loads },
+  );
+  evaluator.add({ kind: 'finished', summary: { ...summary, evaluations: run.evaluations } });
+  if (evaluator.steadiness.steadiness.kind !== 'growing') return run;
+  const evaluations = evaluator.expectations().map(({ verdict }, index) => {
+    const own = run.evaluations[index]!;
     return own.verdict === 'pass' && verdict === 'fail' ? { ...own, verdict } : own;
   });
   return { ...run, isOverloaded: true, evaluations };

@@ -93,7 +93,7 @@ function recheck(
   const isMet = metric.better === 'lower' ? metric.value <= metric.bound : metric.value >= metric.bound;
   // Keep a verdict that does not follow from the value, such as a failure caused by a backlog.
   if (own.verdict !== (isMet ? 'pass' : 'fail') || metric.bound <= low || metric.bound >= high) return result;
-  const reason = `the estimate is ${text(metric.value)}, but with the uncertainty of the measured inputs the interval is ${range}, which contains the bound`;
+  const reason = { kind: 'inputs', low, high: high < Infinity ? high : null } as const;
   return { ...result, verdict: 'inconclusive', reason };
 }
 

@@ -5,6 +5,7 @@
  *
  * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
  */
+
 import { KeyTally } from '../../../analysis/metrics/key-tally.js';
 import type { Observed } from '../../../analysis/metrics/metrics.js';
 import { Slices } from '../../../analysis/metrics/slices.js';
@@ -20,6 +21,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Watch } from '../../../sim/workload/recorder.js';
 import type { MeasureRegistry } from '../../../sim/world/measures.js';
 import type { WatchFor } from '../../../sim/world/resource/watch.js';
+import { recordedPeriod } from '../disturbed-bounds.js';
 import { type StationFeed, stationFeed } from './station-slices.js';
 
 export interface SliceRecorder {
@@ -36,14 +38,11 @@ export interface SliceRecorder {
 }
 
 /** Returns `undefined` if the scenario has no such bound. */
-export function createSliceRecorder({
-  expect,
-  observe,
-  warmUp,
-  duration,
-  keyClasses = [],
-}: Scenario): SliceRecorder | undefined {
-  const windowed = [...expect, ...observe].filter((each) => each.kind === 'in every');
+export function createSliceRecorder(
+  { expect, observe, warmUp, duration, keyClasses = [] }: Scenario,
+  implied: readonly (Windowed | undefined)[] = [],
+): SliceRecorder | undefined {
+  const windowed = [...expect, ...observe, ...implied].filter((each) => each?.kind === 'in every');
   const ofKeys = [...expect, ...observe].filter((each) => each.kind === 'worst-key');
   if (windowed.length + ofKeys.length === 0) return undefined;
   const classOf = classifier(keyClasses);
@@ -53,11 +52,11 @@ export function createSliceRecorder({
       isBad: (value) => isBadFor(bound, value),
     });
   const tallies = new Map(ofKeys.map(({ text, inner }) => [text, { inner, slices: tallyOf(inner) }]));
-  const slicesOf = ({ inner, window }: Windowed) => {
+  const slicesOf = (expectation: Windowed) => {
+    const { inner, window } = expectation;
     const around = statisticOf(inner).kind === 'quantile' ? inner.bound : undefined;
     return new Slices({
-      from: warmUp,
-      to: duration,
+      ...recordedPeriod(expectation, { warmUp, duration }),
       window,
       around,
       isBeyond: (value) => !holds(inner, value),

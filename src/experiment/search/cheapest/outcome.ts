@@ -4,9 +4,7 @@ import type { CheapestResult, TestedDesign } from '../../../analysis/results/che
 import { meanInterval } from '../../../analysis/stats/interval.js';
 import { greatest } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
-import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { estimateCost } from '../../../scenario/expectations/cost.js';
-import { UNITS } from '../../../scenario/expectations/units.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { decidingBound, lengthNote, step, type Tried } from '../size/outcome.js';
@@ -45,19 +43,14 @@ export function outcomeOf(searched: Searched) {
   const cheaper = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < (best?.cost ?? Infinity));
   const nearest = greatest(cheaper, ({ cost }) => cost);
   const deciding = decidingBound(nearest, trials);
-  const { bound } = trials[0]!.evaluation.bounds[deciding]!;
-  const metric = boundedBy(bound)!;
-  const { unit, scale } = UNITS[metric.unit];
+  const { text, metric } = trials[0]!.evaluation.bounds[deciding]!;
   const describe = (number: number) => ({ number, text: nameOf(axes, designs[number]!) });
   const tested = (trial: DesignTrial): TestedDesign => {
-    const { number: _, ...rest } = step(trial, deciding, scale, describe);
+    const { number: _, ...rest } = step(trial, deciding, describe);
     const { interval } = estimateCost(trial.costs);
     const ends = { costLow: interval ? Math.max(0, interval.low) : null, costHigh: interval?.high ?? null };
-    const overBudget = trial.verdict === 'pass' && trial.evaluation.budget?.violated;
     return {
       ...rest,
-      ...(overBudget && { violated: overBudget }),
-      ...(rest.verdict !== 'pass' && { reason: reasonOf(trial) }),
       values: valuesOf(axes, trial.design),
       cost: trial.cost,
       ...ends,
@@ -67,13 +60,15 @@ export function outcomeOf(searched: Searched) {
     .filter((design) => trials.every((trial) => trial.design !== design))
     .map(search.exclusionOf);
   const count = (reason: Exclusion) => exclusions.filter((each) => each === reason).length;
-  const { caution, warnings = [] } = (best ?? trials[0]!).evaluation;
+  const { warnings } = (best ?? trials[0]!).evaluation;
   const budgets = scenario.expect.flatMap((each) =>
     each.kind === 'cost' && each.of === WHOLE_SYSTEM && each.comparison.startsWith('<') ? each.bound : [],
   );
   return {
     parameters: axes.map(({ parameter }) => parameter),
-    ...{ deciding: bound.text, unit, bound: metric.bound / scale },
+    deciding: text,
+    unit: metric.unit,
+    bound: metric.bound,
     costUnit: costUnit(currencyIn(scenario.nodes)!),
     ...(budgets.length > 0 && { budget: Math.min(...budgets) }),
     answer: best === undefined ? null : tested(best),
@@ -86,20 +81,8 @@ export function outcomeOf(searched: Searched) {
       assumedToCostMore: count('assumed to cost more'),
     },
     doubts: doubtsOf(searched),
-    notes: [...warnings, ...(caution === undefined ? [] : [caution]), ...lengthNote(trials, describe)],
+    notes: [...warnings, ...lengthNote(trials, describe)],
   } satisfies Partial<CheapestResult>;
-}
-
-/** Says why a design did not pass. The table shows only one bound's metric, and the design may miss another bound. */
-function reasonOf({
-  evaluation: { verdict, bounds, backlog, violated, budget, longer },
-}: DesignTrial): string {
-  if (violated !== undefined) return violated;
-  if (backlog !== undefined) return `the backlog of ${backlog} grows`;
-  if (verdict !== 'fail' && budget?.violated !== undefined) return 'over the budget';
-  if (longer !== undefined) return 'the runs are too short';
-  const missed = bounds.filter((each) => each.verdict === verdict).map(({ bound }) => bound.text);
-  return firstFew(missed, NAMED_MAX) || 'see the warnings';
 }
 
 /** The reasons why another design may be the cheapest. */

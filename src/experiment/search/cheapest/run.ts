@@ -1,19 +1,19 @@
 /** Varies several values of a scenario to find the cheapest design that meets the SLO. All designs use the same seeds. */
+
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { CheapestResult } from '../../../analysis/results/cheapest.js';
 import { greatest } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
-import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
-import { withWarmUp } from '../../run/warm-up.js';
-import { createBatches } from '../size/batches.js';
-import { evaluateValue, type Loss, RUNS_MAX, requireEnoughRuns, rerunOf, type Sizing } from '../size/run.js';
+import { overBudget, unevaluatedIn } from '../size/outcome.js';
+import { evaluateValue, type Loss, RUNS_MAX, rerunOf, type Sizing, TOLERANCE } from '../size/run.js';
+import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import { type DesignTrial, nameOf, outcomeOf } from './outcome.js';
 import { createDesignSearch, type Design } from './search.js';
@@ -32,36 +32,39 @@ export async function findCheapest(
   runner: Runner,
 ): Promise<CheapestResult | undefined> {
   const { file } = source;
-  const { confidence, slo, surviving, unevaluated = [] } = request;
+  const { confidence, tolerance = TOLERANCE, slo, surviving, unevaluated = [] } = request;
   const base = await source.load(fixed);
   const seeds = seedsOf(request.seed ?? base.scenario.seed, Math.max(2, request.runs ?? RUNS_MAX));
-  requireEnoughRuns(base.scenario, seeds.length, request);
+
   const designs = designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf);
-  const batches = createBatches(file, runner);
+  const { run, end } = createValueRuns(file, base, (index) => nameOf(axes, designs[index]!), runner);
   const scenarioAt =
     ({ fixed }: Loss) =>
     (index: number, duration?: Duration): Scenario => {
       const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
       const settings = [...fixed, ...longer, ...settingsOf(axes, designs[index]!.at)];
-      return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
+      return source.loadAgain(settings).scenario;
     };
   const trials: DesignTrial[] = [];
   const test = async (design: Design): Promise<DesignTrial | undefined> => {
-    const name = `${file}: ${nameOf(axes, design)}`;
     const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
     let worst: DesignTrial | undefined;
     for (const loss of losses) {
       const tried = await evaluateValue(value, [], {
-        ...{ scenarioAt: scenarioAt(loss), seeds, confidence, isCostApart: true },
-        runsOf: (scenario, own) => batches.runsOf({ ...base, scenario, name }, own, value),
+        scenarioAt: scenarioAt(loss),
+        seeds,
+        confidence,
+        tolerance,
+        isCostApart: true,
+        run,
         loadsOf: (scenario) => theoryOf(scenario, base.models, []).loads,
       });
       if (tried === undefined) return undefined;
-      const { verdict, budget } = tried.evaluation;
+      const { verdict } = tried.evaluation;
       const costs = costsIn(tried.evaluation.costs, WHOLE_SYSTEM);
       const cost = costs.length === 0 ? design.costMin : estimateCost(costs).value;
-      const isOverBudget = budget?.violated !== undefined;
+      const isOverBudget = overBudget(tried.evaluation).length > 0;
       const trial = { ...tried, design, verdict, cost, costs, isOverBudget, place: loss.place };
       if (worst === undefined || worseOf(trial, worst) > 0) worst = trial;
       if (verdict === 'fail') break;
@@ -76,14 +79,14 @@ export async function findCheapest(
       search.add(trial);
     }
   } finally {
-    batches.end();
+    end();
   }
   const interrupted = search.next() !== undefined;
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
   const { name: scenario, question, expect } = base.scenario;
   const expected = expect.slice(slo.length).map(({ text }) => text);
-  const left = [...unevaluated, ...(search.best()?.evaluation.unevaluated ?? [])];
+  const left = [...unevaluated, ...unevaluatedIn(search.best())];
   // Report the zone or region whose loss rules out the next cheaper design.
   const costMax = search.best()?.cost ?? Infinity;
   const missed = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < costMax);
@@ -91,7 +94,7 @@ export async function findCheapest(
   return {
     ...{ kind: 'cheapest', scenario, question, version: runner.version },
     seeds: seeds.slice(0, Math.max(...trials.map(({ evaluation }) => evaluation.runs))),
-    ...{ file, slo: slo.join(' and '), confidence },
+    ...{ file, slo: slo.join(' and '), confidence, tolerance },
     ...(expected.length > 0 && { expected }),
     ...(left.length > 0 && { unevaluated: left }),
     ...(surviving && { surviving }),
@@ -120,11 +123,11 @@ const CLEARLY = 1.1;
 function saferOf({ evaluation: a }: DesignTrial, { evaluation: b }: DesignTrial): number {
   if (a.verdict === 'fail' && b.verdict === 'pass') return 1;
   if (a.verdict === 'pass' && b.verdict === 'fail') return -1;
-  const signs = a.bounds.flatMap((one, i) => {
-    const other = b.bounds[i]!;
-    const isAbove = (x: typeof one, y: typeof one) => (x.low ?? -Infinity) > (y.high ?? Infinity);
+  const signs = a.bounds.flatMap(({ metric: one }, i) => {
+    const other = b.bounds[i]!.metric;
+    const isAbove = (x: typeof one, y: typeof one) => (x.ciLow ?? -Infinity) > (y.ciHigh ?? Infinity);
     const falls = Number(isAbove(one, other)) - Number(isAbove(other, one));
-    return falls === 0 ? [] : isLowerBetter(boundedBy(one.bound)!) ? falls : -falls;
+    return falls === 0 ? [] : one.better === 'lower' ? falls : -falls;
   });
   if (signs.length > 0) return signs.every((sign) => sign === signs[0]) ? signs[0]! : 0;
   if (a.load === null || b.load === null) return 0;

@@ -30,7 +30,7 @@ export async function compareScenarios(
   const { version } = runner;
   const { untilCi } = options;
   const { scenario: base } = sides[0].loaded;
-  const seeds = seedsRequested(options, base.runs > 1 ? base : { ...base, runs: RUNS_DEFAULT });
+  const seeds = seedsRequested(options, (base.runs ?? 1) > 1 ? base : { ...base, runs: RUNS_DEFAULT });
   const followed = options.report ? seeds[0] : undefined;
   const variants = sides.map(
     ({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` }),

@@ -15,7 +15,7 @@ import { SECOND } from '../../../kernel/time.js';
 import { type Expectation, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
-import { qualifiersOf } from '../../evaluate/bounds/bounded.js';
+import { qualifiersOf } from '../../evaluate/bounds/pooled.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import type { Load } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';

@@ -7,10 +7,10 @@
  */
 
 import type { LimitResult } from '../../../analysis/results/limit.js';
+import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import { SECOND } from '../../../kernel/time.js';
-import { boundedBy } from '../../../scenario/expectations/bounded.js';
-import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { keywordAndDataOf, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../../scenario/settings.js';
 import { accepts } from '../../../scenario/source.js';
@@ -86,7 +86,13 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       evaluated.verdict === 'fail' ? evaluated.metrics : [],
     );
     const next = sized.tried.find(({ number }) => axis.describe(number).text === found.nextCheaper?.text);
-    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, slowClients(next?.evaluation));
+    const resources = resourcesOf(
+      scenario,
+      metrics,
+      beyond,
+      held?.stated,
+      slowClients(scenario, next?.evaluation),
+    );
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };
@@ -117,17 +123,20 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
 /**
  * The client groups that miss a latency bound just beyond the limit. Empty if any other kind of expectation is missed.
  */
-function slowClients(beyond: SizeEvaluation | undefined): readonly string[] {
-  if (beyond === undefined || beyond.violated !== undefined) return [];
+function slowClients({ expect }: Scenario, beyond: SizeEvaluation | undefined): readonly string[] {
+  if (
+    beyond === undefined ||
+    beyond.reasons.some(({ kind }) => kind !== 'expectation') ||
+    beyond.reasons.some(isOfSafety)
+  )
+    return [];
   const missed = beyond.bounds.filter(({ verdict }) => verdict !== 'pass');
-  const slow = missed.flatMap(({ bound, qualifiers }) =>
-    bound.kind === 'bound' &&
-    bound.station === undefined &&
-    boundedBy(bound)!.unit === 'duration' &&
-    qualifiers.missing === undefined
+  const slow = missed.flatMap(({ text, metric: { unit, missing } }) => {
+    const bound = withoutWindow(expect.find((each) => each.text === text)!);
+    return bound.kind === 'bound' && bound.station === undefined && unit === 'ms' && missing === undefined
       ? bound.of
-      : [],
-  );
+      : [];
+  });
   return slow.length === missed.length ? slow : [];
 }
 

@@ -42,7 +42,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
         const [before, now] = [chosen.evaluation, sized.tried[0]!.evaluation];
         const effect = [
           moved,
-          distance(now.bounds[0]!.value, before.bounds[0]!.value),
+          distance(now.bounds[0]!.metric.value, before.bounds[0]!.metric.value),
           distance(now.load, before.load),
         ];
         return { ...found, shown: moved > precision * answer.number, effect };

@@ -1,26 +1,23 @@
 /**
  * Detects when the varied parameter had no effect: the answer passes, but the neighbouring value gives identical runs.
  */
+
 import type { Duration } from '../../../kernel/time.js';
 import type { AnyModel } from '../../../model/model.js';
 import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { RunOutcome } from '../../run/job.js';
 import { fingerprintOf } from '../../run/summary.js';
-import type { Values } from './batches.js';
+import { collectFinished } from '../../run/variants.js';
 import type { SizingOutcome } from './outcome.js';
 import type { Range } from './search.js';
+import type { RunValue } from './value-runs.js';
 
 /** The part of the options of a sizing search that is needed to run one more value. */
 interface Search {
   readonly range: Range;
   readonly seeds: readonly string[];
   readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
-  readonly runsOf: (
-    scenario: Scenario,
-    seeds: readonly string[],
-    value: { readonly number: number } & Values,
-  ) => AsyncIterable<RunOutcome>;
+  readonly run: RunValue;
 }
 
 /**
@@ -29,7 +26,7 @@ interface Search {
  */
 export async function identicalNeighbour(
   { chosen, nextCheaper, tried, goal }: SizingOutcome,
-  { range, scenarioAt, runsOf, seeds }: Search,
+  { range, scenarioAt, run, seeds }: Search,
 ): Promise<number | undefined> {
   if (chosen === undefined || nextCheaper !== null) return undefined;
   const distance = (number: number) => Math.abs(number - chosen.number);
@@ -40,20 +37,22 @@ export async function identicalNeighbour(
   if (number === undefined || number < range.from || number > range.to) return undefined;
   const own = chosen.evaluation.fingerprints;
   if (nearest?.number === number)
-    return nearest.evaluation.fingerprints.every((each, i) => each === own[i]) ? number : undefined;
+    return nearest.evaluation.fingerprints.every((each, i) => each === (own[i] ?? each)) ? number : undefined;
   const scenario = scenarioAt(
     number,
     chosen.duration > chosen.requestedDuration ? chosen.duration : undefined,
   );
   const value = { number, tried: tried.length, left: 0 };
-  // Compare one run at a time, because the first run usually differs already.
-  for (const [i, fingerprint] of own.entries()) {
-    let isSame = false;
-    for await (const outcome of runsOf(scenario, [seeds[i]!], value))
-      isSame = outcome.kind === 'finished' && fingerprintOf(outcome.summary) === fingerprint;
-    if (!isSame) return undefined;
-  }
-  return number;
+  const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
+  const isSame = () => values.every((each, i) => each === own[i]);
+  await run(scenario, seeds.slice(0, own.length), value, () => ({
+    add,
+    // Compare one run at a time, because the first run usually differs already.
+    get wanted() {
+      return values.length + Number(isSame());
+    },
+  }));
+  return values.length === own.length && isSame() ? number : undefined;
 }
 
 /** If the varied value is the minimum size of a group that starts with more nodes, advises how to test that minimum. */

@@ -1,16 +1,17 @@
 /** Tests whether the faults of a scenario are the reason why no value of a search meets the SLO. */
 
+import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
+import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
 import { firstFew, listed } from '../../../kernel/text.js';
 import { SECOND } from '../../../kernel/time.js';
-import { boundedBy, isBounded } from '../../../scenario/expectations/bounded.js';
-import { holds } from '../../../scenario/expectations/holds.js';
+import { isBounded } from '../../../scenario/expectations/bounded.js';
 import { accepts } from '../../../scenario/source.js';
+import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { runCommand, settingText } from '../../run/seeds.js';
-import { withWarmUp } from '../../run/warm-up.js';
-import { createBatches } from './batches.js';
+import { runVariant } from '../../run/variants.js';
 import { createSizeEvaluator, type SizeEvaluation } from './evaluate.js';
 import type { Sized, Sizing } from './run.js';
 
@@ -32,8 +33,10 @@ export async function faultCauseOf(
   const longer = duration === requestedDuration ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
   const at = [...longer, ...axis.settingsAt(number)];
   const { faults, expect } = source.loadAgain([...fixed, ...at]).scenario;
-  const missed = evaluation.bounds.flatMap(({ bound, verdict }) => (verdict === 'fail' ? bound.text : []));
-  const others = evaluation.violated === undefined ? [] : expect.filter((each) => !isBounded(each));
+  const missed = evaluation.bounds.flatMap(({ text, verdict }) =>
+    verdict === 'fail' || evaluation.isGrowing ? text : [],
+  );
+  const others = evaluation.reasons.some(isOfSafety) ? expect.filter((each) => !isBounded(each)) : [];
   const texts = [...missed, ...others.map(({ text }) => text)];
   const expecting = { path: 'expect', value: JSON.stringify(texts) };
   const settings = [...fixed, ...at, expecting, { path: 'faults', value: '[]' }];
@@ -41,17 +44,10 @@ export async function faultCauseOf(
 
   const loaded = source.loadAgain(settings);
   const seeds = result.seeds.slice(0, evaluation.runs);
-  const scenario = withWarmUp(loaded.scenario, loaded.models, seeds);
-  const evaluator = createSizeEvaluator(scenario, { seeds, confidence: request.confidence });
-  const batches = createBatches(source.file, runner);
-  const point = { ...loaded, scenario, name: `${source.file} without faults` };
-  try {
-    for await (const outcome of batches.runsOf(point, seeds, { tried: tried.length, left: 0 }))
-      if (evaluator.take(outcome)) break;
-  } finally {
-    batches.end();
-  }
-  if (runner.stopped || !isWithinBounds(evaluator.checked())) return {};
+  const collect = ({ scenario }: Point) => createSizeEvaluator(scenario, { ...request, seeds });
+  const point = { ...loaded, name: `${source.file} without faults` };
+  const evaluator = await runVariant(point, { seeds, collect, isPart: true }, runner);
+  if (evaluator === undefined || !isWithinBounds(evaluator.evaluation())) return {};
 
   const { set = [] } = request;
   const stated = source.loadAgain(fixed.filter((each) => set.includes(settingText(each)))).scenario.expect;
@@ -64,7 +60,7 @@ export async function faultCauseOf(
     faults.map(({ text }) => text),
     NAMED_MAX,
   );
-  const what = evaluation.violated === undefined ? listed(missed) : 'the expectations';
+  const what = others.length === 0 ? listed(missed) : 'the expectations';
   return {
     faultCause: {
       text: `The faults (${named}). At ${axis.parameter.label} = ${axis.describe(number).text}, the same runs meet ${what} without the faults`,
@@ -73,7 +69,7 @@ export async function faultCauseOf(
   };
 }
 
-const isWithinBounds = ({ verdict, caution, bounds, measured }: SizeEvaluation): boolean =>
+const isWithinBounds = ({ verdict, reasons, bounds }: SizeEvaluation): boolean =>
   verdict !== 'fail' &&
-  caution === undefined &&
-  measured.every((value, i) => value !== null && holds(boundedBy(bounds[i]!.bound)!, value));
+  !reasons.some(isOfInvalidRun) &&
+  bounds.every(({ metric }) => metric.value !== null && !isViolated(metric));

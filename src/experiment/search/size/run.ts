@@ -7,33 +7,36 @@
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { quoted } from '../../../kernel/text.js';
-import { UsageError } from '../../../kernel/thrown.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
+import { scaleOf } from '../../evaluate/bounds/finding.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { seedsText } from '../../evaluate/until-ci.js';
 import { theoryOf } from '../../predict/theory.js';
 import { changeOf } from '../../run/constant-load.js';
-import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
+import type { RunOptions } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import { seedsOf } from '../../run/simulate.js';
-import { withWarmUp } from '../../run/warm-up.js';
+import { collectFinished } from '../../run/variants.js';
 import type { Axis } from './axis.js';
-import { createBatches, type Values } from './batches.js';
 import { valuesLeft } from './bracket.js';
 import { adviceOnMinimum, identicalNeighbour } from './effect.js';
-import { createSizeEvaluator, type EvaluatorOptions, runsToPass, type SizeEvaluation } from './evaluate.js';
+import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
+import { createSizeEvaluator } from './evaluate.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
 import { saturationOf } from './saturation.js';
+import type { Found } from './search.js';
 import { bestSoFar, type Goal, type Range, searchSize } from './search.js';
 import { isLoad } from './slo.js';
 import { survivalNotes } from './surviving.js';
+import type { RunValue, Values } from './value-runs.js';
+import { createValueRuns } from './value-runs.js';
 
 export interface SizingRequest {
   readonly vary?: string;
@@ -47,6 +50,8 @@ export interface SizingRequest {
   readonly confidence: number;
   /** The relative precision of the answer. By default, whole numbers are exact and other values are within 1 %. */
   readonly precision?: number;
+  /** A metric within this share of its bound may get either verdict. The default is {@link TOLERANCE}. */
+  readonly tolerance?: number;
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly runs?: number;
@@ -85,6 +90,7 @@ interface EffortLimits {
 
 /** Default maximum number of runs per value. */
 export const RUNS_MAX = 100;
+export const TOLERANCE = 0.05;
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
@@ -92,13 +98,24 @@ export async function runSizing(
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const { confidence, precision = axis.range.whole ? 0 : 0.01, slo, surviving } = request;
+  const {
+    confidence,
+    tolerance = TOLERANCE,
+    precision = axis.range.whole ? 0 : 0.01,
+    slo,
+    surviving,
+  } = request;
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
-  requireEnoughRuns(base.scenario, seeds.length, request);
+
   const { parameter, describe } = axis;
-  const batches = createBatches(file, runner);
+  const { run, end } = createValueRuns(
+    file,
+    base,
+    (number) => `${parameter.path}=${describe(number).text}`,
+    runner,
+  );
   const options: SizingOptions = {
     ...effortLimits,
     range: { ...axis.range, precision },
@@ -107,26 +124,19 @@ export async function runSizing(
     goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
     seeds,
     confidence,
+    tolerance,
     scenarioAt(number, duration) {
       const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
-      const settings = [...fixed, ...longer, ...axis.settingsAt(number)];
-      return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
+      return source.loadAgain([...fixed, ...longer, ...axis.settingsAt(number)]).scenario;
     },
-    runsOf(at, own, { number, ...values }) {
-      const point: Point = {
-        ...base,
-        scenario: at,
-        name: `${file}: ${parameter.path}=${describe(number).text}`,
-      };
-      return batches.runsOf(point, own, values);
-    },
+    run,
     saturationOf: (value) => saturationOf(parameter, base.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
   };
   const [sized, same] = await findSize(options)
     .then(async (found) => [found, await identicalNeighbour(found, options)] as const)
-    .finally(batches.end);
+    .finally(end);
   const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
   if (interrupted && !isFollowUp) runner.report(after);
@@ -156,6 +166,7 @@ export async function runSizing(
     ...(surviving && { surviving }),
     ...(interrupted && { interrupted }),
     confidence,
+    tolerance,
     ...outcome,
     ...(same !== undefined && { identicalTo: describe(same).number }),
     ...(unevaluated.length > 0 && { unevaluated }),
@@ -167,27 +178,7 @@ export async function runSizing(
   return { result, undecided, interrupted, tried, chosen };
 }
 
-/** Throws {@link UsageError} if there are too few runs to pass a percentile bound even when no operation exceeds it. */
-export function requireEnoughRuns(
-  { expect }: Pick<Scenario, 'expect'>,
-  runs: number,
-  { confidence, slo }: Pick<SizingRequest, 'confidence' | 'slo'>,
-): void {
-  const percentile = expect.find(
-    (each) => (each.kind === 'bound' || each.kind === 'measured') && each.metric.kind === 'quantile',
-  );
-  const needed = runsToPass(confidence, runs);
-  if (percentile === undefined || needed === runs) return;
-  const origin =
-    expect.indexOf(percentile) < slo.length
-      ? ''
-      : '. That bound is under expect in the file, and --slo adds to those expectations. To drop them, use --set "expect=[]"';
-  throw new UsageError(
-    `${formatCount(runs, 'run')} per value are too few to show ${percentile.text} with ${percentNotation(confidence)} confidence, even if no operation exceeds the bound. Use --runs ${needed} or more${origin}`,
-  );
-}
-
-export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLimits {
+export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'mayLengthen'>, EffortLimits {
   readonly range: Range;
   /**
    * Whether to find the smallest or the largest value. If `undefined`, the results at both ends of the range decide.
@@ -200,12 +191,7 @@ export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLi
    * short.
    */
   readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
-  /** Runs the scenario with the seeds in order, and stops early if interrupted. */
-  readonly runsOf: (
-    scenario: Scenario,
-    seeds: readonly string[],
-    value: { readonly number: number } & Values,
-  ) => AsyncIterable<RunOutcome>;
+  readonly run: RunValue;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
   /** Predicts the value at which the bottleneck saturates. */
@@ -215,9 +201,6 @@ export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLi
 
 /** Maximum factor by which runs are lengthened. */
 const FARTHEST = 100;
-/** After this many runs, a value is given up if its runs are too short and may not be lengthened. */
-const RUNS_FOR_LOAD = 2;
-
 export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
   const tried: Tried[] = [];
@@ -229,14 +212,11 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const value = await tryValue(step.value, tried, options);
     if (value === undefined) break;
     tried.push(value);
-    if (
-      tried.every(({ evaluation: evaluated }) => evaluated.verdict !== 'fail') &&
-      options.isEndless?.(tried)
-    ) {
-      const answer =
-        tried.findLast(({ evaluation: evaluated }) => evaluated.verdict === 'pass')?.number ?? null;
-      step = search.return({ goal: goal ?? goalByDefault, answer, nextCheaper: null });
-    } else step = search.next(value.evaluation.verdict);
+    const best = bestSoFar(verdictsOf(tried), goal, goalByDefault);
+    if (tried.every(({ evaluation }) => evaluation.verdict !== 'fail') && options.isEndless?.(tried))
+      step = search.return({ ...best, nextCheaper: null });
+    else if (isWithinTolerance(best, tried, options)) step = search.return(best);
+    else step = search.next(value.evaluation.verdict);
   }
   const found = step.done === true ? step.value : undefined;
   if (found?.distant !== undefined && (await isSuspect(found.distant, tried, options))) {
@@ -244,6 +224,30 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     if (value !== undefined) tried.push(value);
   }
   return outcomeOf(found, tried, describe, options);
+}
+
+/**
+ * Whether the metrics that decide the search differ by less than the tolerance between the answer and the next cheaper
+ * value. A value in between could get either verdict. A search for an exact whole number does not stop early.
+ */
+function isWithinTolerance(
+  { answer, nextCheaper }: Found,
+  tried: readonly Tried[],
+  { range, tolerance = 0 }: SizingOptions,
+): boolean {
+  const [met, missed] = [answer, nextCheaper].map(
+    (value) => tried.find(({ number }) => number === value)?.evaluation,
+  );
+  if (met === undefined || missed === undefined || range.precision === 0) return false;
+  return missed.reasons.every((reason) => {
+    if (reason.kind !== 'expectation') return false;
+    const { text, metric } = reason.expectation;
+    const value = met.bounds.find((each) => each.text === text)?.metric.value;
+    if (metric?.value == null || value == null) return false;
+    return (
+      Math.abs(metric.value - metric.bound) + Math.abs(value - metric.bound) < tolerance * scaleOf(metric)
+    );
+  });
 }
 
 /** The length of the trial run in `isSuspect`, as a fraction of the time after the warm-up. */
@@ -255,7 +259,7 @@ const SAMPLE = 1 / 4;
 async function isSuspect(
   number: number,
   tried: readonly Tried[],
-  { scenarioAt, runsOf, seeds }: SizingOptions,
+  { scenarioAt, run, seeds }: SizingOptions,
 ): Promise<boolean> {
   if (tried.some((each) => each.number === number)) return false;
   const value = { number, tried: tried.length, left: 0 };
@@ -265,12 +269,13 @@ async function isSuspect(
   const scenario = changeOf(whole)
     ? whole
     : { ...whole, duration: Math.ceil(warmUp + SAMPLE * (duration - warmUp)) };
-  for await (const outcome of runsOf(scenario, seeds.slice(0, 1), value))
-    if (outcome.kind === 'finished') {
-      const { evaluations, violations } = outcome.summary;
-      return violations.length > 0 || evaluations.some(({ verdict }) => verdict === 'fail');
-    }
-  return false;
+  const trial = await run(scenario, seeds.slice(0, 1), value, () =>
+    collectFinished(
+      ({ summary: { evaluations, violations } }) =>
+        violations.length > 0 || evaluations.some(({ verdict }) => verdict === 'fail'),
+    ),
+  );
+  return trial?.values[0] === true;
 }
 
 function tryValue(
@@ -288,32 +293,21 @@ export async function evaluateValue(
   tried: readonly Tried[],
   options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
 ): Promise<Tried | undefined> {
-  const { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest } = options;
-  const { isCostApart = false } = options;
+  const { scenarioAt, run, seeds: all, loadsOf, farthest } = options;
   const { number } = value;
   let scenario = scenarioAt(number);
   const requestedDuration = scenario.duration;
   let longest: Duration | undefined;
   let seeds = all;
   let isForShares = false;
-  const isOutOfReach = (evaluated: SizeEvaluation) =>
-    evaluated.longer !== undefined && farthest?.(evaluated, tried) === 1;
+  const mayLengthen = (evaluated: SizeEvaluation) => farthest?.(evaluated, tried) !== 1;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
-    const evaluate = createSizeEvaluator(scenario, {
-      seeds,
-      confidence,
-      loads: loadsOf(scenario),
-      isCostApart,
-    });
-    let over = false;
-    let runs = 0;
-    for await (const outcome of runsOf(scenario, seeds, value)) {
-      over = evaluate.take(outcome) || (++runs === RUNS_FOR_LOAD && isOutOfReach(evaluate.checked()));
-      if (over) break;
-    }
-    if (!over) return undefined;
-    const evaluated = evaluate.checked();
+    const evaluator = await run(scenario, seeds, value, (warm) =>
+      createSizeEvaluator(warm, { ...options, seeds, loads: loadsOf?.(warm), mayLengthen }),
+    );
+    if (evaluator === undefined) return undefined;
+    const evaluated = evaluator.evaluation();
     const { longerForShares } = evaluated;
     const longer = evaluated.longer ?? longerForShares ?? 0;
     longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated, tried) ?? FARTHEST);
@@ -341,6 +335,7 @@ export function rerunOf(
     goal,
     confidence,
     precision,
+    tolerance,
     set = [],
     surviving = [],
   }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] },
@@ -354,6 +349,7 @@ export function rerunOf(
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),
     `--confidence ${percentNotation(confidence)}`,
+    ...(tolerance === undefined ? [] : [`--tolerance ${percentNotation(tolerance)}`]),
     ...(precision === undefined ? [] : [`--precision ${percentNotation(precision)}`]),
   ];
   return `${args.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;

@@ -1,17 +1,11 @@
 /** Computes how long the runs of a sizing search must be to decide a bound on a share, such as an error rate. */
-import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
-import { countNeeded, type ShareSample } from '../../../analysis/stats/share-interval.js';
-import { type Duration, SECOND } from '../../../kernel/time.js';
-import type { Compared } from '../../../scenario/expectations/holds.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { adviceOf, type Extent, runsFor } from '../../evaluate/statistics/shares.js';
-import { roundUp } from '../../evaluate/steadiness.js';
 
-/** The runs of one value so far. */
-export interface Effort extends Extent, Pick<Scenario, 'maxEvents'> {
-  /** Simulated events of all runs. */
-  readonly events: number;
-}
+import type { ExpectationResult } from '../../../analysis/results/result.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { KeptRun } from '../../evaluate/evaluator.js';
+import { roundUp } from '../../evaluate/steadiness.js';
 
 /**
  * Runs are lengthened at most until an error rate equal to the bound would produce this many errors. That sample is
@@ -26,40 +20,21 @@ const EVENTS_MAX = 200_000_000;
 const RUN_OPERATIONS_MAX = 1_000_000;
 const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
-/** Adds advice on how many operations an undecided bound needs. `confidenceOf` gives the confidence of each check. */
-export function withAdvice<F extends { readonly bound: Compared; readonly observed: string }>(
-  metric: F,
-  sample: ShareSample,
-  extent: Extent,
-  confidenceOf: (runs: number) => number,
-): F {
-  const neededWith = (runs: number) => countNeeded(sample, metric.bound.bound, confidenceOf(runs));
-  const runsOf = (needed: number) => runsFor(needed, sample.count, extent.runs);
-  const first = neededWith(extent.runs);
-  // More runs mean more checks, each of which is stricter.
-  const needed = first === Infinity ? first : neededWith(2 * runsOf(first));
-  const observed = `${metric.observed}. ${adviceOf(sample, needed, extent, 'operation')}`;
-  return { ...metric, observed, ...(needed < Infinity && { runsNeeded: runsOf(needed) }) };
-}
-
-/** Returns the number of runs that a percentile needs, or false if the runs so far have enough values. */
-export const runsForQuantile = (quantile: number, count: number, runs: number) =>
-  count > 0 && count < valuesNeeded(quantile) && { runsNeeded: runsFor(valuesNeeded(quantile), count, runs) };
-
-/**
- * Returns the duration of the next, longer runs. Returns `undefined` if the limits on the effort are reached, or if
- * longer runs would dilute a fault or a peak. `samples` has one entry for each undecided bound on a share.
- */
+/** Returns the duration of the next, longer runs of a steady system, or `undefined` if the limits on the effort are reached. */
 export function durationForShares(
-  bounds: readonly Compared[],
-  samples: readonly (ShareSample | undefined)[],
-  { duration, warmUp, maxEvents, runs, events, isSteady }: Effort,
+  results: readonly ExpectationResult[],
+  { duration, warmUp, maxEvents }: Scenario,
+  all: readonly KeptRun[],
 ): Duration | undefined {
-  if (!isSteady) return undefined;
-  const span = duration - warmUp;
-  const growths = bounds.map(({ bound }, i) => {
-    const count = samples[i]?.count;
-    if (count === undefined) return 0;
+  const [runs, events, span] = [all.length, sumOf(all, (run) => run.events), duration - warmUp];
+  const growths = results.map(({ reason, metric, checked: count }) => {
+    if (
+      metric?.unit !== 'ratio' ||
+      metric.maximum ||
+      (reason?.kind !== 'too few' && reason?.kind !== 'close')
+    )
+      return 0;
+    const { bound } = metric;
     const failures = count * Math.min(bound, 1 - bound);
     let growth = Math.min(
       FAILURES_MAX / failures,

@@ -1,5 +1,11 @@
 /** Selects the expectations that a candidate value must meet in `size` and `limit`. */
-import { boundedBy, isBounded, isLowerBetter } from '../../../scenario/expectations/bounded.js';
+
+import {
+  boundedBy,
+  isBounded,
+  isLowerBetter,
+  limitsImprovement,
+} from '../../../scenario/expectations/bounded.js';
 import { type Expectation, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 
@@ -45,15 +51,6 @@ function whyLeftOut(stated: Expectation, { ofLoad, isAlwaysFaulty }: Search): st
   if (limitsImprovement(expectation))
     return 'a better design would violate this bound, so it cannot guide the search';
   return ofLoad && describesLoad(expectation) ? 'it depends on the load, which the search varies' : undefined;
-}
-
-/** Whether an expectation forbids better performance, as a minimum latency or a maximum availability does. */
-function limitsImprovement(expectation: Expectation): boolean {
-  if (expectation.kind === 'cost') return expectation.comparison.startsWith('>');
-  if (expectation.kind !== 'bound') return false;
-  const { metric, comparison } = expectation;
-  if (metric.kind === 'throughput' || metric.kind === 'utilisation') return false;
-  return (metric.kind === 'availability') === comparison.startsWith('<');
 }
 
 /**

@@ -23,7 +23,7 @@ export function survivalNotes(
       `The fault stops ${listed(always.map(([, text]) => text))}. If the SLO depends on such a group, give it more nodes or spread it more widely`,
     ];
   // Requests also fail if the remaining nodes are overloaded, and a second attempt does not help then.
-  const isCutOff = evaluations.every(hasFailures) && evaluations.some(({ backlog }) => backlog === undefined);
+  const isCutOff = evaluations.every(hasFailures) && evaluations.some(({ isGrowing }) => !isGrowing);
   return isCutOff ? [CUT_OFF] : [];
 }
 

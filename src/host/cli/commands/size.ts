@@ -69,6 +69,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
     options,
   );
   if (interrupted) return exitUnlessInterrupted('inconclusive');
+  if (result.identicalTo !== undefined) return EXIT.inconclusive;
   if (result.answer !== null) return EXIT.pass;
   return undecided ? EXIT.inconclusive : EXIT.fail;
 }

@@ -8,6 +8,7 @@
 import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
 import { formatCount } from '../../../analysis/format.js';
+import { addsRuns, BUDGET } from '../../../experiment/evaluate/stopping.js';
 import { createExperiment } from '../../../experiment/experiment.js';
 import { createLocalRunner } from '../../../experiment/local-runner.js';
 import { isSystem } from '../../../experiment/run/is-system.js';
@@ -31,8 +32,6 @@ type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
 const PREVIEW_EVENTS = 5000;
-/** The page adds runs to refine a result until it has this many, unless the file specifies more. */
-const RUNS_MAX = 128;
 /** If runs are too short for reliable results, their duration is multiplied by at most this factor in each step. */
 const LONGER_MAX = 8;
 /**
@@ -73,7 +72,7 @@ function startOf(scenario: Scenario): Scenario {
 }
 
 /**
- * Executes runs, and replies after 1, 2, 4, … runs and after the number of runs that the file specifies.
+ * Executes runs, and replies after 1, 2, 4, … runs and after the number of runs that `foretell run` would use.
  *
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings the overrides for extended runs; `undefined` while the file's own runs are executed
@@ -84,15 +83,17 @@ async function* runs(
   longest: number,
   settings?: readonly Setting[],
 ): Replies {
-  const seeds = seedsOf(requested.seed, Math.max(requested.runs, RUNS_MAX));
-  const least = settings ? PILOTS : requested.runs;
-  const hasOnePilot = needsPilots(requested) && least === 1;
+  const seeds = seedsOf(requested.seed, Math.max(requested.runs ?? 1, BUDGET.runsMax));
+  const isOpenEnded = settings === undefined && addsRuns(requested);
+  let least = settings ? PILOTS : (requested.runs ?? 1);
+  const hasOnePilot = needsPilots(requested) && least === 1 && !isOpenEnded;
   const plan = planOf(request, requested, hasOnePilot ? seeds.slice(0, 1) : seeds, settings ?? []);
   const runner = createLocalRunner(request.version);
   for await (const { variant, collector, runs: done } of runVariants(plan, runner)) {
+    if (isOpenEnded && done <= least) least = collector.needed;
     const isOfFile = settings === undefined && done <= least;
     yield { kind: 'progress', done, total: isOfFile ? least : seeds.length, isOfFile };
-    const isDue = done === least || Number.isInteger(Math.log2(done));
+    const isDue = done === least || done === seeds.length || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
     const { report } = done < least ? collector.conclude() : await collector.concludeWithCause(runner);
     yield metricsOf(

@@ -15,8 +15,8 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { isShare } from '../../../analysis/metrics/share-counts.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { isAbsolute } from '../../evaluate/statistics/shares.js';
-import { timesOf } from '../../evaluate/statistics/tails.js';
+import { isAbsolute } from '../statistics/shares.js';
+import { timesOf } from '../statistics/tails.js';
 
 /** The minimum operations per run. With fewer, run sizes vary so much that the mean of the runs' shares is biased. */
 const OPERATIONS_MIN = 1000;

@@ -1,0 +1,66 @@
+/** Says why a value or a design that a search has tested does not pass. */
+
+import type { Reason } from '../../src/analysis/results/reason.js';
+import { isOfInvalidRun, isOfSafety } from '../../src/analysis/results/reason-kinds.js';
+import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
+import { causeText, dilutionTexts } from '../expectation-reason.js';
+import { reasonText } from '../reason-text.js';
+import { growthText } from '../steadiness-text.js';
+import { short } from './text.js';
+
+type Step = Pick<SizingStep, 'reasons' | 'observed' | 'expectations'>;
+
+/** A violation explains all other reasons, and so does an invalid run or a growing backlog. */
+const mainReason = ({ reasons }: Step): Reason | undefined =>
+  reasons.find(isOfSafety) ??
+  reasons.find(isOfInvalidRun) ??
+  reasons.find(({ kind }) => kind !== 'expectation') ??
+  reasons[0];
+
+/** Whether a bound on cost that is checked apart from the other bounds is violated. */
+export const isOverBudget = ({ reasons: [first], expectations }: Step): boolean =>
+  first?.kind === 'expectation' &&
+  !isOfSafety(first) &&
+  expectations.every(({ text }) => text !== first.expectation.text);
+
+/** The reason for the verdict, or what was observed if the value passes. */
+export function stepText(step: Step): string {
+  const main = mainReason(step);
+  if (main === undefined) return step.observed;
+  if (main.kind === 'growing backlog')
+    return `the backlog of ${main.backlog.group} ${growthText(main.backlog)}`;
+  if (main.kind !== 'expectation' || isOfSafety(main)) return reasonText(main);
+  if (isOverBudget(step)) return `${main.expectation.text} is violated: ${main.expectation.observed}`;
+  return step.expectations
+    .filter(({ verdict }) => verdict === main.expectation.verdict)
+    .map(
+      (each) =>
+        `${step.expectations.length > 1 ? `${each.text}: ` : ''}${each.verdict === 'fail' ? each.observed : causeText(each)}`,
+    )
+    .join('; ');
+}
+
+/** The reason in a few words, or `undefined` if the value passes or the metric of the `deciding` bound shows it. */
+export function briefReason(
+  step: Step & Pick<SizingStep, 'verdict'>,
+  { slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>,
+): string | undefined {
+  const main = mainReason(step);
+  const shown = step.expectations.find(({ text }) => text === deciding);
+  if (main === undefined || shown?.metric?.missing === 'growing') return undefined;
+  if (isOverBudget(step)) return 'over budget';
+  if (isOfSafety(main)) return reasonText(main);
+  if (main.kind === 'expectation') return shown?.verdict === step.verdict ? undefined : main.expectation.text;
+  if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
+  return main.kind === 'too short' ? 'runs too short' : 'invalid run';
+}
+
+/** The note beside a verdict. */
+export const verdictNote = (text: string | undefined): { small?: string } =>
+  text === undefined ? {} : { small: `(${short(text, 40)})` };
+
+/** Warns if the runs of the answer hide an outage. Without an answer, warns if the first value had an invalid run. */
+export const stepWarnings = (answer: Step | null, [first]: readonly Step[]): string[] =>
+  answer === null
+    ? (first?.reasons.filter(isOfInvalidRun).map(reasonText) ?? []).slice(0, 1)
+    : dilutionTexts(answer.expectations);

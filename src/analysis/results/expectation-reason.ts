@@ -1,0 +1,68 @@
+/** Why an expectation does not pass, and what a passing bound hides. `reports/expectation-reason.ts` has the sentences. */
+
+import * as z from 'zod';
+import { count, flag, number, numberOrNull, record, type TypeOf, text, texts, worded } from './definition.js';
+import { growingBacklog } from './steadiness.js';
+
+const explanation = text('The explanation by the checker.');
+
+const effort = {
+  runsNeeded: count('An estimate of the number of runs that would decide the bound.').exactOptional(),
+  durationNeeded_s: number(
+    'The duration with which the same number of runs would decide it.',
+  ).exactOptional(),
+};
+
+const range = {
+  low: number('The lowest possible value, in the unit of the metric.'),
+  high: numberOrNull('The highest possible value, or null if there is no limit.'),
+};
+
+export const expectationReason = z
+  .discriminatedUnion('kind', [
+    worded('check', 'The check of a single run, or of the merged runs.', {
+      explanation,
+      runsNeeded: effort.runsNeeded,
+    }),
+    worded('runs', 'Some of several runs do not pass.', {
+      seeds: texts('The seeds of those runs.'),
+      runs: count('The number of all runs.'),
+      seed: text('The seed of the run that is explained.'),
+      explanation,
+    }),
+    worded('close', 'The value is too close to the bound for this number of runs.', {
+      runs: count('The number of runs.'),
+      ...effort,
+    }),
+    worded('too few', 'A share is 0 or 100 %, but the sample is too small for the bound.', {
+      limit: number('The one-sided confidence limit of the share.'),
+      needed: count('The size of a sufficient sample.').exactOptional(),
+      ...effort,
+    }),
+    worded('too short', 'The runs end before a steady state is reached.', { ...range }),
+    worded('inputs', 'The measured inputs are too uncertain.', { ...range }),
+    worded('backlog', 'The metric depends on a growing backlog.', {
+      backlog: growingBacklog,
+      observed: text('The value in these runs.'),
+      isViolated: flag('Whether that value already violates the bound.'),
+    }),
+  ])
+  .describe('Why the expectation does not pass.');
+
+export const dilution = record(
+  'Present if a bound does not fail over the whole run, but is clearly violated during a fault or a burst.',
+  {
+    expectation: text('The form of the bound that checks every time window.'),
+    value: numberOrNull(
+      'The mean of the runs’ worst windows in those periods, or null if too many operations failed.',
+    ),
+    observed: text('The worst window of a typical run.'),
+    from_s: number('Start of that window.'),
+    to_s: number('End of that window.'),
+    faults: texts('The faults during or shortly before that window.'),
+    isBurst: flag('Whether the load has a burst during or shortly before that window.'),
+  },
+);
+
+export type ExpectationReason = TypeOf<typeof expectationReason>;
+export type Dilution = TypeOf<typeof dilution>;

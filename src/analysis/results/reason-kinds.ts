@@ -1,0 +1,10 @@
+/** Classifies the reasons of a value that a search has tested. */
+import type { Reason } from './reason.js';
+
+/** Whether the runs did not test what they should, so that their metrics prove nothing. */
+export const isOfInvalidRun = ({ kind }: Reason): boolean =>
+  ['lost', 'stopped', 'aborted', 'idle fault'].includes(kind);
+
+/** Whether an invariant or an expectation without a metric is violated. */
+export const isOfSafety = (reason: Reason): boolean =>
+  reason.kind === 'violation' || (reason.kind === 'expectation' && reason.expectation.metric === undefined);

@@ -1,0 +1,104 @@
+/** What runs show about one expectation, and the tests that decide a bound. */
+
+import type { Evaluation } from '../../../analysis/check/evaluation.js';
+import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
+import type { Row } from '../../../analysis/results/result.js';
+import type { Interval } from '../../../analysis/stats/interval.js';
+import type { ShareSample } from '../../../analysis/stats/share-interval.js';
+import { shareInterval } from '../../../analysis/stats/share-interval.js';
+import type { Verdict } from '../../../analysis/verdict.js';
+import type { Compared } from '../../../scenario/expectations/holds.js';
+import { holds } from '../../../scenario/expectations/holds.js';
+import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
+
+/** How strong the evidence for a verdict must be. */
+export interface Standard {
+  /** The two-sided confidence of the interval that must lie on one side of the bound. */
+  readonly confidence: number;
+  /** The one-sided confidence for a test that may be repeated after every run without losing its validity. */
+  readonly sequential: number;
+  /** The interval may reach beyond the bound by this share of the bound. For a share, see {@link scaleOf}. */
+  readonly tolerance: number;
+}
+
+/** Decides a bound. Returns `undefined` if the runs give no measure of their own error. */
+export type Test = (standard: Standard) => Verdict | undefined;
+
+/** One expectation over all runs. Values are in the metric's own unit: ns, ratio, per second. */
+export interface Finding {
+  /** The verdict of the value alone, before its error is considered. */
+  readonly verdict: Verdict;
+  readonly observed: string;
+  readonly checked: number;
+  readonly reason: ExpectationReason | undefined;
+  readonly value: number | undefined;
+  /** The 95 % confidence interval of the value. */
+  readonly interval?: Interval | undefined;
+  /** Absent if more runs cannot change the verdict. */
+  readonly test?: Test | undefined;
+  /** The counts behind a share. */
+  readonly sample?: ShareSample | undefined;
+  readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;
+  /** Whether the runs are too short for a steady state, so that `interval` is only a rough range. */
+  readonly isRough?: boolean;
+}
+
+/** A run's evaluation of an expectation. */
+export interface SeedEvaluation {
+  readonly seed: string;
+  readonly evaluation: Evaluation;
+}
+
+export function findingOf({ verdict, observed, checked, value, reason }: Evaluation): Finding {
+  return {
+    verdict,
+    observed,
+    checked,
+    value,
+    reason: reason === undefined ? undefined : { kind: 'check', explanation: reason },
+  };
+}
+
+export const finiteValuesOf = (bySeed: readonly SeedEvaluation[]): number[] =>
+  bySeed.flatMap(({ evaluation }) => evaluation.value ?? []).filter(Number.isFinite);
+
+type Limit = Pick<BoundedMetric, 'comparison' | 'bound' | 'unit'>;
+
+/** The size against which distances from a bound are measured. For an availability of 99.9 %, it is the other 0.1 %. */
+export const scaleOf = ({ unit, bound }: { readonly unit: string; readonly bound: number }): number =>
+  unit === 'ratio' && bound <= 1 ? Math.min(bound, 1 - bound) : Math.abs(bound);
+
+/** Confirms the verdict of a value if its whole interval has the same verdict, apart from the tolerance. */
+export const intervalTest =
+  (limit: Limit, value: number, intervalAt: (confidence: number) => Interval | undefined): Test =>
+  ({ confidence, tolerance }) => {
+    const interval = intervalAt(confidence);
+    if (interval === undefined) return undefined;
+    const slack = tolerance * scaleOf(limit);
+    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high - slack)];
+    if (ends.every((end) => holds(limit, end))) return 'pass';
+    return ends.some((end) => holds(limit, end)) ? 'inconclusive' : 'fail';
+  };
+
+/** Whether a share is exactly 0 or 100 %. */
+export const isUniform = ({ part, count }: ShareSample): boolean => part === 0 || part === count;
+
+/**
+ * Tests a share. A sample without a single failure passes by the rule of three. Repeated checks do not weaken that
+ * rule, because only one sequence of outcomes can meet it.
+ */
+export const shareTest =
+  ({ comparison, bound }: Compared, sample: ShareSample): Test =>
+  (standard) => {
+    const confidence = isUniform(sample) ? 2 * standard.sequential - 1 : standard.confidence;
+    const limit = { comparison, bound, unit: 'ratio' } as const;
+    return intervalTest(limit, sample.part / sample.count, () => shareInterval(sample, confidence))(standard);
+  };
+
+/** Gives a verdict only if all tests that apply agree. */
+export const unanimous =
+  (...tests: readonly (Test | false | undefined)[]): Test =>
+  (standard) => {
+    const verdicts = new Set(tests.flatMap((test) => (test && test(standard)) || []));
+    return verdicts.size > 1 ? 'inconclusive' : [...verdicts][0];
+  };

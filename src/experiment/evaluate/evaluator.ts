@@ -1,0 +1,247 @@
+/**
+ * Decides the expectations of a scenario from its runs, and says whether more runs are needed.
+ *
+ * Every command and the test library use this evaluator, so the same seeds give the same estimate, interval and verdict
+ * everywhere. Only summary values of each run are kept, so that thousands of runs fit in memory.
+ */
+
+import { nothingChecked } from '../../analysis/check/evaluation.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import type { ExpectationResult, InformationalResult } from '../../analysis/results/result.js';
+import type { ViolationRecord } from '../../analysis/run-record.js';
+import { CONFIDENCE } from '../../analysis/stats/interval.js';
+import { sumOf } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+import { isStatistical } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { isMetric } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isPermanent } from '../../sim/faults/index.js';
+import { disturbedBounds } from '../run/disturbed-bounds.js';
+import type { FinishedRun, LostRun } from '../run/job.js';
+import type { RunSummary } from '../run/summary.js';
+import type { Collector } from '../run/variants.js';
+import { behindBacklog } from './bounds/behind-backlog.js';
+import { findWorstRun } from './bounds/checks.js';
+import { dilutionOf } from './bounds/dilution.js';
+import type { Finding, SeedEvaluation, Standard } from './bounds/finding.js';
+import { findingOf } from './bounds/finding.js';
+import { poolObserved } from './bounds/informational.js';
+import { findPerRun } from './bounds/per-run.js';
+import type { Exceedance } from './bounds/pooled.js';
+import { exceedanceOf, findMeasured, findPooled } from './bounds/pooled.js';
+import { expectationResultOf } from './bounds/result.js';
+import { isNamedBy } from './reasons.js';
+import { createShares, isSteady } from './statistics/shares.js';
+import { metricsOf } from './statistics/statistics.js';
+import { createTails } from './statistics/tails.js';
+import type { StatedQueue } from './steadiness/station.js';
+import type { SteadinessTracker } from './steadiness/types.js';
+import { trackSteadiness } from './steadiness.js';
+import {
+  affordableRuns,
+  checkpointAfter,
+  RUNS_FOR_SPREAD,
+  runsForLottery,
+  settledVerdict,
+  standardOf,
+} from './stopping.js';
+
+export interface EvaluatorOptions {
+  /** The loads of stations that theory predicts; see `steadiness.ts`. */
+  readonly loads?: ReadonlyMap<string, StatedQueue> | undefined;
+  /** Replaces the detection of a steady state. */
+  readonly steadiness?: SteadinessTracker | undefined;
+  /** The one-sided confidence of each verdict. The default is 0.95. */
+  readonly confidence?: number;
+  /** A metric within this share of its bound may get either verdict. The default is 0. */
+  readonly tolerance?: number | undefined;
+  /** The maximum number of runs. By default, a budget of simulated events limits them. */
+  readonly runsMax?: number;
+  /** If set, only the combined verdict of these expectations is needed, so the first failure ends the runs. */
+  readonly deciding?: readonly Expectation[];
+}
+
+/** What is kept of a run. */
+export type KeptRun = Omit<RunSummary, 'metrics' | 'collected' | 'counters' | 'deployments' | 'prepared'>;
+
+export interface Evaluator extends Collector {
+  add(outcome: Pick<FinishedRun, 'kind' | 'summary'> | LostRun): void;
+  /** The number of runs at the next check, or the number so far if they suffice. */
+  readonly wanted: number;
+  readonly runs: readonly KeptRun[];
+  readonly lost: readonly LostRun[];
+  readonly merged: Metrics;
+  readonly steadiness: SteadinessTracker;
+  /**
+   * The results of `expect`, in the scenario's order. `revised` replaces the evaluations of one run, so that their
+   * explanations blame only the faults that are the cause.
+   */
+  expectations(revised?: Pick<RunSummary, 'seed' | 'evaluations'>): readonly ExpectationResult[];
+  /** The results of `observe`. They never ask for more runs. */
+  informational(): readonly InformationalResult[];
+}
+
+export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = {}): Evaluator {
+  const { expect, observe } = scenario;
+  const standard = standardOf(options.confidence ?? CONFIDENCE, options.tolerance ?? 0);
+  // A system with a permanent fault still has a steady state.
+  const faults = scenario.faults.filter((fault) => !isPermanent(fault));
+  const steadiness =
+    options.steadiness ?? trackSteadiness({ ...scenario, faults }, options.loads ?? new Map());
+  const evidence = createEvidence(scenario, steadiness);
+  const { runs, merged } = evidence;
+  const lost: LostRun[] = [];
+  let [checked, wanted] = [0, 1];
+
+  const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]) =>
+    expectationResultOf(expectation, evidence.find(expectation, bySeed), bySeed, {
+      standard,
+      statistics: metricsOf(scenario, [...merged.stations.values()]),
+      steady: isSteady(steadiness) ? scenario : undefined,
+    });
+
+  return {
+    runs,
+    lost,
+    merged,
+    steadiness,
+    add(outcome) {
+      if (outcome.kind === 'lost') lost.push(outcome);
+      else evidence.add(outcome.summary);
+    },
+    get wanted() {
+      if (lost.length > 0 || (runs.length > 0 && isConclusive(scenario, runs.at(-1)!)))
+        return runs.length + lost.length;
+      if (runs.length >= wanted && runs.length > checked)
+        [checked, wanted] = [runs.length, runsWanted(scenario, evidence, standard, options)];
+      return wanted;
+    },
+    expectations: (revised) =>
+      expect.map((expectation, i) => {
+        const all = runs.map((run) => (run.seed === revised?.seed ? { ...run, ...revised } : run));
+        const result = resultOf(expectation, bySeedOf(all, 'evaluations', i));
+        const watched = result.verdict !== 'fail' && disturbedBounds(scenario)[i];
+        const dilution = watched && dilutionOf(watched, bySeedOf(runs, 'disturbed', i));
+        return dilution ? { ...result, dilution } : result;
+      }),
+    informational: () =>
+      observe.map((expectation, i) =>
+        poolObserved(expectation, bySeedOf(runs, 'informational', i), (relevant) =>
+          resultOf(expectation, relevant),
+        ),
+      ),
+  };
+}
+
+/** The runs' evaluations of the expectation with this index. */
+export const bySeedOf = (
+  runs: readonly KeptRun[],
+  list: 'evaluations' | 'informational' | 'disturbed',
+  index: number,
+): SeedEvaluation[] =>
+  runs.flatMap((run) => {
+    const evaluation = run[list][index];
+    return evaluation === undefined ? [] : { seed: run.seed, evaluation };
+  });
+
+type Evidence = ReturnType<typeof createEvidence>;
+
+/** Accumulates runs, and finds what they show about an expectation. */
+function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
+  const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
+  const exceedances = new Map(bounds.map((bound) => [bound, [] as Exceedance[]]));
+  const merged = emptyMetrics(scenario);
+  const tails = createTails(bounds.filter(({ metric }) => metric.kind === 'quantile'));
+  const all = { merged, steadiness, tails, shares: createShares(bounds) };
+  const runs: KeptRun[] = [];
+
+  const findOwn = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding | undefined => {
+    if (!isStatistical(expectation)) return undefined;
+    if (!isMetric(expectation) || expectation.metric.kind === 'max') return findPerRun(expectation, bySeed);
+    if (expectation.kind === 'bound')
+      return findPooled(expectation, bySeed, exceedances.get(expectation)!, all);
+    return findMeasured(
+      expectation,
+      bySeed,
+      runs.map(({ measures }) => measures),
+      all,
+    );
+  };
+
+  return {
+    runs,
+    merged,
+    steadiness,
+    add({ metrics, collected, counters, deployments, prepared, ...kept }: RunSummary) {
+      invariant(
+        kept.evaluations.length === scenario.expect.length,
+        'every expectation is evaluated in every run',
+      );
+      for (const [bound, own] of exceedances) own.push(exceedanceOf(bound, metrics, scenario));
+      tails.add(metrics);
+      all.shares.add(metrics);
+      steadiness.add(metrics, deployments);
+      mergeMetrics(merged, metrics);
+      runs.push(kept);
+    },
+    find(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding {
+      if (bySeed.length === 0) return findingOf(nothingChecked('no run has finished'));
+      const found = findOwn(expectation, bySeed) ?? findWorstRun(expectation, bySeed);
+      // The metrics of an aborted run are incomplete, but a violation in another run still counts.
+      if (runs.some(({ aborted }) => aborted) && (isStatistical(expectation) || found.verdict !== 'fail'))
+        return {
+          ...found,
+          verdict: 'inconclusive',
+          observed: 'not checked',
+          reason: undefined,
+          test: undefined,
+        };
+      return behindBacklog(expectation, found, steadiness, scenario);
+    },
+  };
+}
+
+/** Whether one run alone prevents a pass, because it violates a safety property or was not completed. */
+function isConclusive({ expect, observe }: Scenario, { stopped, violations, evaluations }: KeptRun): boolean {
+  const isTolerated = (violation: ViolationRecord) => isNamedBy(observe, violation);
+  return (
+    stopped !== undefined ||
+    !violations.every(isTolerated) ||
+    expect.some((each, i) => !isStatistical(each) && evaluations[i]!.verdict === 'fail')
+  );
+}
+
+/** Applies the stopping rule at a checkpoint. */
+function runsWanted(
+  scenario: Scenario,
+  { runs, steadiness, find }: Evidence,
+  standard: Standard,
+  { runsMax, deciding }: EvaluatorOptions,
+): number {
+  const done = runs.length;
+  const bounds = (deciding ?? scenario.expect).filter(isStatistical);
+  const most = runsMax ?? affordableRuns(sumOf(runs, ({ events }) => events) / done);
+  if (bounds.length === 0 || done >= most) return done;
+  const findings = bounds.map((each) =>
+    find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each))),
+  );
+  const isMissed = findings.some(({ verdict }) => verdict === 'fail');
+  const next = Math.min(
+    most,
+    isMissed ? checkpointAfter(done) : Math.max(RUNS_FOR_SPREAD, checkpointAfter(done)),
+  );
+  const state = steadiness.steadiness;
+  // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
+  if (state.kind === 'growing') return state.certain || done > 1 ? done : 2;
+  const least = findings.some(({ test }) => test) ? Math.min(most, runsForLottery(scenario)) : 0;
+  // A single run has only one pilot run, so `--runs 1` would not reproduce it.
+  if (done === 1 && scenario.warmUpBy.kind !== 'time') return next;
+  if (done < least) return least;
+  const verdicts = bounds.map((each, i) =>
+    settledVerdict(each, findings[i]!, standard, done, isSteady(steadiness)),
+  );
+  if (deciding !== undefined && verdicts.includes('fail')) return done;
+  return verdicts.includes(undefined) || (state.kind === 'unclear' && done < RUNS_FOR_SPREAD) ? next : done;
+}

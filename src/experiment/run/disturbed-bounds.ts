@@ -1,0 +1,140 @@
+/**
+ * Checks whole-run bounds in the periods of faults and bursts too.
+ *
+ * The quiet part of a run dilutes an outage, so a bound on the whole run passes if only the run is long enough. Each such
+ * bound is therefore also measured in its `in every` form, but only in these periods.
+ */
+
+import { WINDOWS_MAX } from '../../analysis/metrics/slices.js';
+import { cached } from '../../kernel/cached.js';
+import { numbersFrom } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
+import { SECOND } from '../../kernel/time.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import { limitsImprovement } from '../../scenario/expectations/bounded.js';
+import { isMetric } from '../../scenario/expectations/index.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import type { DisturbedPeriod, Windowed } from '../../scenario/expectations/windowed.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isPermanent } from '../../sim/faults/index.js';
+import { isActive, rateOf } from './load.js';
+
+/** The load is a burst while it exceeds its median by this factor. */
+const BURST_FACTOR = 1.2;
+/** The load is examined at this many even steps, and wherever a profile has a point. */
+const LOAD_STEPS = 200;
+/** The assumed length of the effects of a fault that has no end, such as a permanent crash or a flush. */
+const OPEN_FAULT = 60 * SECOND;
+/** Queues drain and caches refill for this many windows after a disturbance, or for as long again as it lasted. */
+const AFTERMATH_WINDOWS = 5;
+/** Limits the memory of a run. Windows are lengthened if the disturbances span more of them. */
+const WATCHED_WINDOWS_MAX = 200;
+const WINDOWS = [1, 2, 5, 10, 30, 60, 300, 600, 3600, 21_600, 86_400].map((seconds) => seconds * SECOND);
+const USUAL_WINDOW_MAX = 10 * SECOND;
+
+/** For each expectation of the scenario, its `in every` form if the quiet part of a run can dilute it. */
+export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed | undefined)[] => {
+  const watch = scenario.expect.some(isMetric) ? watchOf(scenario) : undefined;
+  const all = [...scenario.expect, ...scenario.observe];
+  return scenario.expect.map((inner) => {
+    if (watch === undefined || !isMetric(inner) || !canBeDiluted(inner)) return undefined;
+    const name = withoutBound(inner.text);
+    if (all.some((other) => other.kind === 'in every' && withoutBound(other.inner.text) === name))
+      return undefined;
+    return {
+      kind: 'in every',
+      text: `${inner.text} in every ${durationNotation(watch.window)}`,
+      inner,
+      ...watch,
+    };
+  });
+});
+
+function canBeDiluted(bound: Windowed['inner']): boolean {
+  if (bound.metric.kind === 'max' || limitsImprovement(bound)) return false;
+  if (bound.kind === 'bound') return bound.during === 'always';
+  return bound.unit !== 'duration' || bound.comparison.startsWith('<');
+}
+
+/** Chooses the periods, and a window that fits into the shortest of them. */
+function watchOf(scenario: Scenario): Pick<Required<Windowed>, 'window' | 'periods'> | undefined {
+  const { warmUp, duration, faults } = scenario;
+  const ofFaults = faults
+    .filter((fault) => !isPermanent(fault))
+    .map(
+      ({ text, at, duration: length = OPEN_FAULT }): DisturbedPeriod => ({
+        fault: text,
+        from: at,
+        to: at + length,
+      }),
+    );
+  const all = [...ofFaults, ...burstsOf(scenario)].filter(({ from, to }) => from < duration && to > warmUp);
+  if (all.length === 0) return undefined;
+  const measured = duration - warmUp;
+  const shortest = all.reduce(
+    (least, { from, to }) => Math.min(least, to - from),
+    Math.min(USUAL_WINDOW_MAX, measured / 5),
+  );
+  const extent = extentOf(all);
+  const least = Math.max(
+    WINDOWS.findLast((each) => each <= shortest) ?? 0,
+    (Math.min(duration, extent.to) - extent.from) / WATCHED_WINDOWS_MAX,
+    measured / WINDOWS_MAX,
+  );
+  const window = WINDOWS.find((each) => each >= least);
+  if (window === undefined || 2 * window > measured) return undefined;
+  const periods = all.map((each) => ({
+    ...each,
+    to: each.to + Math.max(each.to - each.from, AFTERMATH_WINDOWS * window),
+  }));
+  return { window, periods };
+}
+
+const extentOf = (periods: readonly DisturbedPeriod[]) => ({
+  from: periods.reduce((first, { from }) => Math.min(first, from), Infinity),
+  to: periods.reduce((last, { to }) => Math.max(last, to), 0),
+});
+
+/** The part of a run that a windowed bound needs. It begins on the same grid of windows as the measured period. */
+export function recordedPeriod(
+  { periods, window }: Windowed,
+  { warmUp, duration }: Pick<Scenario, 'warmUp' | 'duration'>,
+) {
+  if (periods === undefined) return { from: warmUp, to: duration };
+  const { from, to } = extentOf(periods);
+  return {
+    from: warmUp + Math.max(0, Math.floor((from - warmUp) / window) - 1) * window,
+    to: Math.min(duration, to),
+  };
+}
+
+/** The periods in which a client group sends clearly more than it usually does. */
+function burstsOf({ clients, warmUp, duration }: Scenario): readonly DisturbedPeriod[] {
+  const steps = numbersFrom(0, LOAD_STEPS).map(
+    (i) => warmUp + Math.floor((i * (duration - warmUp)) / LOAD_STEPS),
+  );
+  return clients.flatMap((group) => {
+    const { arrivals } = group;
+    // A trace can have a burst at any time.
+    if (arrivals.kind === 'trace') return [{ from: warmUp, to: duration }];
+    const rate = rateOf(arrivals, group.from);
+    const until = Math.min(
+      group.until,
+      rate ? group.from + Math.ceil((group.maxOperations / rate) * SECOND) : Infinity,
+    );
+    const loadAt = (at: Instant) =>
+      isActive(group, at) && at < until ? (rateOf(arrivals, at) ?? group.count) : 0;
+    const usual = steps.map(loadAt).sort((a, b) => a - b)[LOAD_STEPS / 2]!;
+    const points = arrivals.kind === 'profile' ? arrivals.points.map(({ at }) => at) : [];
+    const instants = [...new Set([...steps, group.from, until, ...points])]
+      .filter((at) => at < duration)
+      .sort((a, b) => a - b);
+    const bursts: DisturbedPeriod[] = [];
+    for (const [i, at] of instants.entries()) {
+      const to = instants[i + 1] ?? duration;
+      if (Math.max(loadAt(at), loadAt(to - 1)) <= BURST_FACTOR * usual) continue;
+      bursts.push({ from: bursts.at(-1)?.to === at ? bursts.pop()!.from : at, to });
+    }
+    return bursts;
+  });
+}

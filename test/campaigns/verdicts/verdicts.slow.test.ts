@@ -1,0 +1,155 @@
+/**
+ * Measures how often the verdicts of `foretell run` are wrong. `npm run campaign:verdicts` runs all systems and prints
+ * the table in docs/explanation/statistics.md. The test suite runs two of them.
+ *
+ * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that
+ * population at random, with replacement, until the stopping rule ends it. The truth is therefore exact.
+ */
+import { writeSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { models } from '../../../models/index.js';
+import type { MetricResult } from '../../../src/analysis/results/result.js';
+import type { Verdict } from '../../../src/analysis/verdict.js';
+import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
+import { theoryOf } from '../../../src/experiment/predict/theory.js';
+import type { FinishedRun } from '../../../src/experiment/run/job.js';
+import { seedsOf } from '../../../src/experiment/run/simulate.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
+import { effort } from '../../support/effort.js';
+import { parsed } from '../../support/evaluated.js';
+import { once } from '../../support/once.js';
+import { DISTURBED, STEADY, type System } from './systems.js';
+
+const SYSTEMS = effort([STEADY[3]!, DISTURBED[0]!], [...STEADY, ...DISTURBED]);
+const POPULATION = effort(20, 150);
+const EXPERIMENTS = effort(3, 20);
+
+const TARGETS = [
+  { distance: 0.03, wrongMax: 0.05, decidedMin: 0 },
+  { distance: 0.1, wrongMax: 0.02, decidedMin: 0.5 },
+  { distance: 0.3, wrongMax: 0.005, decidedMin: 0.9 },
+].slice(effort(1, 0));
+
+interface Trial {
+  readonly subject: string;
+  readonly distance: number;
+  readonly isDecided: boolean;
+  readonly isWrong: boolean;
+  /** Whether the value of the first run alone is on the wrong side of the bound. */
+  readonly isFirstWrong: boolean;
+  readonly runs: number;
+}
+
+function populationOf({ text }: System, bounds: readonly string[]) {
+  const read = parsed(text, { expect: JSON.stringify(bounds) });
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { scenario } = read;
+  const runs = seedsOf('1', POPULATION).map((seed) =>
+    runOne(scenario, models, seed, { histories: 'needed' }),
+  );
+  return { scenario, runs };
+}
+
+function truthsOf(system: System): readonly MetricResult[] {
+  const { scenario, runs } = populationOf(system, system.bounds);
+  const evaluator = createEvaluator(scenario);
+  for (const run of runs) evaluator.add(run);
+  return evaluator.expectations().map(({ metric, observed }) => {
+    expect(metric!.value, `${system.name}: ${observed}`).not.toBeNull();
+    return metric!;
+  });
+}
+
+/** The limit at this relative distance from the truth, on the passing side if `margin` is positive. */
+function limitAt({ value, unit, better }: MetricResult, margin: number): string {
+  if (unit === 'ratio') return `${(100 * (1 - (1 - value!) * (1 + margin))).toFixed(6)}%`;
+  const limit = value! * (better === 'lower' ? 1 + margin : 1 - margin);
+  return `${limit.toFixed(4)}${unit === 'ms' ? 'ms' : '/s'}`;
+}
+
+/** Runs one experiment on the scenario with only one of its bounds. */
+function experiment(scenario: Scenario, index: number, draw: () => FinishedRun, truth: Verdict) {
+  const bound = scenario.expect[index]!;
+  const evaluator = createEvaluator(
+    { ...scenario, expect: [bound] },
+    { loads: theoryOf(scenario, models, []).loads },
+  );
+  while (evaluator.runs.length < evaluator.wanted) {
+    const run = draw();
+    evaluator.add({
+      ...run,
+      summary: { ...run.summary, evaluations: [run.summary.evaluations[index]!], disturbed: [] },
+    });
+  }
+  const { verdict } = evaluator.expectations()[0]!;
+  const isDecided = verdict !== 'inconclusive';
+  const isFirstWrong =
+    holds(boundedBy(bound)!, evaluator.runs[0]!.evaluations[0]!.value!) !== (truth === 'pass');
+  return { isDecided, isWrong: isDecided && verdict !== truth, isFirstWrong, runs: evaluator.runs.length };
+}
+
+function trialsOf(system: System): readonly Trial[] {
+  const margins = TARGETS.flatMap(({ distance }) => [distance, -distance]);
+  const cases = truthsOf(system).flatMap((truth, i) =>
+    margins.map((margin) => ({
+      subject: `${system.name}: ${truth.name}`,
+      margin,
+      text: system.bounds[i]!.replace(/(?<=[<>] )\S+/, limitAt(truth, margin)),
+    })),
+  );
+  const { scenario, runs } = populationOf(
+    system,
+    cases.map(({ text }) => text),
+  );
+  const uniform = createStreams('verdicts').named(system.name);
+  const draw = () => runs[Math.floor(uniform() * runs.length)]!;
+  const trials = cases.flatMap(({ subject, margin }, i) =>
+    Array.from({ length: EXPERIMENTS }, () => ({
+      subject,
+      distance: Math.abs(margin),
+      ...experiment(scenario, i, draw, margin > 0 ? 'pass' : 'fail'),
+    })),
+  );
+  for (const [subject, own] of groupedBy(trials, (trial) => trial.subject)) print(subject, own);
+  return trials;
+}
+
+function ratesOf(all: readonly Trial[], distance: number) {
+  const trials = all.filter((trial) => trial.distance === distance);
+  const share = (key: keyof Trial) => trials.filter((trial) => trial[key]).length / trials.length;
+  const runs = trials.map((trial) => trial.runs).sort((a, b) => a - b)[trials.length >> 1]!;
+  return {
+    count: trials.length,
+    wrong: share('isWrong'),
+    decided: share('isDecided'),
+    firstWrong: share('isFirstWrong'),
+    runs,
+  };
+}
+
+function print(subject: string, trials: readonly Trial[]): void {
+  if (effort(true, false)) return;
+  const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
+  for (const { distance } of TARGETS) {
+    const { count, wrong, decided, firstWrong, runs } = ratesOf(trials, distance);
+    const rates = `wrong ${percent(wrong)}, decided ${percent(decided)}, median runs ${runs}, one run wrong ${percent(firstWrong)}`;
+    writeSync(1, `${subject} at ${percent(distance)} (${count} verdicts): ${rates}\n`);
+  }
+}
+
+const trials = once(() => {
+  const all = SYSTEMS.flatMap(trialsOf);
+  print('all systems', all);
+  return all;
+});
+
+test.each(TARGETS)('verdicts at a distance of $distance from the truth are rarely wrong', (target) => {
+  const { wrong, decided } = ratesOf(trials(), target.distance);
+  expect(wrong).toBeLessThanOrEqual(target.wrongMax);
+  expect(decided).toBeGreaterThanOrEqual(target.decidedMin);
+});
+
+test('negative control: the value of a single run is wrong more often than that', () => {
+  expect(ratesOf(trials(), TARGETS[0]!.distance).firstWrong).toBeGreaterThan(TARGETS[0]!.wrongMax);
+});
