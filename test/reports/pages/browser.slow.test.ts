@@ -96,7 +96,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
   }
 
   test('the diagram follows the first screen, and the report works in the dark and in print', async () => {
-    const { files } = await renderReport(reportOf('services/slow-payments.yaml'));
+    const { files } = await renderReport(await reportOf('services/slow-payments.yaml'));
     await open(page, write(folder, 'system', files.get('report.html') as string));
     await page.setViewportSize(SCREEN);
     expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toEqual([]);
@@ -188,12 +188,12 @@ function overflowing(page: Page): Promise<string[]> {
 }
 
 /** The report data of one run of a scenario of the repository. */
-function reportOf(file: string) {
+async function reportOf(file: string) {
   const scenario = scenarioOf(file, { 'clients.shoppers.arrivals': 'poisson(200/s)', duration: '100s' });
   const seeds = [scenario.seed];
   const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
   experiment.add(runOne(scenario, models, scenario.seed));
-  return experiment.conclude().report;
+  return (await experiment.concludeWithCause()).report;
 }
 
 const screens = async (page: Page): Promise<number> =>
