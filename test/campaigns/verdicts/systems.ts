@@ -15,7 +15,7 @@ const service = (steps: string, params = 'cores: 2', rest = '') =>
 const POISSON = 'arrivals: poisson(100/s)';
 const READS = 'operations: { read: 80%, write: 20% }';
 const WORK = 'compute exponential(10ms)';
-const SPIKE = 'arrivals: "profile([0s: 80/s, 8s: 80/s, 8s: 260/s, 11s: 260/s, 11s: 80/s])"';
+const SPIKE = 'arrivals: "profile(0s 80/s, 8s 80/s, 8s 260/s, 11s 260/s, 11s 80/s)"';
 const CACHED = `api: ${service('call redis, if missing: [call db, call redis.fill]', 'cores: 2', ', calls: { redis: { fallback: value(null) } }')},
   redis: { model: caching/cache, params: { capacity: 300 } },
   db: { model: database, params: { cores: 1, service: exponential(10ms) } }`;

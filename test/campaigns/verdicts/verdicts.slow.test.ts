@@ -5,9 +5,10 @@
  * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that
  * population at random, with replacement, until the stopping rule ends it. The truth is therefore exact.
  */
+
 import { writeSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { models } from '../../../models/index.js';
+import { models } from '../../support/small-scenario.js';
 import type { MetricResult } from '../../../src/analysis/results/result.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
@@ -15,6 +16,10 @@ import { theoryOf } from '../../../src/experiment/predict/theory.js';
 import type { FinishedRun } from '../../../src/experiment/run/job.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { groupedBy } from '../../../src/kernel/collect.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { holds } from '../../../src/scenario/expectations/holds.js';
+import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';

@@ -83,7 +83,7 @@ export function* metricsOf(scenario: Scenario, defaults: DefaultsOf): Iterable<n
   yield sumOf(clients, ({ arrivals }) => weightOfArrivals(arrivals));
   yield clients.filter(isUneven).length;
   yield sumOf(steps, ([, , digits]) => digits);
-  yield scenario.runs;
+  yield scenario.runs ?? 1;
   yield scenario.warmUpBy.kind === 'time' ? scenario.warmUp : END_OF_TIME;
 }
 
