@@ -89,7 +89,7 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 }
 
 const valueText = (metric: MetricResult): string =>
-  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.window ? ` ${metric.window.text}` : ''}`;
+  `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
 /** The answer of a passing run. It names the first expectation and the tightest bound, and then other findings. */
 function passed(result: Result): string {
   const { expectations, informational } = result;

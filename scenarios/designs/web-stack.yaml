@@ -3,7 +3,7 @@
 # A balancer, an API, Redis and PostgreSQL with two replicas. Change any value; try a fourth database node.
 # `npx foretell models` lists more components, such as a CDN and queues.
 #
-#     foretell size scenarios/designs/web-stack.yaml --vary nodes.postgres.count=3..5 --slo "p99(users) < 100ms"
+#     foretell size scenarios/designs/web-stack.yaml --vary nodes.postgres.count=3..5 --slo "p99(users) < 100ms in every 10s"
 name: Web stack
 question: Does the site meet its SLO if Redis restarts at the daily peak?
 duration: 40s
@@ -32,5 +32,5 @@ clients:
 faults:
   - { at: 15s, for: 2s, crash: redis }
 expect:
-  - p99(users) < 600ms
-  - availability(users) > 99.9%
+  - p99(users) < 600ms in every 10s
+  - availability(users) > 99.9% in every 10s

@@ -44,6 +44,7 @@ import {
   checkpointAfter,
   RUNS_FOR_SPREAD,
   runsForLottery,
+  runsForRetries,
   settledVerdict,
   standardOf,
 } from './stopping.js';
@@ -216,7 +217,7 @@ function isConclusive({ expect, observe }: Scenario, { stopped, violations, eval
 /** Applies the stopping rule at a checkpoint. */
 function runsWanted(
   scenario: Scenario,
-  { runs, steadiness, find }: Evidence,
+  { runs, merged, steadiness, find }: Evidence,
   standard: Standard,
   { runsMax, deciding }: EvaluatorOptions,
 ): number {
@@ -235,7 +236,8 @@ function runsWanted(
   const state = steadiness.steadiness;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
   if (state.kind === 'growing') return state.certain || done > 1 ? done : 2;
-  const least = findings.some(({ test }) => test) ? Math.min(most, runsForLottery(scenario)) : 0;
+  const hidden = Math.max(runsForLottery(scenario), isMissed ? 0 : runsForRetries(scenario, merged));
+  const least = findings.some(({ test }) => test) ? Math.min(most, hidden) : 0;
   // A single run has only one pilot run, so `--runs 1` would not reproduce it.
   if (done === 1 && scenario.warmUpBy.kind !== 'time') return next;
   if (done < least) return least;

@@ -8,6 +8,8 @@
  * Source: Haybittle, Br. J. Radiol. 44 (1971); Peto et al., Br. J. Cancer 34 (1976).
  */
 
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { statsOf } from '../../analysis/metrics/metrics.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import { groupsOf, type Selector } from '../../language/selectors/selector.js';
 import { scalable } from '../../model/control-plane.js';
@@ -64,6 +66,20 @@ export function settledVerdict(
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   const isClear = Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes);
   return isClear && (isSteady || verdict === 'fail') ? verdict : undefined;
+}
+
+const RUNS_WITH_TIMEOUTS = 6;
+
+/**
+ * The runs needed before a system with retries passes. Retries add load when a queue is long, so some runs can collapse
+ * while the time windows of another run show no sign of it.
+ */
+export function runsForRetries({ clients, nodes }: Scenario, merged: Metrics): number {
+  const policies = [...clients, ...nodes.flatMap(({ calls }) => Object.values(calls))];
+  const hasQueue = [...merged.stations.values()].some(({ areas }) => areas.waiting > 0);
+  if (!hasQueue || policies.every(({ attempts = 1 }) => attempts === 1)) return 0;
+  const hasTimeouts = clients.some(({ name }) => statsOf(merged, name, undefined, 'always').timedOut > 0);
+  return hasTimeouts ? RUNS_WITH_TIMEOUTS : RUNS_FOR_SPREAD;
 }
 
 /** With this many runs for each node, a particular node is left out with a probability of about 1 %. */

@@ -23,5 +23,10 @@ export function spreadText(
   const isSkewed = possible === SHARES && high - low < (2 - SKEW_MAX) * half;
   if (!isSkewed && value - half >= possible.low && value + half <= possible.high)
     return ` ± ${format(half, half < value / 10 ? 2 : 3)}`;
-  return `, between ${format(Math.max(low, possible.low), 3)} and ${format(Math.min(high, possible.high), 3)}`;
+  // The upper limit after a single failure can have a dozen nines, which say nothing.
+  const top =
+    possible.high - high < (possible.high - value) / 100 ? possible.high : Math.min(high, possible.high);
+  const bottom =
+    low - possible.low < (value - possible.low) / 100 ? possible.low : Math.max(low, possible.low);
+  return `, between ${format(bottom, 3)} and ${format(top, 3)}`;
 }

@@ -20,7 +20,7 @@ const CACHED = `api: ${service('call redis, if missing: [call db, call redis.fil
   redis: { model: caching/cache, params: { capacity: 300 } },
   db: { model: database, params: { cores: 1, service: exponential(10ms) } }`;
 const CACHE_USERS = `${POISSON}, operations: { read: 100% }, keys: "zipf(1000, 1)"`;
-const QUEUED = `api: ${service('call jobs')}, jobs: { model: messaging/queue, params: { consumers: workers } },
+const QUEUED = `api: ${service('call jobs')}, jobs: { model: messaging/queue, params: { consumers: workers, prefetch: 2 } },
   workers: ${service('wait exponential(20ms)', 'threads: 2', ', count: 2')}`;
 const BALANCED = `api: { model: traffic/load-balancer, params: { upstream: web } }, web: ${service('compute exponential(18ms)', 'cores: 1', ', count: 3')}`;
 
@@ -137,6 +137,6 @@ export const DISTURBED: readonly System[] = [
   {
     name: 'web stack',
     text: readFileSync(`${ROOT}/scenarios/designs/web-stack.yaml`, 'utf8'),
-    bounds: ['p99(users) < 600ms', 'p99(users) < 600ms in every 5s'],
+    bounds: ['p99(users) < 600ms', 'p99(users) < 600ms in every 10s'],
   },
 ];

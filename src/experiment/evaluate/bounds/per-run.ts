@@ -158,8 +158,12 @@ function describe(
     formatBeside(value, bound, format) +
     spreadText(value, interval, unit === 'ratio' ? SHARES : NOT_NEGATIVE, format);
   const example =
-    window !== undefined || expectation.kind === 'worst-key' ? `; seed ${typical.seed}: ${observed}` : '';
-  return `${average} (mean of ${runs})${often}${example}${lengthenedNote(typical)}`;
+    expectation.kind === 'worst-key'
+      ? `; seed ${typical.seed}: ${observed}`
+      : window && violating > 0
+        ? `, typically ${window.when}`
+        : '';
+  return `${average} (mean of ${runs})${example}${often}${lengthenedNote(typical)}`;
 }
 
 const lengthenedNote = ({ evaluation: { verdict, worst: window } }: SeedEvaluation): string =>
