@@ -81,7 +81,7 @@ export const requiredConfidence = ({
 
 /** The metric whose values are shown: `p99(users)`. */
 export const metricName = ({ slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>): string =>
-  short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
+  short(deciding.replace(/\s*[<>]=?\s*\S+/, '').replace(' in every ', ' in the worst '), 40);
 
 function survivingText(faults: Search['surviving'], worstPlace: string | undefined): string {
   const worst = worstPlace === undefined ? '' : ` (worst case: ${worstPlace})`;

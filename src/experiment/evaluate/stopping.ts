@@ -8,12 +8,13 @@
  * Source: Haybittle, Br. J. Radiol. 44 (1971); Peto et al., Br. J. Cancer 34 (1976).
  */
 
+import { maxOf } from '../../analysis/metrics/histogram.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { statsOf } from '../../analysis/metrics/metrics.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import { groupsOf, type Selector } from '../../language/selectors/selector.js';
 import { scalable } from '../../model/control-plane.js';
 import { electsLeader } from '../../model/extensions.js';
+import { reachedFrom } from '../../scenario/called-groups.js';
 import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
@@ -68,20 +69,6 @@ export function settledVerdict(
   return isClear && (isSteady || verdict === 'fail') ? verdict : undefined;
 }
 
-const RUNS_WITH_TIMEOUTS = 6;
-
-/**
- * The runs needed before a system with retries passes. Retries add load when a queue is long, so some runs can collapse
- * while the time windows of another run show no sign of it.
- */
-export function runsForRetries({ clients, nodes }: Scenario, merged: Metrics): number {
-  const policies = [...clients, ...nodes.flatMap(({ calls }) => Object.values(calls))];
-  const hasQueue = [...merged.stations.values()].some(({ areas }) => areas.waiting > 0);
-  if (!hasQueue || policies.every(({ attempts = 1 }) => attempts === 1)) return 0;
-  const hasTimeouts = clients.some(({ name }) => statsOf(merged, name, undefined, 'always').timedOut > 0);
-  return hasTimeouts ? RUNS_WITH_TIMEOUTS : RUNS_FOR_SPREAD;
-}
-
 /** With this many runs for each node, a particular node is left out with a probability of about 1 %. */
 const RUNS_PER_NODE = 4;
 const LOTTERY_RUNS_MAX = 24;
@@ -127,3 +114,28 @@ function isBlind(selector: Selector, isElected: boolean): boolean {
 /** Whether the stopping rule decides the number of runs, because the file does not and has statistical bounds. */
 export const addsRuns = ({ runs, expect }: Scenario): boolean =>
   runs === undefined && expect.some(isStatistical);
+
+/** A collapse that happens in one run of five is missed in this many runs with a probability of about 1 %. */
+const COLLAPSE_RUNS = 20;
+const SATURATED = 0.9;
+
+/**
+ * The runs needed before a system passes in which retries could sustain an overload: requests come near their timeout
+ * at a resource that cannot serve all their attempts. Some runs then collapse, while the others show no sign of it.
+ */
+export function runsForRetries({ clients, nodes }: Scenario, { stations }: Metrics): number {
+  const calls = nodes.flatMap((group) =>
+    Object.entries(group.calls).map(([target, policy]) => ({ ...policy, target })),
+  );
+  const mayCollapse = [...clients, ...calls].some(
+    ({ target, attempts = 1, timeout = Infinity }) =>
+      attempts > 1 &&
+      [...stations.values()].some(
+        ({ group, areas, time, servers, all }) =>
+          attempts * areas.busy >= SATURATED * time * servers &&
+          2 * (maxOf(all.wait) ?? 0) >= timeout &&
+          reachedFrom(nodes, target).has(group),
+      ),
+  );
+  return mayCollapse ? COLLAPSE_RUNS : 0;
+}
