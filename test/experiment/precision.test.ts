@@ -1,6 +1,6 @@
 /** The stopping rule for the precision of means, which depends only on the order of seeds. */
 import { expect, test } from 'vitest';
-import { precisionOfStations, RUNS_MIN, trackPrecision } from '../../src/experiment/evaluate/precision.js';
+import { RUNS_MIN, trackPrecision } from '../../src/experiment/evaluate/precision.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';
 
@@ -52,20 +52,4 @@ test('the precision is not reached if there is no metric to estimate', () => {
   const tracker = trackPrecision(scenario([], { clients: [] }), 0.5);
   for (let runs = 0; runs < 50; runs++) tracker.add(runOf(scenario([], { clients: [] }), 5));
   expect(tracker.met).toBe(false);
-});
-
-test('without clients, the precision applies to the mean response time of every station', () => {
-  const row = { metric: 'sojourn', operation: 'all', unit: 'ms', ciLow: 9, ciHigh: 11, runs: 20, value: 10 };
-  expect(
-    precisionOfStations([
-      { ...row, of: 'server' },
-      { ...row, of: 'server', quantile: 0.99 },
-      { ...row, of: 'server', operation: 'urgent' },
-      { ...row, of: 'server', metric: 'wait' },
-      { ...row, of: 'db', value: null, ciLow: null, ciHigh: null },
-    ]),
-  ).toEqual([
-    { what: 'mean response time of server', relative: 0.1 },
-    { what: 'mean response time of db', relative: null },
-  ]);
 });

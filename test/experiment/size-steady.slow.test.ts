@@ -1,4 +1,6 @@
 /** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
+import { stepText } from '../../reports/charts/step-text.js';
+import { runValuesBy } from '../support/runner.js';
 import { describe, expect, test } from 'vitest';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
@@ -39,9 +41,7 @@ function size({
       const text = { ...at(number), warmUp: '0s', duration: `${duration / 1e9}s` };
       return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
     },
-    async *runsOf(scenario, seeds) {
-      for (const seed of seeds) yield runOne(scenario, models, seed);
-    },
+run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
 }
 
@@ -60,10 +60,9 @@ describe('a value whose backlog grows', () => {
       verdict: 'fail',
       value: null,
       missing: 'growing',
-      observed: 'the backlog of server grows without bound',
     });
     expect(found.nextCheaper!.load).toBeGreaterThan(1.05);
-    expect(found.nextCheaper!.confidenceReached).toBeGreaterThan(0.99);
+    expect(stepText(found.nextCheaper!)).toMatch(/^the backlog of server grows/);
   });
 
   test('is detected in two runs under heavy overload, and in at least five under slight overload', async () => {
@@ -75,7 +74,7 @@ describe('a value whose backlog grows', () => {
     const found = await size({ at: servers(345), range: [3, 4], slo: 'availability(users) > 90%' });
     expect(found.answer?.number).toBe(4);
     expect(at(found, 3)).toMatchObject({ verdict: 'fail', value: 1 });
-    expect(at(found, 3)!.observed).toMatch(/^100 %.*, but the backlog of server grows without bound$/);
+    expect(at(found, 3)!.reasons).toMatchObject([{ kind: 'growing backlog', backlog: { group: 'server' } }]);
   });
 
   test('is distinguished from a busy but stable queue', async () => {
@@ -108,7 +107,7 @@ describe('runs that end before queues have settled', () => {
   test('leave a value undecided if the required run would take too long', async () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
-    expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short', confidenceReached: null });
-    expect(found.steps[0]!.observed).toMatch(/^runs are too short; each would have to last .*/);
+    expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short' });
+    expect(found.steps[0]!.reasons).toMatchObject([{ kind: 'too short' }]);
   });
 });

@@ -1,9 +1,11 @@
 /** Sizing with synthetic runs whose latency depends on the value: the answer, the search and the report. */
+import { briefReason } from '../../reports/charts/step-text.js';
+import { runValuesBy } from '../support/runner.js';
 import { expect, test } from 'vitest';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { outcomeOf, type SizingOutcome } from '../../src/experiment/search/size/outcome.js';
-import { findSize, requireEnoughRuns, type SizingOptions } from '../../src/experiment/search/size/run.js';
+import { findSize, type SizingOptions } from '../../src/experiment/search/size/run.js';
 import { MS } from '../analysis/operations.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
@@ -31,22 +33,20 @@ function size(
     confidence: 0.95,
     describe: (number) => ({ text: `${number} servers`, number }),
     scenarioAt: () => of,
-    async *runsOf(_, seeds, { number }) {
-      for (const seed of seeds) {
+    run: runValuesBy((_, seed, number) => {
         const noise = (Number(seed) % 3) - 1;
         const runs = many(20, (i) => ({
           took: service.took(number) + noise * 0.1,
           outcome: i < 20 * (service.failing?.(number) ?? 0) ? ('fail' as const) : ('ok' as const),
         }));
-        yield {
+        return {
           kind: 'finished',
           seed,
           summary: summarise(of, record(seed, runs), content),
           span: undefined,
         };
-      }
-    },
-    ...options,
+}),
+...options,
   });
 }
 
@@ -63,7 +63,7 @@ test('reports the smallest passing value, why the next smaller one fails, and al
   expect({ goal, unit, limit, notes }).toEqual({ goal: 'smallest', unit: 'ms', limit: 10, notes: [] });
   expect(answer).toMatchObject({ text: '11 servers', number: 11, verdict: 'pass' });
   expect(answer!.value).toBeCloseTo(100 / 11, 1);
-  expect(answer!.confidenceReached).toBeGreaterThanOrEqual(0.95);
+  expect(answer!.ciHigh).toBeLessThan(10);
   expect(nextCheaper).toMatchObject({ text: '10 servers', verdict: 'inconclusive', runs: 20 }); // 10 ms is the bound
   expect(steps).toContainEqual(answer);
   expect(steps).toContainEqual(nextCheaper);
@@ -78,7 +78,7 @@ test('finds the largest passing value if larger values are worse', async () => {
 });
 
 test('an interrupted search reports the values tried, and no answer', async () => {
-  const found = await size({ took: (n) => 100 / n }, { runsOf: async function* () {} });
+  const found = await size({ took: (n) => 100 / n }, { run: async () => undefined });
   expect(found).toMatchObject({ interrupted: true, answer: null, steps: [] });
   expect((await size({ took: (n) => 100 / n })).interrupted).toBe(false);
 });
@@ -125,33 +125,11 @@ test('after a predicted answer, a distant value is listed only if its single run
   expect(odd.notes).toEqual([expect.stringContaining('10 servers fails although it should be safer')]);
 });
 
-test('a search is refused if its runs are too few for a bound on a percentile to pass', () => {
-  const p99 = {
-    expect: [below10, bound('p99(app) < 1s', { kind: 'quantile', quantile: 0.99 }, '<', 1000 * MS)],
-  };
-  const slo = p99.expect.map(({ text }) => text);
-  expect(() => requireEnoughRuns(p99, 3, { confidence: 0.95, slo })).toThrow(
-    /^3 runs .* p99\(app\) < 1s .* --runs 5 or more$/,
-  );
-  expect(() => requireEnoughRuns(p99, 7, { confidence: 0.99, slo })).toThrow('--runs 8 ');
-  expect(() => requireEnoughRuns(p99, 3, { confidence: 0.95, slo: [below10.text] })).toThrow(
-    'under expect in the file',
-  );
-  expect(() => requireEnoughRuns(p99, 5, { confidence: 0.95, slo })).not.toThrow();
-  expect(() => requireEnoughRuns({ expect: [below10] }, 3, { confidence: 0.95, slo })).not.toThrow();
+test('three runs suffice if no operation comes near a bound on a percentile', async () => {
+const p50 = bound('p50(app) < 1s', { kind: 'quantile', quantile: 0.5 }, '<', 1000 * MS);
+const { answer } = await size({ took: () => 5 }, { seeds: seedsOf('1', 3) }, [p50]);
+expect(answer).toMatchObject({ number: 1, runs: 3 });
 });
-
-test.each([
-  [4, null],
-  [5, 1],
-])(
-  'with %i runs in which no operation exceeds a bound on a percentile, the answer is %s',
-  async (runs, expected) => {
-    const p50 = bound('p50(app) < 1s', { kind: 'quantile', quantile: 0.5 }, '<', 1000 * MS);
-    const { answer } = await size({ took: () => 5 }, { seeds: seedsOf('1', runs) }, [p50]);
-    expect(answer?.number ?? null).toBe(expected);
-  },
-);
 
 test('the nearest failure chooses the metric if the runs of the next cheaper value are too short', async () => {
   const service = { took: (value: number) => (value < 3 ? 50 : 5) };
@@ -162,7 +140,7 @@ test('the nearest failure chooses the metric if the runs of the next cheaper val
   );
   const at = (verdict: string) => tried.find(({ evaluation }) => evaluation.verdict === verdict)!;
   const bounds = at('pass').evaluation.bounds.map((each) => ({ ...each, verdict: 'inconclusive' as const }));
-  const evaluation = { ...at('pass').evaluation, verdict: 'inconclusive' as const, bounds, longer: 1e12 };
+  const evaluation = { ...at('pass').evaluation, verdict: 'inconclusive' as const, bounds, longer: 1e12, reasons: [{ kind: 'too short' as const, needs_s: 1000 }] };
   const values = [
     { ...at('fail'), number: 1 },
     { ...at('pass'), number: 2, evaluation },
@@ -177,10 +155,10 @@ test('the nearest failure chooses the metric if the runs of the next cheaper val
     goals,
   );
   expect(deciding).toBe(below10.text);
-  expect(steps[1]!.undecidedBy).toBe('runs too short');
+  expect(briefReason(steps[1]!, { slo: below10.text })).toBe('runs too short');
 });
 
-test('an inconclusive value whose whole interval misses the bound gives its corrected confidence', async () => {
+test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
   const range = { from: 1, to: 1, whole: true, precision: 0, open: false };
   const loose = [80, 90].map((limit) =>
     bound(`errors(app) < ${limit}%`, { kind: 'errors' }, '<', limit / 100),
@@ -191,8 +169,5 @@ test('an inconclusive value whose whole interval misses the bound gives its corr
     ...loose,
   ]);
   expect(steps[0]!.ciLow).toBeGreaterThan(0.115);
-  expect(steps[0]).toMatchObject({
-    verdict: 'inconclusive',
-    undecidedBy: expect.stringMatching(/^9[0-4] % confidence after correction$/),
-  });
+expect(steps[0]!.verdict).toBe('fail');
 });

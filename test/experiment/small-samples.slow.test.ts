@@ -1,4 +1,5 @@
 /** Bounds on shares need enough operations, in `run` and in `size`. */
+import { runValuesBy } from '../support/runner.js';
 import { describe, expect, test } from 'vitest';
 import { reasonText } from '../../reports/reason-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
@@ -102,9 +103,7 @@ test('size lengthens its runs until they decide the bound', async () => {
           params: `threads: ${threads}, queueLimit: 0,`,
         }).replace('constant', 'poisson'),
       ),
-    async *runsOf(scenario, seeds) {
-      for (const seed of seeds) yield runOne(scenario, models, seed);
-    },
+run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
   expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
   expect(found.notes).toContainEqual(expect.stringContaining('too few operations to decide the SLO'));

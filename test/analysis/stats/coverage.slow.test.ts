@@ -2,9 +2,9 @@
  * End-to-end coverage: in experiments with a known true value, 95 % intervals cover it 95 % of the time. Each test has
  * level 0.001 and fixed seeds. The tests of the individual modules check the coverage of their own intervals.
  */
+import { decide } from './experiments.js';
 import { describe, expect, test } from 'vitest';
 import { batchesOf, createBatchSeries, recordObservation } from '../../../src/analysis/stats/batch-series.js';
-import { boundVerdict } from '../../../src/analysis/stats/bound.js';
 import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
 import { commonTruncation, mser } from '../../../src/analysis/stats/warm-up.js';
 import {
@@ -99,8 +99,7 @@ describe('a bound on a pooled quantile', () => {
     };
     const verdicts = times(many, () => {
       const runs = times(RUNS, () => times(300, () => exponential(next)));
-      const bound = { comparison: '<', limit: truth } as const;
-      return boundVerdict(runs.map(p90), bound, { estimate: p90(runs.flat()) }).verdict;
+return decide(runs.map(p90), '<', truth, p90(runs.flat()));
     });
     for (const wanted of ['pass', 'fail']) {
       const share = verdicts.filter((verdict) => verdict === wanted).length / many;
@@ -122,7 +121,7 @@ describe('a bound on a pooled quantile', () => {
       }),
     );
     const met = (values: readonly number[]) =>
-      boundVerdict(values, { comparison: '<', limit: 0.01 }).verdict === 'pass';
+      decide(values, '<', 0.01) === 'pass';
     const wrong = shares.filter(met).length / many;
     // Negative control: the plain one-sided t limit passes too often, because the shares are skewed.
     const plain = shares.filter((values) => meanInterval(values, 0.9)!.high < 0.01).length / many;

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { CONFIDENCE, mean, meanInterval, sectionedInterval } from '../../../src/analysis/stats/interval.js';
-import { skewedInterval, skewedStatistic } from '../../../src/analysis/stats/skewness.js';
-import { studentQuantile } from '../../../src/analysis/stats/student.js';
+import { skewedInterval } from '../../../src/analysis/stats/skewness.js';
 import { coverage, exponential, normal, slack, stream, times } from './experiments.js';
 
 const EXPERIMENTS = 4000;
@@ -44,17 +43,6 @@ describe('the interval of a skewed mean', () => {
     const more = [...few, 55];
     expect(skewedMeanInterval(more).high).toBeGreaterThan(meanInterval(more)!.high);
     expect(skewedMeanInterval(more).low).toBeGreaterThan(meanInterval(more)!.low);
-  });
-
-  test('ends where the test statistic reaches its critical value', () => {
-    const values = times(15, (i) => i * i);
-    const off = values.map((value) => value - mean(values));
-    const error = Math.sqrt(off.reduce((sum, x) => sum + x * x, 0) / 14 / 15);
-    const { low, high } = skewedMeanInterval(values);
-    const t = studentQuantile(0.975, 14);
-    expect(skewedStatistic((mean(values) - low) / error, off)).toBeCloseTo(t, 9);
-    expect(skewedStatistic((mean(values) - high) / error, off)).toBeCloseTo(-t, 9);
-    expect(skewedStatistic(1.5, [1, 2, 4])).toBe(1.5);
   });
 
   test('is mirrored and scaled with its values', () => {

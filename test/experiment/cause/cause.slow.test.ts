@@ -88,7 +88,7 @@ describe('the cause', () => {
   test('is cached between calls, and is not searched for after an interruption', async () => {
     const experiment = experimentOf([NODES, {}, { faults }]);
     expect(
-      (await experiment.concludeWithCause({ ...runnerOf(), stopped: true }, true)).result.cause,
+      (await experiment.concludeWithCause({ ...runnerOf(), stopped: true }, 2)).result.cause,
     ).toBeUndefined();
     expect((await experiment.concludeWithCause()).result.cause!.faults).toEqual(CAUSE);
     expect((await experiment.concludeWithCause()).result.cause).toBe(

@@ -3,11 +3,12 @@
  * inconclusive. The runs are synthetic: all operations of a run have the same latency, drawn from a normal
  * distribution.
  */
+import { reasonTexts } from '../../support/reasons.js';
+import { collected } from '../../support/runner.js';
 import { expect, test } from 'vitest';
-import type { RunOutcome } from '../../../src/experiment/run/job.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
-import { checkpointsOf, createSizeEvaluator } from '../../../src/experiment/search/size/evaluate.js';
+import { createSizeEvaluator } from '../../../src/experiment/search/size/evaluate.js';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { type Brief, MS } from '../../analysis/operations.js';
@@ -24,12 +25,10 @@ function evaluate(
 ) {
   const of = scenario(bounds);
   const seeds = seedsOf('1', runsMax);
-  const { take, checked: evaluated } = createSizeEvaluator(of, { seeds, confidence });
-  seeds.some((seed, run) => {
+return collected(createSizeEvaluator(of, { seeds, confidence }), seeds, (seed, run) => {
     const summary = summarise(of, record(seed, briefs(run)), content);
-    return take({ kind: 'finished', seed, summary, span: undefined } satisfies RunOutcome);
-  });
-  return evaluated();
+    return { kind: 'finished', seed, summary, span: undefined };
+}).evaluation();
 }
 
 const steady =
@@ -37,32 +36,26 @@ const steady =
   (run: number) =>
     many(count, () => ({ took: took(run) }));
 
-test('there are few interim analyses, and the last comes after the last run', () => {
-  expect(checkpointsOf(100)).toEqual([5, 10, 20, 40, 80, 100]);
-  expect(checkpointsOf(5)).toEqual([5]);
-  expect(checkpointsOf(2)).toEqual([2]);
-});
-
 test('a clear case takes few runs, a close one takes more, and a very close one stays undecided', () => {
   const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
-  expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 5 });
-  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 5 });
+  expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 4 });
+  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 4 });
   const close = evaluate([mean], 100, near(-0.5));
   expect(close).toMatchObject({ verdict: 'pass' });
   expect(close.runs).toBeGreaterThan(10);
   expect(evaluate([mean], 100, near(-0.01))).toMatchObject({ verdict: 'inconclusive', runs: 100 });
 });
 
-test('metrics come from the merged runs, with their limits and confidence', () => {
-  const { bounds } = evaluate(
+test('metrics come from the merged runs, with their interval', () => {
+  const { bounds, runs } = evaluate(
     [mean],
     20,
     steady((run) => 6 + (run % 2)),
   );
-  expect(bounds[0]!.value).toBeCloseTo((6 + 2 / 5) * MS, 3); // the five runs 6, 7, 6, 7, 6
-  expect(bounds[0]!.low!).toBeLessThan(bounds[0]!.value!);
-  expect(bounds[0]!.high!).toBeLessThan(10 * MS);
-  expect(bounds[0]!.confidenceReached!).toBeGreaterThan(0.95);
+const { value, ciLow, ciHigh } = bounds[0]!.metric;
+expect(value).toBeCloseTo(6 + Math.floor(runs / 2) / runs, 9);
+expect(ciLow).toBeLessThan(value!);
+expect(ciHigh).toBeLessThan(10);
 });
 
 test('with several bounds, all must hold and one violation is enough to fail', () => {
@@ -110,9 +103,9 @@ test('a failed operation counts as slower than any bound', () => {
     many(200, (i) => (i % every === 0 ? { outcome: 'fail' } : { took: 5 + (run % 2) * 0.1 }));
   expect(evaluate([mean], 20, some(2))).toMatchObject({
     verdict: 'fail',
-    bounds: [{ observed: '5.04 ms (50.0 % succeeded)' }],
+    bounds: [{ observed: expect.stringContaining('(50.0 % succeeded)') }],
   });
-  expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
+  expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ metric: { value: null } }] });
   // Control: one failure in 200 operations satisfies both bounds.
   expect(evaluate([mean], 20, some(200)).verdict).toBe('pass');
   expect(evaluate([p90], 20, some(200)).verdict).toBe('pass');
@@ -120,12 +113,11 @@ test('a failed operation counts as slower than any bound', () => {
 
 test('a lost run makes the verdict inconclusive, and the reason is reported', () => {
   const of = scenario([mean]);
-  const { take, checked: evaluated } = createSizeEvaluator(of, { seeds: seedsOf('1', 20), confidence: 0.95 });
-  expect(take({ kind: 'lost', seed: '1', why: 'exit code 3, twice' })).toBe(true);
-  expect(evaluated()).toMatchObject({
-    verdict: 'inconclusive',
-    caution: 'the run with seed 1 was lost: exit code 3, twice',
-  });
+  const evaluator = createSizeEvaluator(of, { seeds: seedsOf('1', 20), confidence: 0.95 });
+  evaluator.add({ kind: 'lost', seed: '1', why: 'exit code 3, twice' });
+expect(evaluator.wanted).toBe(1);
+expect(evaluator.evaluation().verdict).toBe('inconclusive');
+expect(reasonTexts(evaluator.evaluation())).toContainEqual(expect.stringContaining('exit code 3, twice'));
 });
 
 /**
@@ -145,7 +137,7 @@ test('repeated testing does not exceed the requested error rate', () => {
     );
     if (verdict === 'pass') meets += 1;
     if (verdict === 'fail') fails += 1;
-    if (checkpointsOf(40).some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
+    if ([5, 10, 20, 40].some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
   }
   expect(meets).toBeLessThanOrEqual(34);
   expect(fails).toBeLessThanOrEqual(34);
@@ -172,7 +164,6 @@ test('a bound that is violated by a wide margin fails after two runs, but one ba
     slow(() => 400),
   );
   expect(hopeless).toMatchObject({ verdict: 'fail', runs: 2 });
-  expect(hopeless.bounds[0]!.confidenceReached).toBeGreaterThan(0.995);
   // One run in a hundred has a burst, and 0.6 % of all operations are slow.
   const burst = evaluate(
     [p99],

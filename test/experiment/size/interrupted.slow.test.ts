@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { nextCheaperText, sizingFinding } from '../../../reports/charts/sizing.js';
 import type { Progress } from '../../../src/experiment/run/runs.js';
 import { runSizing } from '../../../src/experiment/search/size/run.js';
-import { createBatches } from '../../../src/experiment/search/size/value-runs.js';
+import { createValueRuns } from '../../../src/experiment/search/size/value-runs.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
-import { listOf, runnerOf } from '../../support/runner.js';
+import { runnerOf } from '../../support/runner.js';
 
 const { write } = designs();
 
@@ -67,8 +67,7 @@ test('the utilisation law leads to the answer, with the same steps for any numbe
   // The one further run is that of the distant value.
   expect(one.runs).toBe(first + answer + cheaper + 1);
   expect(many.steps).toEqual(one.steps);
-  // Threads start runs only up to the next check, which is after five runs.
-  expect(many.runs).toBeLessThanOrEqual(5 + answer + 5 + 1);
+expect(many.runs).toBe(one.runs);
 });
 
 test('the default range ends at the largest valid value', async () => {
@@ -86,10 +85,10 @@ test('the progress weighs runs by their length', async () => {
   const longer = { ...point, scenario: { ...point.scenario, duration: 4 * point.scenario.duration } };
   const shares: number[] = [];
   const update: Progress['update'] = (_done, _text, _clocks, estimate) => void shares.push(estimate!.share);
-  const batches = createBatches('a', { ...runnerOf(), progress: () => ({ update, end() {} }) });
-  await listOf(batches.runsOf(point, ['1', '2'], { tried: 0, left: 0 }));
+  const { run } = createValueRuns('a', point, String, { ...runnerOf(), progress: () => ({ update, end() {} }) });
+  await run(point.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));
   shares.length = 0;
-  await listOf(batches.runsOf(longer, ['1', '2'], { tried: 0, left: 0 }));
+  await run(longer.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));
   // After 2 + 2 + 8 of 20 seconds. Counting runs would give 0.75.
   expect(shares).toContain(0.6);
   expect(shares.at(-1)).toBe(1);

@@ -1,5 +1,6 @@
 /** `size` with several `--vary` finds the design that a full sweep finds, and `size` and `limit` take bounds on cost. */
 
+import { isOverBudget, stepText } from '../../../reports/charts/step-text.js';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -47,8 +48,8 @@ test('the answer is the cheapest point that passes in a sweep of all designs', (
   expect(designs.length + grid.costMore + grid.assumedToFail + grid.assumedToCostMore).toBe(18);
   expect(designs.length).toBeLessThan(12);
   expect(doubts).toEqual([]);
-  for (const { verdict, reason = 'none' } of designs)
-    expect(reason).toMatch(verdict === 'pass' ? 'none' : /^p99\(users\) <|^the backlog of api/);
+for (const { verdict, reasons } of designs) expect(reasons.length === 0).toBe(verdict === 'pass');
+for (const { kind } of designs.flatMap(({ reasons }) => reasons)) expect(['expectation', 'growing backlog']).toContain(kind);
 });
 
 const budget = (dollars: number) => ['--slo', 'p99(users) < 150ms', '--slo', `cost < $${dollars}/month`];
@@ -66,7 +67,7 @@ test('with one --vary, a budget does not hide the values between too slow and to
   expect(sized(300).answer?.number).toBe(2);
   const { answer, steps } = sized(200);
   expect(answer).toBeNull();
-  expect(steps.flatMap(({ violated }) => violated ?? [])).toEqual([expect.stringContaining('$263/month')]);
+  expect(steps.filter(isOverBudget).map(stepText)).toEqual([expect.stringContaining('$263/month')]);
 });
 
 test('limit finds the highest load within the budget', () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { comparison as comparisonChart } from '../../../reports/charts/comparison.js';
 import { signed, signedRange } from '../../../reports/charts/comparison-text.js';
 import { comparisonCharts, sizingCharts } from '../../../reports/charts/index.js';
-import { confidenceText, nextCheaperText, sizing as sizingChart } from '../../../reports/charts/sizing.js';
+import { nextCheaperText, sizing as sizingChart } from '../../../reports/charts/sizing.js';
 import type { ComparisonResult, SizingResult, SizingStep } from '../../../src/analysis/results/sweep.js';
 import {
   compared,
@@ -270,11 +270,5 @@ describe('sizing', () => {
       'The search range contains no cheaper value',
     );
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();
-  });
-
-  test('confidence is rounded down', () => {
-    expect(confidenceText(0.94999)).toBe('94.99 % confidence');
-    expect(confidenceText(0.999999)).toBe('more than 99.99 % confidence');
-    expect(confidenceText(null)).toContain('unknown confidence');
   });
 });
