@@ -135,7 +135,7 @@ describe('expectations over runs', () => {
         text: 'linearizable(app)',
         verdict: 'fail',
         observed: 'fails in 1 of 3 runs',
-        reason: 'fails in 1 of 3 runs (seed 2); seed 2: a stale read',
+        reason: { kind: 'runs', runs: 3, seeds: ['2'], seed: '2', explanation: 'a stale read' },
         checked: 303,
         seeds: ['2'],
       },
@@ -157,7 +157,7 @@ describe('expectations over runs', () => {
     const together = aggregated(scenario([p99]), runs).result();
     expect(alone.verdict).toBe('inconclusive');
     expect(reasonTexts(alone)).toEqual([
-      'p99(app) < 50ms: too few operations (200) for p99, which needs 500',
+      'p99(app) < 50ms: too few operations (200) for p99, which needs 500. A larger sample may decide it: use --runs 5',
     ]);
     expect(together).toMatchObject({
       verdict: 'pass',
@@ -173,7 +173,7 @@ describe('expectations over runs', () => {
     );
     const runs = [slow, ...Array.from({ length: 9 }, (_, i) => record(`${i + 2}`, many(1000)))];
     const result = aggregated(scenario([p99]), runs).result();
-    expect(result.expectations[0]!.verdict).toBe('pass');
+    expect(result.expectations[0]!.metric!.value).toBeCloseTo(1, 1);
     const each = runs.map(
       (run) => row(aggregated(scenario(), [run]).result(), 'latency', { quantile: 0.99 }).value!,
     );
@@ -209,7 +209,7 @@ describe('expectations over runs', () => {
       ),
     );
     const [expectation] = aggregated(scenario([p99]), runs).result().expectations;
-    expect(expectation).toMatchObject({ verdict: 'fail', observed: '64.9 ms' });
+    expect(expectation).toMatchObject({ verdict: 'inconclusive', observed: '64.9 ms', metric: { ciLow: null } });
   });
 });
 

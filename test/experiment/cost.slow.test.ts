@@ -96,7 +96,7 @@ describe('a bound on cost', () => {
     const { value, ciLow, ciHigh } = at(100).metric!;
     expect(ciLow).toBeLessThan(26.28);
     expect(ciHigh).toBeGreaterThan(26.28);
-    expect([at(value! + 0.01).verdict, at(value! - 0.01).verdict]).toEqual(['pass', 'fail']);
+    expect([ciHigh! + 0.01, value!, ciLow! - 0.01].map((bound) => at(bound).verdict)).toEqual(['pass', 'inconclusive', 'fail']);
   });
 });
 

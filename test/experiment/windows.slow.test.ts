@@ -113,7 +113,7 @@ describe('windows with too few operations', () => {
 
   test('make the bound inconclusive if no window has enough', () => {
     const [{ verdict, reason }] = resultsOf(['p99(app) < 200ms in every 1s']) as [never];
-    expect([verdict, reason]).toEqual(['inconclusive', expect.stringContaining('Use a window of about 6 s')]);
+    expect([verdict, reason]).toEqual(['inconclusive', { kind: 'check', explanation: expect.stringContaining('Use a window of about 6 s') }]);
   });
 });
 
@@ -141,7 +141,7 @@ test('the evening peak meets its SLO over the day and misses it around 20:00, wh
 
 test('the answer does not take a latency for a count of operations', () => {
   const report = reportOf(fileOf(['p99(app) < 1s'], '', 'arrivals: poisson(85/s)'));
-  expect(report.result.expectations[0]!.metric!.missing).toBe('too short');
+  expect(report.result.expectations[0]!.metric!.isRough).toBe(true);
   expect(JSON.stringify(composePage(report, { charts: [], missing: [] }))).toMatch(/holds: \d+ ms/);
 });
 

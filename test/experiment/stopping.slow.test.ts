@@ -1,0 +1,183 @@
+/** How many runs a verdict takes, what it says about its evidence, and that all commands agree on it. */
+import { describe, expect, test } from 'vitest';
+import type { Result } from '../../src/analysis/results/result.js';
+import type { SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
+import { affordableRuns, BUDGET } from '../../src/experiment/evaluate/stopping.js';
+import { designs } from '../support/designs.js';
+
+const { runCommand } = designs();
+
+function run(text: string, ...args: string[]) {
+  const { json, output } = runCommand('run', text, ...args);
+  expect(json, output).toHaveProperty('seeds');
+  const result = json as Result;
+  return { ...result, output, runs: result.seeds.length, first: result.expectations[0]! };
+}
+
+/** Requests hardly ever queue, so their mean latency is 10 ms. */
+const service = (expectation: string, more = '') => `
+duration: 10s
+warmUp: 1s
+network: { latency: 0s }
+nodes:
+  api: { model: service, params: { threads: 8, operations: [ wait exponential(10ms) ] } }
+clients:
+  users: { target: api, operations: { get: 100% }, arrivals: poisson(50/s), timeout: 20s }
+expect: [ ${expectation} ]
+${more}`;
+
+const set = (...settings: string[]) => settings.flatMap((each) => ['--set', each]);
+const pause = (length: string) => `faults: [ { at: 4s, pause: api, for: ${length} } ]`;
+const CLEAR = 'mean(users) < 100ms';
+const CLOSE = 'mean(users) < 10.6ms';
+
+describe('the number of runs', () => {
+  test('is one for a clear bound on a steady system', () => {
+    expect(run(service(CLEAR))).toMatchObject({ verdict: 'pass', runs: 1 });
+    expect(run(service('mean(users) < 2ms'))).toMatchObject({ verdict: 'fail', runs: 1 });
+  });
+
+  test('is three for the same bound with a fault, starting at --seed', () => {
+    expect(run(service(CLEAR, pause('100ms')), '--seed', '7')).toMatchObject({ verdict: 'pass', seeds: ['7', '8', '9'] });
+  });
+
+  test('is larger for a close bound, and does not depend on --jobs', () => {
+    const { verdict, seeds, expectations, rows } = run(service(CLOSE));
+    expect(verdict).toBe('pass');
+    expect(seeds.length).toBeGreaterThan(3);
+    expect(run(service(CLOSE), '--jobs', '2')).toMatchObject({ seeds, expectations, rows });
+  });
+
+  test('reaches the budget for a bound at the true value, which is inconclusive', () => {
+    const { verdict, runs, first, output } = run(service('mean(users) < 10ms'), ...set('duration=3s'));
+    expect([verdict, runs]).toEqual(['inconclusive', BUDGET.runsMax]);
+    expect(first.reason).toMatchObject({ kind: 'close', runs });
+    expect(output).toMatch(/% (below|above) the bound/);
+  });
+
+  test('has a budget of simulated events', () => {
+    expect([1, BUDGET.events / 50, BUDGET.events].map(affordableRuns)).toEqual([BUDGET.runsMax, 50, BUDGET.runsMin]);
+  });
+
+  test.each([CLEAR, CLOSE])('is fixed by runs, and by --runs, for %s', (bound) => {
+    expect(run(service(bound, 'runs: 2')).runs).toBe(2);
+    expect(run(service(bound), '--runs', '2').runs).toBe(2);
+    expect(run(service(bound, 'runs: 2'), '--runs', '1').runs).toBe(1);
+  });
+
+  const store = (quorum: number, victim: string) => `
+duration: 3s
+network: { latency: exponential(5ms) }
+nodes:
+  db: { model: replication/leaderless, count: 3, params: { r: ${quorum}, w: ${quorum} } }
+clients:
+  users: { target: db, count: 1, operations: { read: 50%, write: 50% }, keys: uniform(1), arrivals: closed(1ms), timeout: 1s }
+faults: [ { at: 1s, pause: ${victim}, for: 100ms } ]
+expect: [ ${CLEAR}, linearizable(users) ]`;
+
+  test('is four for each node that a fault may choose at random', () => {
+    expect(run(store(3, 'random(db)'))).toMatchObject({ verdict: 'pass', runs: 12 });
+    expect(run(store(3, 'db/1'))).toMatchObject({ verdict: 'pass', runs: 3 });
+  });
+
+  test('is one if that run violates a safety property', () => {
+    expect(run(store(1, 'random(db)'))).toMatchObject({ verdict: 'fail', runs: 1 });
+  });
+
+  test('is twenty if retries could sustain an overload', () => {
+    const runsWith = (attempts: number, timeout: string) =>
+      run(service(CLEAR, pause('300ms')), ...set('nodes.api.params.threads=1', `clients.users.attempts=${attempts}`, `clients.users.timeout=${timeout}`, 'expect=[p50(users) < 300ms]')).runs;
+    expect([runsWith(3, '300ms'), runsWith(1, '300ms'), runsWith(3, '20s')]).toEqual([20, 3, 3]);
+  });
+});
+
+test('the line of a bound says if a single run gives no interval', () => {
+  const faulty = run(service(CLEAR, pause('100ms')), '--runs', '1');
+  expect(faulty.first).toMatchObject({ verdict: 'pass', isUnconfirmed: true, metric: { ciHigh: null } });
+  expect(faulty.output).toMatch(/mean\(users\) < 100ms [\d.]+ ms \(one run, no interval\)/);
+  const steady = run(service(CLEAR), '--runs', '1');
+  expect(steady.first.isUnconfirmed).toBeUndefined();
+  expect(steady.output).not.toContain('no interval');
+});
+
+test.each(['max(users) < 85ms', 'mean(users) < 13ms in every 1s'])('%s does not get worse with more runs', (bound) => {
+  const singles = Array.from({ length: 20 }, (_, i) => run(service(bound), '--seed', `${i + 1}`, '--runs', '1').first.metric!.value!);
+  const { verdict, metric } = run(service(bound), '--runs', '20').first;
+  expect(verdict).toBe('pass');
+  expect(metric!.value).toBeCloseTo(singles.reduce((sum, each) => sum + each) / 20, 3);
+  // Negative control: the worst run violates the bound.
+  expect(Math.max(...singles)).toBeGreaterThan(metric!.bound);
+});
+
+describe('a bound that passes over a long run', () => {
+  const BOUND = 'p90(users) < 100ms';
+  const LONG = set('duration=60s');
+  const burst = (rate: number) => (bound: string) =>
+    service(bound).replace('clients:', `clients:\n  batch: { target: api, operations: { get: 100% }, arrivals: poisson(${rate}/s), from: 4s, until: 6s, timeout: 20s }`);
+  const fault = (length: string) => (bound: string) => service(bound, pause(length));
+
+  test.each([
+    ['fault', fault('2s'), { isBurst: false, faults: [expect.stringContaining('pause api')] }],
+    ['burst', burst(1000), { isBurst: true, faults: [] }],
+  ])('reports a violation during a %s, with an expectation that fails', (_, textOf, cause) => {
+    const { verdict, first: { dilution }, output } = run(textOf(BOUND), ...LONG);
+    expect(verdict).toBe('pass');
+    expect(dilution).toMatchObject(cause);
+    expect(dilution!.value).toBeGreaterThan(200);
+    expect(output).toContain(`expect "${dilution!.expectation}"`);
+    expect(run(textOf(dilution!.expectation), ...LONG).first.verdict).toBe('fail');
+  });
+
+  test.each([['fault', fault('50ms')], ['burst', burst(100)]])('reports nothing for a harmless %s', (_, textOf) => {
+    const { verdict, first } = run(textOf(BOUND), ...LONG);
+    expect([verdict, first.dilution]).toEqual(['pass', undefined]);
+  });
+});
+
+describe('searches', () => {
+  const THREADS = 'nodes.api.params.threads';
+  const search = (command: string, text: string, ...args: string[]) => runCommand(command, text, ...args).json as SizingResult;
+
+  test.each(['mean(users) < 25ms', 'p90(users) < 55ms'])('and sweeps give the estimate and interval of run for %s', (bound) => {
+    const text = service(bound).replace('threads: 8', 'threads: 1');
+    const sized = search('size', text, '--vary', `${THREADS}=1..2`).answer!;
+    const limited = search('limit', text, '--precision', '30%').answer!;
+    for (const [step, setting] of [[sized, `${THREADS}=${sized.text}`], [limited, `clients.users.arrivals=poisson(${limited.number}/s)`]] as const) {
+      const { value, ciLow, ciHigh, runs, duration_s = 10 } = step;
+      const same = [...set(`duration=${duration_s}s`), '--runs', `${runs}`];
+      expect(ciLow).toBeLessThan(ciHigh!);
+      expect(run(text, ...set(setting), ...same).first.metric).toMatchObject({ value, ciLow, ciHigh });
+      const swept = runCommand('sweep', text, '--vary', setting, ...same).json as SweepResult;
+      expect(swept.points[0]).toMatchObject({ expectations: [{ metric: { value, ciLow, ciHigh } }] });
+      expect(run(text, ...set(setting), ...same, '--seed', '2').first.metric!.value).not.toBe(value);
+    }
+  });
+
+  test('decide a value at the bound within the tolerance, which they state', () => {
+    const size = (...args: string[]) => runCommand('size', service('mean(users) < 10ms'), '--vary', `${THREADS}=7..8`, '--runs', '20', ...args);
+    const [usual, exact] = [size(), size('--tolerance', '0%')];
+    const { tolerance, steps } = usual.json as SizingResult;
+    expect(tolerance).toBe(0.05);
+    expect(usual.output).toMatch(/tolerance/i);
+    expect(steps[0]!.verdict).not.toBe('inconclusive');
+    expect(steps[0]!.runs).toBeLessThan(20);
+    expect(exact.json).toMatchObject({ tolerance: 0, rerun: expect.stringContaining('--tolerance 0%') });
+    expect((exact.json as SizingResult).steps[0]).toMatchObject({ verdict: 'inconclusive', runs: 20 });
+  });
+});
+
+test.each(['p99', 'p50', 'mean'])('a %s that every request exceeds fails, even if the run is too short for a steady state', (metric) => {
+  const text = (bound: string) => `
+duration: 20s
+warmUp: 4s
+nodes:
+  api: { model: service, params: { threads: 32, cores: 4, operations: { get: [ compute 1ms, call pay ] } } }
+  pay: { model: service, params: { threads: unlimited, operations: { get: [ wait 300ms ] } } }
+clients:
+  users: { target: api, arrivals: poisson(100/s), operations: { get: 100% }, timeout: 5s }
+expect: [ ${metric}(users) < ${bound} ]`;
+  expect(run(text('250ms')).first.verdict).toBe('fail');
+  expect(run(text('250ms'), '--runs', '1').first.verdict).toBe('fail');
+  // Negative control: this run does not decide a bound that the fastest requests meet.
+  expect(run(text('400ms'), '--runs', '1').first.verdict).toBe('inconclusive');
+});
