@@ -60,7 +60,11 @@ export function settledVerdict(
   isSteady: boolean,
 ): Verdict | undefined {
   if (found.test === undefined) return found.verdict;
-  const verdict = verdictOf(found, { ...standard, confidence: 1 - EARLY_ERROR * (1 - standard.confidence) });
+  const verdict = verdictOf(found, {
+    ...standard,
+    isEarly: true,
+    confidence: 1 - EARLY_ERROR * (1 - standard.confidence),
+  });
   if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
   if (runs >= RUNS_FOR_SPREAD) return verdict;
   const { unit, bound } = boundedBy(expectation)!;

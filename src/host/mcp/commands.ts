@@ -23,7 +23,9 @@ const simulating = {
   ...scenarioInput,
   set,
   seed: z.string().optional().describe('The first seed. Default: the seed in the scenario.'),
-  runs: count.optional().describe('The number of runs. Default: the number in the scenario.'),
+  runs: count
+    .optional()
+    .describe('The number of runs. By default, run adds runs until the bounds are decided.'),
   seconds: z
     .number()
     .min(0.1)

@@ -19,6 +19,8 @@ export interface Standard {
   readonly sequential: number;
   /** The interval may reach beyond the bound by this share of the bound. For a share, see {@link scaleOf}. */
   readonly tolerance: number;
+  /** Set if the verdict would end an experiment that could go on. */
+  readonly isEarly?: boolean;
 }
 
 /** Decides a bound. Returns `undefined` if the runs give no measure of their own error. */
@@ -71,11 +73,15 @@ export const scaleOf = ({ unit, bound }: { readonly unit: string; readonly bound
 /** Confirms the verdict of a value if its whole interval has the same verdict, apart from the tolerance. */
 export const intervalTest =
   (limit: Limit, value: number, intervalAt: (confidence: number) => Interval | undefined): Test =>
-  ({ confidence, tolerance }) => {
+  ({ confidence, tolerance, isEarly }) => {
     const interval = intervalAt(confidence);
     if (interval === undefined) return undefined;
     const slack = tolerance * scaleOf(limit);
-    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high - slack)];
+    const reach = interval.high - value;
+    // Durations that vary much are skewed: runs that happen to be fast also differ little, and hide the slow ones.
+    const skew =
+      isEarly && limit.unit === 'duration' && reach > 0 ? reach * Math.min(1, (2 * reach) / value) : 0;
+    const ends = [Math.min(value, interval.low + slack), Math.max(value, interval.high + skew - slack)];
     if (ends.every((end) => holds(limit, end))) return 'pass';
     return ends.some((end) => holds(limit, end)) ? 'inconclusive' : 'fail';
   };

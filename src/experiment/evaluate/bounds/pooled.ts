@@ -191,7 +191,9 @@ function testOf(
           runs < FEW_RUNS && values.length === runs && bySpread,
         )
       : bySpread;
-  return (standard) => byInterval(standard) ?? otherwise(standard);
+  const test: Test = (standard) => byInterval(standard) ?? otherwise(standard);
+  const isGuarded = metric.kind === 'quantile' && values.length === runs && value < bound.bound;
+  return (standard) => unanimous(test, standard.isEarly && isGuarded && bySpread)(standard);
 }
 
 const countsTest = (limit: Compared, runs: readonly Counts[]): Test =>

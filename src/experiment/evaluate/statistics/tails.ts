@@ -95,6 +95,8 @@ const HIGH_QUANTILE = 0.9;
 /** For such a high quantile, the minimum share and number of runs that must have values beyond it. */
 const REACHING_SHARE = 0.5;
 const REACHING_MIN = 4;
+/** This many such runs are enough, however small their share. */
+const REACHING_ENOUGH = 10;
 
 /**
  * Whether enough runs have values above the quantile. If only a few runs do, those values may come from a single
@@ -113,7 +115,8 @@ function reachedByMany(
   const tails = low === 0 ? [] : tailsAt(candidates[low - 1]!);
   const reaching = tails.filter(({ above }) => above > 0).length;
   return (
-    low === 0 || reaching >= Math.min(tails.length, Math.max(REACHING_MIN, REACHING_SHARE * tails.length))
+    low === 0 ||
+    reaching >= Math.min(tails.length, REACHING_ENOUGH, Math.max(REACHING_MIN, REACHING_SHARE * tails.length))
   );
 }
 
