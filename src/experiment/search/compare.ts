@@ -16,6 +16,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Precision, trackPrecision } from '../evaluate/precision.js';
 import { ANY_LENGTH } from '../evaluate/steadiness.js';
 import { createAggregate } from '../explain/aggregate.js';
+import type { ScenarioTheory } from '../predict/theory.js';
 import { NO_THEORY } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
@@ -27,6 +28,8 @@ export type Both<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly version: string;
+  /** The theory of each scenario. Its loads decide which metrics are reliable, as in `foretell run`. */
+  readonly theories?: readonly ScenarioTheory[];
   /**
    * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
    */
@@ -56,11 +59,13 @@ type PerRun = Map<string, Map<string, number>>;
 
 export function createComparison(
   scenarios: Both<Scenario>,
-  { version, untilCi }: ComparisonOptions,
+  { version, untilCi, theories = [] }: ComparisonOptions,
 ): Comparison {
-  const aggregates = scenarios.map((scenario) => createAggregate(scenario, version));
+  const aggregates = scenarios.map((scenario, side) => createAggregate(scenario, version, theories[side]));
   const borrowings = scenarios.map((scenario, side) => borrowingOf(scenario, scenarios[1 - side]!));
-  const extended = borrowings.map((each) => each && createAggregate(each.scenario, version));
+  const extended = borrowings.map(
+    (each, side) => each && createAggregate(each.scenario, version, theories[side]),
+  );
   const trackers = scenarios.map((scenario) =>
     untilCi === undefined ? undefined : trackPrecision(scenario, untilCi),
   );

@@ -10,6 +10,8 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { RUNS_MIN } from '../../evaluate/precision.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
+import type { ScenarioTheory } from '../../predict/theory.js';
+import { theoryOf } from '../../predict/theory.js';
 import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
@@ -92,6 +94,7 @@ async function runPairs(
   runner: Runner,
 ) {
   const scenarios: Scenario[] = [];
+  const theories: ScenarioTheory[] = [];
   const systems: Pick<ComparedSide, 'system'>[] = [];
   let comparison: Comparison | undefined;
   let first: RunOutcome | undefined;
@@ -101,7 +104,11 @@ async function runPairs(
       if (outcome.kind === 'finished' && outcome.system) systems[done % 2] = { system: outcome.system };
       if (done++ % 2 === 0) first = outcome;
       else {
-        comparison ??= createComparison([scenarios[0]!, scenarios[1]!], { version: runner.version, untilCi });
+        comparison ??= createComparison([scenarios[0]!, scenarios[1]!], {
+          version: runner.version,
+          untilCi,
+          theories,
+        });
         comparison.take([first!, outcome]);
       }
     },
@@ -111,8 +118,9 @@ async function runPairs(
       return done % 2 === 1 ? Infinity : (comparison?.wanted ?? RUNS_MIN);
     },
   };
-  const collect = ({ scenario }: Point) => {
+  const collect = ({ scenario, models }: Point) => {
     scenarios.push(scenario);
+    theories.push(theoryOf(scenario, models, []));
     return pairs;
   };
   for await (const { isComplete } of runVariants({ ...plan, collect, isInterleaved: true }, runner))
