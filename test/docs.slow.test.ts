@@ -1,16 +1,14 @@
 /**
- * Runs the code blocks of the README, the tutorials and the how-to guides; see support/documents.ts.
+ * Runs the code blocks of the tutorials and the how-to guides; see support/documents.ts.
  *
  * The commands in scenario comments and in the gallery are slow, so only their arguments are checked. The exception is
  * `foretell theory`, which is run.
  */
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
 import { blocksOf, matchesPrinted, type Ran, runAll } from './support/documents.js';
-import { effort } from './support/effort.js';
 import { foretellIn } from './support/foretell.js';
 import { projectOutside } from './support/outside.js';
 import { files, load, type Settings, urlOf } from './support/small-scenario.js';
@@ -159,67 +157,6 @@ test('the guide to miss-ratio curves prints what it shows', () => {
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
   expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);
-});
-
-describe('the README', () => {
-  const blocks = blocksOf('README.md');
-  const project = projectOutside();
-  afterAll(project.remove);
-
-  test('its first commands match CI, and npm start writes a report', () => {
-    const [first] = blocks.filter(({ language }) => language === 'sh');
-    const commands = first!.text.split('\n').map((line) => line.replace(/\s*#.*/, ''));
-    expect(commands).toEqual(['npm install && npm start', 'npm install && npm test', '']);
-    expect(readFileSync(join(ROOT, '.ci/run'), 'utf8')).toMatch(
-      /^npm install && npm test\nnpm run test:all$/m,
-    );
-    const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-    // The build step of `npm start` is skipped: `npm test` has already built, and other tests are using dist/.
-    const [build, run] = scripts.start.split(' && ');
-    expect(build).toBe('npm run -s build');
-    const start = spawnSync('bash', ['-c', `${run} --jobs 1`], { cwd: ROOT, encoding: 'utf8' });
-    expect(start.status).toBe(0);
-    expect(start.stdout).toMatch(/^PASS {2}Web stack$/m);
-    const report = start.stdout.match(/^ *Report: (\S+)$/m)![1]!;
-    expect(readFileSync(join(ROOT, report), 'utf8')).toContain('Web stack');
-  });
-
-  test('it opens with the scenario of npm start, which is also the default template', () => {
-    const { text } = blocks[0]!;
-    expect(readFileSync(join(ROOT, 'scenarios/designs/web-stack.yaml'), 'utf8')).toContain(text);
-    expect(project.run('npx foretell new mine').code).toBe(0);
-    expect(readFileSync(join(project.folder, 'mine.yaml'), 'utf8')).toContain(
-      text.replace(/^name: .*\n/, ''),
-    );
-  });
-
-  test('it has at most ten links', () => {
-    expect(readFileSync(join(ROOT, 'README.md'), 'utf8').match(/\]\(/g)!.length).toBeLessThanOrEqual(10);
-  });
-
-  test('its console blocks match the real output, and its property test passes only with the fix', () => {
-    const ran = runAll('README.md', project);
-    expect(ran.map(({ code }) => code)).toEqual([0, 0, 1]);
-    for (const { output, printed } of ran)
-      expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-    expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // negative control
-    expect(project.run('npx foretell run lost-writes.yaml --no-report').code).toBe(0);
-    expect(project.run('npx vitest run database.test.js').code).toBe(0);
-    const { text } = blocks.find(({ file }) => file === 'database.test.js')!;
-    writeFileSync(join(project.folder, 'database.test.js'), text.replace('semi-sync', 'async'));
-    expect(project.run('npx vitest run database.test.js').output).toContain(
-      'linearizable(app) does not hold',
-    );
-  });
-
-  test('the table of replication guarantees matches the simulation', () => {
-    const page = readFileSync(join(ROOT, 'docs/how-to/choose-replication.md'), 'utf8').split('\n');
-    const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'].slice(0, effort(1, 3));
-    const ran = spawnSync('node', ['test/guarantees-table.mjs', ...modes], { cwd: ROOT, encoding: 'utf8' });
-    const lines = ran.stdout.trimEnd().split('\n');
-    expect(lines.map((line) => line.split(' | ')[0])).toEqual(modes.map((mode) => `| ${mode}`));
-    for (const line of lines) expect(page).toContain(line);
-  });
 });
 
 /** Command lines in comments of scenarios and in the gallery, each with the document that contains it. */

@@ -28,7 +28,7 @@ afterAll(project.remove);
 describe('the first tutorial', () => {
   let ran: readonly Ran[];
   beforeAll(() => {
-    ran = runAll(TUTORIAL, project);
+    ran = runAll(TUTORIAL, project, { hasReports: true });
   });
 
   test('each command prints what the page shows, with the expected exit code', () => {

@@ -100,14 +100,14 @@ function outcomeAt(file: string, end: 'first' | 'last') {
 describe.each(files)('%s', (file) => {
   const text = textOf(file);
   const full = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
-  const few = MORE[file] ?? Math.min(RUNS, full.ok ? full.scenario.runs : 1);
+  const few = MORE[file] ?? Math.min(RUNS, (full.ok && full.scenario.runs) || 1);
   const fewer = ALWAYS[file] ?? effort(FEWER[file], {});
   const parsed = load(file, fewer);
 
   const asWritten = once(async () => {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
-    const runs = Math.min(few, scenario.runs);
+    const runs = Math.min(few, scenario.runs ?? few);
     const seeds = seedsOf(scenario.seed, runs);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
@@ -153,7 +153,7 @@ describe.each(files)('%s', (file) => {
       const at = { ...fewer, ...settings };
       const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
       const { verdict, reasons } =
-        isAsWritten && few <= parsed.scenario.runs
+        isAsWritten && few <= (parsed.scenario.runs ?? few)
           ? (await asWritten()).result
           : pointOf(file, at, { runs: few });
       expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(

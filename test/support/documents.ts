@@ -6,6 +6,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { effort } from './effort.js';
 import type { Project } from './outside.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
@@ -35,26 +36,31 @@ export interface Ran {
   readonly printed: string;
 }
 
-/** Each thread compiles the simulator again, and results do not depend on the thread count (`cli/jobs.slow.test.ts`). */
-const inOneThread = (command: string): string =>
-  /^npx foretell (run|hunt|sweep|size|limit) /.test(command) ? `${command} --jobs 1` : command;
+/**
+ * Each thread compiles the simulator again, and results do not depend on the thread count (`cli/jobs.slow.test.ts`).
+ * Drawing a report takes longer than most of these simulations.
+ */
+function cheaply(command: string, hasReports: boolean): string {
+  if (!/^npx foretell (run|hunt|sweep|size|limit) /.test(command)) return command;
+  return `${command} --jobs 1${hasReports || command.includes('--no-report') ? '' : ' --no-report'}`;
+}
 
 /** Runs the commands of a console block as they are printed. */
-export function runConsole(block: Block, { run }: Project): readonly Ran[] {
+export function runConsole(block: Block, { run }: Project, hasReports = effort(false, true)): readonly Ran[] {
   return block.text
     .split(/^\$ /m)
     .slice(1)
     .map((part) => {
       const [command, ...printed] = part.split('\n');
-      return { command: command!, ...run(inOneThread(command!)), printed: printed.join('\n') };
+      return { command: command!, ...run(cheaply(command!, hasReports)), printed: printed.join('\n') };
     });
 }
 
-export function runAll(path: string, project: Project): readonly Ran[] {
+export function runAll(path: string, project: Project, { hasReports }: { hasReports?: boolean } = {}): readonly Ran[] {
   return blocksOf(path).flatMap((block) => {
     if (block.file !== undefined)
       writeFileSync(join(project.folder, block.file), block.text, { flag: block.isAppended ? 'a' : 'w' });
-    return block.language === 'console' ? runConsole(block, project) : [];
+    return block.language === 'console' ? runConsole(block, project, hasReports) : [];
   });
 }
 

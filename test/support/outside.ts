@@ -17,9 +17,6 @@ import { join } from 'node:path';
 const ROOT = new URL('../..', import.meta.url).pathname;
 const MAIN = 'dist/bundle/cli.js';
 
-/** Outside of the bundle, the package has only the types of the compiled modules. */
-const isShipped = (path: string): boolean => !/\/dist\/(src|models)\/.*\.js$/.test(path);
-
 export interface Project {
   readonly folder: string;
   /** Runs a shell command line in which `npx` finds the installed commands. */
@@ -47,10 +44,7 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
     if (!name.startsWith('.') && !without.includes(name))
       symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'dir');
   if (isPacked) unpack(join(modules, 'foretell'));
-  // The package is copied, not linked, so that its real path is in `node_modules`, as after an installation.
-  else
-    for (const part of ['package.json', 'dist/src', 'dist/models', 'dist/bundle', 'scenarios'])
-      cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true, filter: isShipped });
+  else copyBuild(join(modules, 'foretell'));
   chmodSync(join(modules, 'foretell', MAIN), 0o755);
   symlinkSync(join('../foretell', MAIN), join(commands, 'foretell'));
   if (!without.includes('vitest')) symlinkSync('../vitest/vitest.mjs', join(commands, 'vitest'));
@@ -72,6 +66,13 @@ export const projectIn = (
   },
   remove: () => rmSync(folder, { recursive: true, force: true }),
 });
+
+/** The code is copied, so that its real path is in `node_modules`, as after an installation. The many type files are linked. */
+function copyBuild(folder: string): void {
+  for (const part of ['package.json', 'dist/bundle', 'scenarios'])
+    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
+  for (const part of ['dist/src', 'dist/models']) symlinkSync(join(ROOT, part), join(folder, part), 'dir');
+}
 
 function unpack(folder: string): void {
   mkdirSync(folder);

@@ -36,8 +36,8 @@ test('the smallest share is two nodes, and shares below one node are left out', 
   const { axis, result, answer, estimate } = await sized('5%', 'stages=1%..50%');
   expect([axis.range.from, answer]).toEqual([10, 20]);
   expect(result.notes).toContainEqual(expect.stringContaining('began at 10%'));
-  expect(estimate.low).toBeLessThan(1 - 0.95 ** 36);
-  expect(estimate.high).toBeGreaterThan(1 - 0.95 ** 36);
+  expect(estimate.metric.ciLow).toBeLessThan(1 - 0.95 ** 36);
+  expect(estimate.metric.ciHigh).toBeGreaterThan(1 - 0.95 ** 36);
 });
 
 test('the smallest bake time includes a third scrape', async () => {
