@@ -18,10 +18,11 @@ import { needsPilots, pilot } from './run/warm-up.js';
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(
-  { scenario, models, cases, followed, timelineFaults, simulateHere }: Omit<Point, 'name' | 'modelFiles'>,
+  point: Omit<Point, 'name' | 'modelFiles'>,
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
+  const { scenario, models, cases, followed, timelineFaults, simulateHere } = point;
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
   if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
   if (simulateHere !== undefined) return evaluateRecord(scenario, models, simulateHere(seed), options);
