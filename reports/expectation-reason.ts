@@ -67,11 +67,19 @@ function closeText(metric: MetricResult, observed: string, runs: number): string
 /** If a close bound needs more runs than this, the difference is too small to matter. */
 const RUNS_WORTHWHILE = 500;
 
-function adviceText({ reason }: ExpectationResult): string | undefined {
+/** A percentile can be this far from its bound and still have a very wide interval, if it lies between two modes. */
+const MARGIN_CLEAR = 0.05;
+
+const hasMargin = ({ value, bound }: MetricResult): boolean =>
+  value !== null && Math.abs(value - bound) > MARGIN_CLEAR * Math.abs(bound);
+
+function adviceText({ reason, metric }: ExpectationResult): string | undefined {
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;
   if (kind === 'close' && (runsNeeded ?? Infinity) > RUNS_WORTHWHILE)
-    return 'The design has no measurable margin, so improve it or choose another bound';
+    return metric && hasMargin(metric)
+      ? 'More runs may decide it'
+      : 'The design has no measurable margin, so improve it or choose another bound';
   if (runsNeeded === undefined) return undefined;
   const longer =
     kind !== 'check' && reason.durationNeeded_s ? `--set duration=${reason.durationNeeded_s}s or ` : '';
