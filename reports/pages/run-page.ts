@@ -11,6 +11,7 @@ import type { Failure, OperationRow, ReportData } from '../../src/analysis/resul
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
+import { caveatText } from '../expectation-reason.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
 import { chainBlocks } from './chain.js';
@@ -230,7 +231,9 @@ function expectations({ result }: ReportData): Block[] {
   return titled('Expectations', 'expectations', [
     table(
       ['Expectation', 'Verdict', 'Observed', right('Checked', 0), left('Not passed in', 0)],
-      result.expectations.map((row) => evaluatedRow(row, verdictCell(row.verdict))),
+      result.expectations.map((row) =>
+        evaluatedRow({ ...row, observed: row.observed + caveatText(row) }, verdictCell(row.verdict)),
+      ),
     ),
     note('Checked: the number of operations or checks behind the verdict, summed over all runs.', 'pages'),
   ]);
