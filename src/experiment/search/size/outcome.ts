@@ -106,12 +106,16 @@ export function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tr
     const values = tried.flatMap(({ evaluation }) => evaluation.bounds[i]!.metric.value ?? []);
     return 1 - Math.min(...values) / Math.max(...values) || 0;
   });
+  // A mean also fails if too few operations succeed, but its value does not show that.
+  const showsFailure = ({ verdict, metric }: BoundResult) =>
+    verdict === 'fail' && (metric.succeeded === undefined || metric.value === null || isViolated(metric));
   const candidates = [
     bounds.findIndex(
-      ({ verdict, reason }) => verdict === 'fail' && (reason?.kind !== 'backlog' || reason.isViolated),
+      (each) => showsFailure(each) && (each.reason?.kind !== 'backlog' || each.reason.isViolated),
     ),
-    bounds.findIndex(({ verdict }) => verdict === 'fail'),
+    bounds.findIndex(showsFailure),
     bounds.findIndex(({ metric }) => isViolated(metric)),
+    bounds.findIndex(({ verdict }) => verdict === 'fail'),
     bounds.findIndex(({ verdict }) => verdict !== 'pass'),
     changes.indexOf(Math.max(...changes)),
   ];
@@ -136,7 +140,10 @@ export function step(
 ): SizingStep {
   const { verdict, reasons, bounds, runs, load, bottleneck } = evaluation;
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
-  const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = bounds[deciding]!.metric;
+  const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
+    bounds[deciding]!,
+    evaluation,
+  );
   return {
     ...describe(number),
     verdict: costs.length > 0 ? 'fail' : verdict,
@@ -155,6 +162,15 @@ export function step(
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };
 }
+
+/** A duration that fails while a backlog grows has no value to compare, because it depends on the length of the runs. */
+const shownMetric = (
+  { verdict, metric }: BoundResult,
+  { isGrowing }: SizeEvaluation,
+): BoundResult['metric'] =>
+  isGrowing && verdict === 'fail' && metric.unit === 'ms' && metric.missing === undefined
+    ? { ...metric, value: null, ciLow: null, ciHigh: null, missing: 'growing' }
+    : metric;
 
 function notesOf(goal: Goal, tried: readonly Tried[], describe: Describe): readonly string[] {
   const notes: string[] = [];
