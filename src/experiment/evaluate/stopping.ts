@@ -8,7 +8,7 @@
  * Source: Haybittle, Br. J. Radiol. 44 (1971); Peto et al., Br. J. Cancer 34 (1976).
  */
 
-import { maxOf } from '../../analysis/metrics/histogram.js';
+import { maxOf, valuesNeeded } from '../../analysis/metrics/histogram.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import { groupsOf, type Selector } from '../../language/selectors/selector.js';
@@ -17,6 +17,7 @@ import { electsLeader } from '../../model/extensions.js';
 import { reachedFrom } from '../../scenario/called-groups.js';
 import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
+import { isMetric } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { selectorsOf } from '../../sim/faults/index.js';
@@ -66,12 +67,17 @@ export function settledVerdict(
     confidence: 1 - EARLY_ERROR * (1 - standard.confidence),
   });
   if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
+  if (verdict === 'pass' && hasThinTail(expectation, found)) return undefined;
   if (runs >= RUNS_FOR_SPREAD) return verdict;
   const { unit, bound } = boundedBy(expectation)!;
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   const isClear = Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes);
   return isClear && (isSteady || verdict === 'fail') ? verdict : undefined;
 }
+
+/** Slow operations come in bursts, which the smallest sample that has a percentile easily misses. */
+const hasThinTail = (bound: Expectation, { checked }: Finding): boolean =>
+  isMetric(bound) && bound.metric.kind === 'quantile' && checked < 2 * valuesNeeded(bound.metric.quantile);
 
 /** With this many runs for each node, a particular node is left out with a probability of about 1 %. */
 const RUNS_PER_NODE = 4;
