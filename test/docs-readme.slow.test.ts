@@ -68,4 +68,3 @@ describe('the README', () => {
     for (const line of lines) expect(page).toContain(line);
   });
 });
-

@@ -209,7 +209,11 @@ describe('expectations over runs', () => {
       ),
     );
     const [expectation] = aggregated(scenario([p99]), runs).result().expectations;
-    expect(expectation).toMatchObject({ verdict: 'inconclusive', observed: '64.9 ms', metric: { ciLow: null } });
+    expect(expectation).toMatchObject({
+      verdict: 'inconclusive',
+      observed: '64.9 ms',
+      metric: { ciLow: null },
+    });
   });
 });
 

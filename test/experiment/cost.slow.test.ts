@@ -96,7 +96,11 @@ describe('a bound on cost', () => {
     const { value, ciLow, ciHigh } = at(100).metric!;
     expect(ciLow).toBeLessThan(26.28);
     expect(ciHigh).toBeGreaterThan(26.28);
-    expect([ciHigh! + 0.01, value!, ciLow! - 0.01].map((bound) => at(bound).verdict)).toEqual(['pass', 'inconclusive', 'fail']);
+    expect([ciHigh! + 0.01, value!, ciLow! - 0.01].map((bound) => at(bound).verdict)).toEqual([
+      'pass',
+      'inconclusive',
+      'fail',
+    ]);
   });
 });
 

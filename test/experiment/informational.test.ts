@@ -115,8 +115,12 @@ describe('over all runs', () => {
   });
 
   test('bounds are checked on all runs together', () => {
-expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([{ finding: 'inconclusive' }]);
-    expect(found(evaluating(slow), runs(2, 3, 2, 3), content).informational).toMatchObject([{ finding: 'pass' }]);
+    expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([
+      { finding: 'inconclusive' },
+    ]);
+    expect(found(evaluating(slow), runs(2, 3, 2, 3), content).informational).toMatchObject([
+      { finding: 'pass' },
+    ]);
     expect(found(evaluating(slow), runs(3, 9, 9, 9, 9, 9), content).informational).toMatchObject([
       { finding: 'fail', seeds: ['2', '3', '4', '5', '6'] },
     ]);

@@ -40,7 +40,7 @@ describe('a run that is too short', () => {
   test('is inconclusive for a bound near its value, and reports the possible range', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
-    expect(expectations[0]!.observed).toMatch(/ms, runs too short$/);
+    expect(expectations[0]!.reason).toMatchObject({ kind: 'too short' });
     expect(reasonText(reasons[0]!)).toMatch(
       /, but the runs are too short; the steady-state value may be .* to .*$/,
     );

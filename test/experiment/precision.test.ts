@@ -1,9 +1,10 @@
 /** The stopping rule for the precision of means, which depends only on the order of seeds. */
-import { models, parsed, queueText } from './queues.js';
-import { runOne } from '../../src/experiment/run-one.js';
+
 import { expect, test } from 'vitest';
 import { RUNS_MIN, trackPrecision } from '../../src/experiment/evaluate/precision.js';
 import { summarise } from '../../src/experiment/run/summary.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { models, parsed, queueText } from './queues.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';
 
 const two = scenario([], { clients: [clientGroup('app'), clientGroup('other')] });
@@ -57,11 +58,13 @@ test('the precision is not reached if there is no metric to estimate', () => {
 });
 
 test('without clients, the precision applies to the mean response time of every station', () => {
-const queue = parsed(queueText({ duration: '1s', warmUp: '0s' }));
-const tracker = trackPrecision({ ...queue, clients: [] }, 0.5);
-for (const seed of ['1', '2', '3']) {
-const { summary } = runOne(queue, models, seed);
-tracker.add({ ...summary, metrics: { ...summary.metrics, clients: new Map() } });
-}
-expect(tracker.statistics).toEqual([{ what: 'mean response time of server', relative: expect.any(Number) }]);
+  const queue = parsed(queueText({ duration: '1s', warmUp: '0s' }));
+  const tracker = trackPrecision({ ...queue, clients: [] }, 0.5);
+  for (const seed of ['1', '2', '3']) {
+    const { summary } = runOne(queue, models, seed);
+    tracker.add({ ...summary, metrics: { ...summary.metrics, clients: new Map() } });
+  }
+  expect(tracker.statistics).toEqual([
+    { what: 'mean response time of server', relative: expect.any(Number) },
+  ]);
 });

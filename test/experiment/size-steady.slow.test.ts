@@ -1,13 +1,14 @@
 /** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
-import { stepText } from '../../reports/charts/step-text.js';
-import { runValuesBy } from '../support/runner.js';
+
 import { describe, expect, test } from 'vitest';
+import { stepText } from '../../reports/charts/step-text.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import type { SizingOutcome } from '../../src/experiment/search/size/outcome.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { runValuesBy } from '../support/runner.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
 
 interface SearchInput {
@@ -41,7 +42,7 @@ function size({
       const text = { ...at(number), warmUp: '0s', duration: `${duration / 1e9}s` };
       return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
     },
-run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
+    run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
 }
 
@@ -65,9 +66,9 @@ describe('a value whose backlog grows', () => {
     expect(stepText(found.nextCheaper!)).toMatch(/^the backlog of server grows/);
   });
 
-  test('is detected in two runs under heavy overload, and in at least five under slight overload', async () => {
+  test('is detected in two runs under heavy and under slight overload', async () => {
     const found = await size({ at: servers(345), range: [1, 4], slo: 'mean(users) < 10s', stated: false });
-    expect([1, 3].map((count) => at(found, count)!.runs)).toEqual([2, 5]);
+    expect([1, 3].map((count) => at(found, count)!.runs)).toEqual([2, 2]);
   });
 
   test('also fails an expectation on another metric, whose value is reported', async () => {
@@ -107,7 +108,10 @@ describe('runs that end before queues have settled', () => {
   test('leave a value undecided if the required run would take too long', async () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
-    expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short' });
+    expect(found.steps[0]).toMatchObject({
+      verdict: 'inconclusive',
+      expectations: [{ metric: { isRough: true } }],
+    });
     expect(found.steps[0]!.reasons).toMatchObject([{ kind: 'too short' }]);
   });
 });

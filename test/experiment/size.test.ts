@@ -1,12 +1,13 @@
 /** Sizing with synthetic runs whose latency depends on the value: the answer, the search and the report. */
-import { briefReason } from '../../reports/charts/step-text.js';
-import { runValuesBy } from '../support/runner.js';
+
 import { expect, test } from 'vitest';
+import { briefReason } from '../../reports/charts/step-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { outcomeOf, type SizingOutcome } from '../../src/experiment/search/size/outcome.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/run.js';
 import { MS } from '../analysis/operations.js';
+import { runValuesBy } from '../support/runner.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 const below10 = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);
@@ -34,19 +35,19 @@ function size(
     describe: (number) => ({ text: `${number} servers`, number }),
     scenarioAt: () => of,
     run: runValuesBy((_, seed, number) => {
-        const noise = (Number(seed) % 3) - 1;
-        const runs = many(20, (i) => ({
-          took: service.took(number) + noise * 0.1,
-          outcome: i < 20 * (service.failing?.(number) ?? 0) ? ('fail' as const) : ('ok' as const),
-        }));
-        return {
-          kind: 'finished',
-          seed,
-          summary: summarise(of, record(seed, runs), content),
-          span: undefined,
-        };
-}),
-...options,
+      const noise = (Number(seed) % 3) - 1;
+      const runs = many(20, (i) => ({
+        took: service.took(number) + noise * 0.1,
+        outcome: i < 20 * (service.failing?.(number) ?? 0) ? ('fail' as const) : ('ok' as const),
+      }));
+      return {
+        kind: 'finished',
+        seed,
+        summary: summarise(of, record(seed, runs), content),
+        span: undefined,
+      };
+    }),
+    ...options,
   });
 }
 
@@ -88,9 +89,10 @@ test('with several bounds, the metrics of the deciding bound are reported', asyn
   const { answer, nextCheaper, unit, bound: limit } = await size(service, {}, [rarely, below10]);
   expect([answer?.number, nextCheaper?.number, unit, limit]).toEqual([7, 6, 'ratio', 0.2]);
   expect(nextCheaper).toMatchObject({ value: 0.5, verdict: 'fail' });
-  expect(nextCheaper!.observed).toMatch(
-    /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms \(50.0 % succeeded\)/,
-  );
+  expect(nextCheaper!.expectations).toMatchObject([
+    { metric: { value: 0.5 } },
+    { metric: { succeeded: 0.5 } },
+  ]);
 });
 
 test('there is no answer if no value passes or none can be decided', async () => {
@@ -109,7 +111,7 @@ test('a size with too few successes is rejected, however low their latency', asy
   const { answer, nextCheaper } = await size({ took: () => 5, failing: (n) => (n < 20 ? 0.25 : 0) });
   expect([answer?.number, nextCheaper?.observed]).toEqual([
     20,
-    expect.stringMatching(/^5.0. ms \(75.0 % succeeded\)$/),
+    expect.stringMatching(/^5.0. ms .*\(75.0 % succeeded\)$/),
   ]);
 });
 
@@ -126,9 +128,9 @@ test('after a predicted answer, a distant value is listed only if its single run
 });
 
 test('three runs suffice if no operation comes near a bound on a percentile', async () => {
-const p50 = bound('p50(app) < 1s', { kind: 'quantile', quantile: 0.5 }, '<', 1000 * MS);
-const { answer } = await size({ took: () => 5 }, { seeds: seedsOf('1', 3) }, [p50]);
-expect(answer).toMatchObject({ number: 1, runs: 3 });
+  const p50 = bound('p50(app) < 1s', { kind: 'quantile', quantile: 0.5 }, '<', 1000 * MS);
+  const { answer } = await size({ took: () => 5 }, { seeds: seedsOf('1', 3) }, [p50]);
+  expect(answer).toMatchObject({ number: 1, runs: 3 });
 });
 
 test('the nearest failure chooses the metric if the runs of the next cheaper value are too short', async () => {
@@ -140,7 +142,13 @@ test('the nearest failure chooses the metric if the runs of the next cheaper val
   );
   const at = (verdict: string) => tried.find(({ evaluation }) => evaluation.verdict === verdict)!;
   const bounds = at('pass').evaluation.bounds.map((each) => ({ ...each, verdict: 'inconclusive' as const }));
-  const evaluation = { ...at('pass').evaluation, verdict: 'inconclusive' as const, bounds, longer: 1e12, reasons: [{ kind: 'too short' as const, needs_s: 1000 }] };
+  const evaluation = {
+    ...at('pass').evaluation,
+    verdict: 'inconclusive' as const,
+    bounds,
+    longer: 1e12,
+    reasons: [{ kind: 'too short' as const, needs_s: 1000 }],
+  };
   const values = [
     { ...at('fail'), number: 1 },
     { ...at('pass'), number: 2, evaluation },
@@ -169,5 +177,5 @@ test('a value fails if its whole interval misses a bound, however many other bou
     ...loose,
   ]);
   expect(steps[0]!.ciLow).toBeGreaterThan(0.115);
-expect(steps[0]!.verdict).toBe('fail');
+  expect(steps[0]!.verdict).toBe('fail');
 });

@@ -1,11 +1,12 @@
 /** Bounds on shares need enough operations, in `run` and in `size`. */
-import { runValuesBy } from '../support/runner.js';
+
 import { describe, expect, test } from 'vitest';
 import { reasonText } from '../../reports/reason-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { findSize } from '../../src/experiment/search/size/run.js';
 import { reasonTexts } from '../support/reasons.js';
+import { runValuesBy } from '../support/runner.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
@@ -28,7 +29,7 @@ describe('a run without a failure', () => {
   ])('does not prove %s, but the recommended duration does', (expectation) => {
     const short = resultOf(service('wait 1ms', expectation));
     expect(short.verdict).toBe('inconclusive');
-    const [, duration] = /About 30,000 \w+ are needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
+    const [, duration] = /about 30,000 is needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
       reasonTexts(short)[0]!,
     )!;
     expect(resultOf(service('wait 1ms', expectation, { duration: duration! })).verdict).toBe('pass');
@@ -42,7 +43,7 @@ describe('a run without a failure', () => {
     expect(row.ciHigh).toBe(1);
   });
 
-  test.each(['availability(users) >= 100%', 'errors(users) <= 0%', 'max(users) < 1s'])(
+  test.each(['availability(users) >= 100%', 'errors(users) <= 0%'])(
     'passes %s, with a note that the result applies only to this run',
     (expectation) => {
       const [found] = resultOf(service('wait 1ms', expectation)).expectations;
@@ -68,7 +69,7 @@ clients:
   api: { target: jobs, arrivals: constant(10/s), operations: { job: 100% } }
 expect: [ "${expectation}" ]`;
   expect(reasonTexts(resultOf(queue('mean(jobs.redelivered) < 0.1%')))).toEqual([
-    expect.stringContaining('About 3,000 values are needed'),
+    expect.stringContaining('about 3,000 is needed'),
   ]);
   expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('pass');
 });
@@ -83,7 +84,7 @@ describe('with a planned fault', () => {
 
   test('more runs are recommended, because longer ones would dilute the fault', () => {
     const { reasons } = resultOf(service('wait 1ms', 'availability(users) > 89.5%', { more }));
-    expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/are needed: use --runs \d+$/)]);
+    expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/: use --runs \d+$/)]);
   });
 });
 
@@ -103,8 +104,14 @@ test('size lengthens its runs until they decide the bound', async () => {
           params: `threads: ${threads}, queueLimit: 0,`,
         }).replace('constant', 'poisson'),
       ),
-run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
+    run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
   });
   expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
   expect(found.notes).toContainEqual(expect.stringContaining('too few operations to decide the SLO'));
+});
+
+test('a maximum of one run is marked as unconfirmed', () => {
+  const [found] = resultOf(service('wait 1ms', 'max(users) < 1s')).expectations;
+  expect(found).toMatchObject({ verdict: 'pass', isUnconfirmed: true });
+  expect(resultOf(service('wait 2s, fail 1%', 'max(users) < 1s')).verdict).toBe('fail');
 });

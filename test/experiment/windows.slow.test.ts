@@ -113,7 +113,10 @@ describe('windows with too few operations', () => {
 
   test('make the bound inconclusive if no window has enough', () => {
     const [{ verdict, reason }] = resultsOf(['p99(app) < 200ms in every 1s']) as [never];
-    expect([verdict, reason]).toEqual(['inconclusive', { kind: 'check', explanation: expect.stringContaining('Use a window of about 6 s') }]);
+    expect([verdict, reason]).toEqual([
+      'inconclusive',
+      { kind: 'check', explanation: expect.stringContaining('Use a window of about 6 s') },
+    ]);
   });
 });
 

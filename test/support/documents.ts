@@ -56,7 +56,11 @@ export function runConsole(block: Block, { run }: Project, hasReports = effort(f
     });
 }
 
-export function runAll(path: string, project: Project, { hasReports }: { hasReports?: boolean } = {}): readonly Ran[] {
+export function runAll(
+  path: string,
+  project: Project,
+  { hasReports }: { hasReports?: boolean } = {},
+): readonly Ran[] {
   return blocksOf(path).flatMap((block) => {
     if (block.file !== undefined)
       writeFileSync(join(project.folder, block.file), block.text, { flag: block.isAppended ? 'a' : 'w' });

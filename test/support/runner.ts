@@ -1,11 +1,11 @@
 /** A test version of the runner that commands pass to experiments. It takes any executor and records all messages. */
 
-import { type Scenario } from '../../src/scenario/scenario.js';
-import { type Collector } from '../../src/experiment/run/variants.js';
-import { type RunOutcome } from '../../src/experiment/run/job.js';
-import { type RunValue } from '../../src/experiment/search/size/value-runs.js';
+import type { RunOutcome } from '../../src/experiment/run/job.js';
 import type { Executor, Runner } from '../../src/experiment/run/runs.js';
+import type { Collector } from '../../src/experiment/run/variants.js';
+import type { RunValue } from '../../src/experiment/search/size/value-runs.js';
 import { createInProcess } from '../../src/host/executors/in-process.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
 
 export interface TestRunner extends Runner {
   stopped: boolean;
@@ -33,7 +33,11 @@ export async function listOf<T>(source: AsyncIterable<T>): Promise<readonly T[]>
 }
 
 /** Gives a collector as many runs as it wants. */
-export function collected<C extends Collector>(collector: C, seeds: readonly string[], run: (seed: string, index: number) => RunOutcome): C {
+export function collected<C extends Collector>(
+  collector: C,
+  seeds: readonly string[],
+  run: (seed: string, index: number) => RunOutcome,
+): C {
   for (const [i, seed] of seeds.entries()) {
     collector.add(run(seed, i));
     if (i + 1 >= (collector.wanted ?? Infinity)) break;
@@ -42,5 +46,7 @@ export function collected<C extends Collector>(collector: C, seeds: readonly str
 }
 
 /** Runs the values of a search without a runner. */
-export const runValuesBy = (run: (scenario: Scenario, seed: string, number: number) => RunOutcome): RunValue =>
-  async (scenario, seeds, { number }, collect) => collected(collect(scenario), seeds, (seed) => run(scenario, seed, number));
+export const runValuesBy =
+  (run: (scenario: Scenario, seed: string, number: number) => RunOutcome): RunValue =>
+  async (scenario, seeds, { number }, collect) =>
+    collected(collect(scenario), seeds, (seed) => run(scenario, seed, number));

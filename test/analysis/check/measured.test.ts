@@ -1,13 +1,14 @@
 /** Bounds on the measures of models: syntax, verdicts for one run and for several runs, and errors. */
-import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
-import { expectationResultOf } from '../../../src/experiment/evaluate/bounds/result.js';
-import { findMeasured } from '../../../src/experiment/evaluate/bounds/pooled.js';
+
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
+import { findMeasured } from '../../../src/experiment/evaluate/bounds/pooled.js';
+import { expectationResultOf } from '../../../src/experiment/evaluate/bounds/result.js';
 import { createShares } from '../../../src/experiment/evaluate/statistics/shares.js';
 import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';
+import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { evaluateMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';
@@ -144,7 +145,11 @@ describe('verdicts', () => {
         steadiness: ANY_LENGTH,
       };
       const found = findMeasured(expectation, evaluations, measures, all);
-return expectationResultOf(expectation, found, evaluations, { standard: standardOf(0.95, 0), statistics: [], steady: undefined });
+      return expectationResultOf(expectation, found, evaluations, {
+        standard: standardOf(0.95, 0),
+        statistics: [],
+        steady: undefined,
+      });
     };
     /** Returns 100 zeros and ones, with the ones evenly spread. */
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));

@@ -18,14 +18,12 @@ describe('a bound', () => {
 
   test('at the true value wrongly passes, and wrongly fails, 5 % of the time (level 0.001)', () => {
     const next = stream('level');
-    const verdicts = times(
-      EXPERIMENTS,
-      () =>
-        decide(
-          times(8, () => 10 + normal(next)),
-          '<',
-          10,
-        ),
+    const verdicts = times(EXPERIMENTS, () =>
+      decide(
+        times(8, () => 10 + normal(next)),
+        '<',
+        10,
+      ),
     );
     for (const wanted of ['pass', 'fail']) {
       const share = verdicts.filter((verdict) => verdict === wanted).length / EXPERIMENTS;
@@ -43,16 +41,16 @@ describe('a bound', () => {
 
   test('is checked against the pooled statistic if there is one', () => {
     const values = [9, 10, 11, 10];
-expect(decide(values, '<', 11)).toBe('pass');
-expect(decide(values, '<', 11, 12)).toBe('inconclusive');
-});
+    expect(decide(values, '<', 11)).toBe('pass');
+    expect(decide(values, '<', 11, 12)).toBe('inconclusive');
+  });
 
-test('cannot be tested with a single value', () => {
-expect(decide([3], '<', 4)).toBeUndefined();
-});
+  test('cannot be tested with a single value', () => {
+    expect(decide([3], '<', 4)).toBeUndefined();
+  });
 
-test('on identical runs distinguishes < from <=', () => {
-const same = times(5, () => 3);
+  test('on identical runs distinguishes < from <=', () => {
+    const same = times(5, () => 3);
     expect(decide(same, '<', 3)).toBe('fail');
     expect(decide(same, '<=', 3)).toBe('pass');
     expect(decide(same, '>', 3)).toBe('fail');

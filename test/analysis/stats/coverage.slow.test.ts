@@ -2,13 +2,14 @@
  * End-to-end coverage: in experiments with a known true value, 95 % intervals cover it 95 % of the time. Each test has
  * level 0.001 and fixed seeds. The tests of the individual modules check the coverage of their own intervals.
  */
-import { decide } from './experiments.js';
+
 import { describe, expect, test } from 'vitest';
 import { batchesOf, createBatchSeries, recordObservation } from '../../../src/analysis/stats/batch-series.js';
 import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
 import { commonTruncation, mser } from '../../../src/analysis/stats/warm-up.js';
 import {
   coverage,
+  decide,
   exponential,
   lindley,
   meanWait,
@@ -99,7 +100,7 @@ describe('a bound on a pooled quantile', () => {
     };
     const verdicts = times(many, () => {
       const runs = times(RUNS, () => times(300, () => exponential(next)));
-return decide(runs.map(p90), '<', truth, p90(runs.flat()));
+      return decide(runs.map(p90), '<', truth, p90(runs.flat()));
     });
     for (const wanted of ['pass', 'fail']) {
       const share = verdicts.filter((verdict) => verdict === wanted).length / many;
@@ -120,8 +121,7 @@ return decide(runs.map(p90), '<', truth, p90(runs.flat()));
         return above / 2000;
       }),
     );
-    const met = (values: readonly number[]) =>
-      decide(values, '<', 0.01) === 'pass';
+    const met = (values: readonly number[]) => decide(values, '<', 0.01) === 'pass';
     const wrong = shares.filter(met).length / many;
     // Negative control: the plain one-sided t limit passes too often, because the shares are skewed.
     const plain = shares.filter((values) => meanInterval(values, 0.9)!.high < 0.01).length / many;

@@ -1,11 +1,11 @@
 /** Helpers for the statistics tests: seeded variates, queues with known results, and coverage rates. */
 
-import { mean } from '../../../src/analysis/stats/interval.js';
-import { type Comparison } from '../../../src/analysis/stats/bound.js';
-import { intervalAround } from '../../../src/analysis/stats/skewness.js';
-import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
-import { intervalTest } from '../../../src/experiment/evaluate/bounds/finding.js';
+import type { Comparison } from '../../../src/analysis/stats/bound.js';
 import type { Interval } from '../../../src/analysis/stats/interval.js';
+import { mean } from '../../../src/analysis/stats/interval.js';
+import { intervalAround } from '../../../src/analysis/stats/skewness.js';
+import { intervalTest } from '../../../src/experiment/evaluate/bounds/finding.js';
+import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
 import { log, normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams, type Stream } from '../../../src/kernel/random.js';
 
@@ -66,5 +66,12 @@ export function coverage(truth: number, experiments: number, experiment: () => I
 export const slack = (experiments: number, p = 0.95): number => 3.29 * Math.sqrt((p * (1 - p)) / experiments);
 
 /** Decides a bound by the 90 % interval of the runs' values, so that each wrong verdict has a probability of 5 %. */
-export const decide = (values: readonly number[], comparison: Comparison, bound: number, estimate = mean(values)) =>
-  intervalTest({ comparison, bound, unit: 'duration' }, estimate, (confidence) => intervalAround(estimate, values, confidence))(standardOf(0.9, 0));
+export const decide = (
+  values: readonly number[],
+  comparison: Comparison,
+  bound: number,
+  estimate = mean(values),
+) =>
+  intervalTest({ comparison, bound, unit: 'duration' }, estimate, (confidence) =>
+    intervalAround(estimate, values, confidence),
+  )(standardOf(0.9, 0));

@@ -1,4 +1,5 @@
 /** Intervals of availability contain the true value often enough, and are not much wider than Clopper-Pearson's. */
+
 import { describe, expect, test } from 'vitest';
 import type { What } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, entryOf, windowAt } from '../../../src/analysis/metrics/metrics.js';
@@ -10,6 +11,7 @@ import { createTails } from '../../../src/experiment/evaluate/statistics/tails.j
 import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { SECOND } from '../../../src/kernel/time.js';
+import { effort } from '../../support/effort.js';
 
 const EXPERIMENTS = 1000;
 const TIMING = { duration: 20 * SECOND, warmUp: 0 };
@@ -75,7 +77,7 @@ function experiments(design: Design) {
   return { coverage: covered / EXPERIMENTS, plain: coveredPlain / EXPERIMENTS, width: width / widthPlain };
 }
 
-describe.each([0.9, 0.99, 0.9999])('an availability of %d', (availability) => {
+describe.each(effort([0.9999], [0.9, 0.99, 0.9999]))('an availability of %d', (availability) => {
   const withFailures = (failures: number) => Math.round(failures / (1 - availability));
 
   test.each([

@@ -17,21 +17,21 @@ nodes:
 clients:
   users: { target: api, operations: { get: 100% }, arrivals: poisson(30/s), timeout: 1s }
 expect: [ mean(users) < 100ms ]`;
-const { json, status } = runCommand('size', text, '--vary', `nodes.hpa.params.min=${range}`);
-return { ...sizingResult.parse(json), status };
+  const { json, status } = runCommand('size', text, '--vary', `nodes.hpa.params.min=${range}`);
+  return { ...sizingResult.parse(json), status };
 }
 
 test.each(['1..5', '1..30'])('a minimum in %s that the group never reaches has no effect', (range) => {
   const result = minimum(3, range);
-expect(result.status).toBe(2);
+  expect(result.status).toBe(2);
   expect(sizingFinding(result)).toMatch(/^The varied value had no effect: .* = 1 and with 2 are identical/);
   expect(result.notes).toContainEqual(expect.stringMatching(/^api starts with 3 nodes .* count to 1$/));
 });
 
 test('a minimum at which the group starts has an effect', () => {
   const result = minimum(1, '1..30');
-expect(result.status).toBe(0);
-expect(sizingFinding(result)).toMatch(/^The smallest value that meets .* = 1:/);
+  expect(result.status).toBe(0);
+  expect(sizingFinding(result)).toMatch(/^The smallest value that meets .* = 1:/);
 });
 
 const crashed = (rate: number) =>

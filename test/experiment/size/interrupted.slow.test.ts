@@ -67,7 +67,7 @@ test('the utilisation law leads to the answer, with the same steps for any numbe
   // The one further run is that of the distant value.
   expect(one.runs).toBe(first + answer + cheaper + 1);
   expect(many.steps).toEqual(one.steps);
-expect(many.runs).toBe(one.runs);
+  expect(many.runs).toBe(one.runs);
 });
 
 test('the default range ends at the largest valid value', async () => {
@@ -85,7 +85,10 @@ test('the progress weighs runs by their length', async () => {
   const longer = { ...point, scenario: { ...point.scenario, duration: 4 * point.scenario.duration } };
   const shares: number[] = [];
   const update: Progress['update'] = (_done, _text, _clocks, estimate) => void shares.push(estimate!.share);
-  const { run } = createValueRuns('a', point, String, { ...runnerOf(), progress: () => ({ update, end() {} }) });
+  const { run } = createValueRuns('a', point, String, {
+    ...runnerOf(),
+    progress: () => ({ update, end() {} }),
+  });
   await run(point.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));
   shares.length = 0;
   await run(longer.scenario, ['1', '2'], { number: 1, tried: 0, left: 0 }, () => ({ add() {} }));

@@ -1,10 +1,10 @@
 /** `size` with several `--vary` finds the design that a full sweep finds, and `size` and `limit` take bounds on cost. */
 
-import { isOverBudget, stepText } from '../../../reports/charts/step-text.js';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { sizingFinding } from '../../../reports/charts/sizing.js';
 import { cheapestResult } from '../../../src/analysis/results/cheapest.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult, sweepResult } from '../../../src/analysis/results/sweep.js';
@@ -48,8 +48,9 @@ test('the answer is the cheapest point that passes in a sweep of all designs', (
   expect(designs.length + grid.costMore + grid.assumedToFail + grid.assumedToCostMore).toBe(18);
   expect(designs.length).toBeLessThan(12);
   expect(doubts).toEqual([]);
-for (const { verdict, reasons } of designs) expect(reasons.length === 0).toBe(verdict === 'pass');
-for (const { kind } of designs.flatMap(({ reasons }) => reasons)) expect(['expectation', 'growing backlog']).toContain(kind);
+  for (const { verdict, reasons } of designs) expect(reasons.length === 0).toBe(verdict === 'pass');
+  for (const { kind } of designs.flatMap(({ reasons }) => reasons))
+    expect(['expectation', 'growing backlog']).toContain(kind);
 });
 
 const budget = (dollars: number) => ['--slo', 'p99(users) < 150ms', '--slo', `cost < $${dollars}/month`];
@@ -65,14 +66,17 @@ test('with one --vary, a budget does not hide the values between too slow and to
       JSON.parse(run('size', 'a.yaml', '--vary', `${COUNT}=1..40`, ...budget(dollars)).stdout),
     );
   expect(sized(300).answer?.number).toBe(2);
-  const { answer, steps } = sized(200);
-  expect(answer).toBeNull();
-  expect(steps.filter(isOverBudget).map(stepText)).toEqual([expect.stringContaining('$263/month')]);
+  const tight = sized(200);
+  expect(tight.answer).toBeNull();
+  expect(sizingFinding(tight)).toContain('$263/month');
 });
 
 test('limit finds the highest load within the budget', () => {
   const { answer } = limitResult.parse(
-    JSON.parse(run('limit', 'requests.yaml', '--slo', 'cost < $600/month', '--set', 'expect=[]').stdout),
+    JSON.parse(
+      run('limit', 'requests.yaml', '--slo', 'cost < $600/month', '--tolerance', '1%', '--set', 'expect=[]')
+        .stdout,
+    ),
   );
   // $600 a month pay for 22.8 requests a second. The search has a precision of 3 %.
   expect(answer!.number).toBeLessThanOrEqual(60e6 / (730 * 3600));

@@ -1,4 +1,5 @@
 /** Compares `foretell limit` and `--surviving` with closed forms, for several kinds of design and load. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { beyondText, bottleneckText, limitFinding } from '../../../reports/charts/limit-text.js';
@@ -9,6 +10,7 @@ import { loadOf } from '../../../src/experiment/run/load.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';
+import { unmet } from '../../support/reasons.js';
 
 const { write, runCommand } = designs();
 
@@ -38,6 +40,8 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
     station('service: exponential(10ms)', 'arrivals: poisson(30/s), timeout: 1min', '60s'),
     '--slo',
     'p90(users) < 100ms',
+    '--tolerance',
+    '2%',
   );
   // The tolerance is 3 % for the precision of the search, plus 3 % for loads that 20 runs cannot decide.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
@@ -158,10 +162,17 @@ test('with --surviving, size needs one node more than limit --vary finds without
 
 test('if no load passes, the finding names the bound that fails at most loads', () => {
   const result = limit(station('service: 10ms', 'arrivals: constant(50/s)'), '--precision', '30%');
-  const step = (number: number, observed: string, failsOn?: string) => ({
-    ...{ ...result.steps[0]!, number, verdict: 'fail' as const, observed },
-    ...(failsOn && { failsOn }),
-  });
+  const step = (number: number, observed: string, failsOn = 'cost < $1/month') => {
+    const reason = unmet(failsOn, observed);
+    return {
+      ...result.steps[0]!,
+      number,
+      verdict: 'fail' as const,
+      observed,
+      reasons: [reason],
+      expectations: [reason.expectation],
+    };
+  };
   const steps = [step(4, 'over budget'), step(2, 'over budget'), step(1, 'nothing was checked', 'lag')];
   const none = { ...result, answer: null, deciding: 'cost < $1/month', steps };
   expect(limitFinding(none)).toMatch(/cost < \$1\/month fails at 2 of 3 loads$/);

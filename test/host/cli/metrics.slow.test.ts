@@ -1,8 +1,10 @@
 /** Every command that accepts a bound also supports metrics other than client latency. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { chooseSweepCharts } from '../../../reports/charts/index.js';
+import { MAXIMUM_REPORTED } from '../../../reports/charts/text.js';
 import { composeComparison } from '../../../reports/pages/decision-pages.js';
 import { renderComparison, renderSweep } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
@@ -54,7 +56,7 @@ test('every bound has a metric and a row, and only a failing expectation has a r
     runCommand('run', queue(15, ...bounds, 'no-duplicates(worker)'), '--runs', '3').json,
   );
   expect(expectations[0]).toMatchObject({
-    reason: expect.stringContaining('longest lag 101 ms'),
+    reason: { explanation: expect.stringContaining('longest lag 101 ms') },
     metric: { name: 'lag(worker)', unit: 'ms', better: 'lower', bound: 50, maximum: true },
   });
   // The broker takes 1 ms to store a message.
@@ -97,7 +99,7 @@ test('size: the offered load includes the backlog of a queue in front of the bot
 test.each(['500ms', '1min'])('size shows the bound that a growing backlog affects (%s)', (bound) => {
   const found = size(queue(45, 'p50(users) < 1s', `lag(worker) < ${bound}`), ...WORKERS);
   expect(found).toMatchObject({ deciding: `lag(worker) < ${bound}`, nextCheaper: { missing: 'growing' } });
-  expect(found.output).toContain('The metric is a maximum');
+  expect(found.output).toContain(MAXIMUM_REPORTED);
 });
 
 /** A scenario with 100 operations per run. Its runs cannot be lengthened, because that would dilute the fault. */
@@ -160,7 +162,7 @@ test('limit does not report a resource as the next bottleneck if it only waits f
 
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
-    result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
+    result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s'), '--runs', '1').json).expectations[0]!;
   expect(observedOf(9).observed).toMatch(/too few samples \(\d+\) for p95, which needs 100/);
   expect(observedOf(11).verdict).toBe('pass');
 });

@@ -1,5 +1,7 @@
 /** Tests `--sensitivity` and the downtime per year on designs whose results can be calculated by hand. */
+
 import { expect, test } from 'vitest';
+import { stepText } from '../../../reports/charts/step-text.js';
 import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
 import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
@@ -75,7 +77,7 @@ test('a failing value lists only the bounds that it violates', () => {
     '5',
     ...slos,
   );
-  expect(sizingResult.parse(json).nextCheaper!.observed).toMatch(/^utilisation[^;]*$/);
+  expect(stepText(sizingResult.parse(json).nextCheaper!)).toMatch(/^utilisation[^;]*$/);
 });
 
 test('inputs vary over the ranges in the file, stay valid integers, and a load profile scales as a whole', async () => {

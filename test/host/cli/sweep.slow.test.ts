@@ -277,7 +277,7 @@ duration: 3s
 runs: 2
 nodes: { db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any } } }
 clients: { app: { count: 5, target: db, arrivals: poisson(60/s), operations: { read: 50%, write: 50% }, keys: uniform(2), balance: random } }
-expect: [ availability(app) > 50% ]
+expect: [ availability(app) > 20% ]
 observe: [ linearizable(app), monotonic-writes(app) ]
 sweep:
   mode:

@@ -232,9 +232,7 @@ describe('sizing', () => {
   test('the title gives the value, and a note says why the next cheaper value fails', () => {
     const spec = sizingChart.spec(sizing());
     expect(titleOf(spec)).toBe('desk servers = 4 is the smallest value that meets p99(users) < 90ms');
-    expect(subtitleOf(spec)).toContain(
-      '3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms), at least 95 % confidence.',
-    );
+    expect(subtitleOf(spec)).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms).');
     expect(texts(spec)).toEqual(
       expect.arrayContaining(['4 passes: 51.1 ms', '3 fails: 99.3 ms', 'SLO: p99(users) < 90ms']),
     );
@@ -262,9 +260,9 @@ describe('sizing', () => {
   });
 
   test('the next cheaper value may be undecided, or there may be none', () => {
-    const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, confidenceReached: 0.8 };
+    const undecided = { ...last(sizing()), verdict: 'inconclusive' as const };
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
-      /^3, the next cheaper value, is inconclusive: .*; the runs reach only 80 % confidence$/,
+      /^3, the next cheaper value, is inconclusive: 99.3 ms \(95.3 to 103 ms\)$/,
     );
     expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe(
       'The search range contains no cheaper value',

@@ -112,13 +112,11 @@ test('a sizing gives the size, its confidence, and why a smaller one fails', asy
   const report = await renderSizing(sizing());
   const text = reportText(report);
   expect(text).toContain(
-    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), at least 95 % confidence',
+    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 95 % confidence, 5 % tolerance on the metric',
   );
-  expect(text).toContain(
-    '3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms), at least 95 % confidence',
-  );
+  expect(text).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms)');
   expect(text).toMatch(
-    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| 99\.93 % confidence \| \*\*PASS\*\* \(chosen\) \|/,
+    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| \*\*PASS\*\* \(chosen\) \|/,
   );
   expect(String(report.files.get('rows.csv')).split('\n')).toHaveLength(7);
 });

@@ -46,11 +46,15 @@ test('the cost table begins with the largest costs and omits what is free', () =
 
 test('a sizing repeats the warnings about its answer, and not those about a rejected value', () => {
   const notesWith = (warnings: readonly string[]) => {
-    const [bound] = scenarioOf(FILE).expect;
-    const bounds = [{ bound, qualifiers: {}, verdict: 'pass', observed: '', value: 1, low: 1, high: 1 }];
+    const rest = {
+      bounds: [{ verdict: 'pass', metric: { value: 1 } }],
+      budget: [],
+      reasons: [],
+      unevaluated: [],
+    };
     const tried = [
-      { number: 1, evaluation: { verdict: 'fail', bounds, warnings: ['rejected'] } },
-      { number: 2, evaluation: { verdict: 'pass', bounds, warnings } },
+      { number: 1, evaluation: { verdict: 'fail', ...rest, warnings: ['rejected'] } },
+      { number: 2, evaluation: { verdict: 'pass', ...rest, warnings } },
     ] as unknown as Tried[];
     const describe = (number: number) => ({ text: String(number), number });
     return outcomeOf(undefined, tried, describe, { goal: 'smallest', goalByDefault: 'smallest' }).notes;
