@@ -54,15 +54,17 @@ import { inSteadyState } from './long-run.js';
 export interface Exceedance extends Counts {
   /** See {@link excessOf}. */
   readonly excess: number;
+  /** The number of operations that failed. */
+  readonly failed: number;
 }
 
-/** Counts the values above the bound of a percentile. For other metrics, counts the operations that failed. */
+/** Counts the values above the bound of a percentile, and the operations that failed. */
 export function exceedanceOf(bound: Bound, run: Metrics, scenario: Scenario): Exceedance {
   const times = timesOf(run, bound);
   const count = countOf(times);
   const threshold = isAbove(bound, bound.bound) ? bound.bound - 1 : bound.bound;
-  const part = bound.metric.kind === 'quantile' ? countAbove(times, threshold) : count - finiteCountOf(times);
-  return { part, count, excess: excessOf(bound, run, scenario) };
+  const part = bound.metric.kind === 'quantile' ? countAbove(times, threshold) : 0;
+  return { part, count, failed: count - finiteCountOf(times), excess: excessOf(bound, run, scenario) };
 }
 
 /** A bound on a metric of clients or of a resource. */
@@ -92,12 +94,22 @@ export function findPooled(
     (product, { excess }) => Math.min(Number.MAX_VALUE, product * excess),
     1,
   );
+  const failures = exceedances.map(({ failed, count }) => ({ part: failed, count }));
+  // Failures alone can violate a percentile, however much the share of slow operations varies between the runs.
+  const { metric, comparison } = bound;
+  const byFailures =
+    metric.kind === 'quantile' &&
+    comparison.startsWith('<') &&
+    found.verdict === 'fail' &&
+    perRun.runs > 1 &&
+    countsTest({ comparison, bound: 1 - metric.quantile }, failures);
   const successes =
-    (found.qualifiers.succeeded ?? 1) < 1 && perRun.runs > 1 && countsTest(FAILURES, exceedances);
+    (found.qualifiers.succeeded ?? 1) < 1 && perRun.runs > 1 && countsTest(FAILURES, failures);
   return {
     ...steady,
     test(standard) {
       if (evidence >= 2 / (1 - standard.confidence)) return 'fail';
+      if (byFailures && byFailures(standard) === 'fail') return 'fail';
       const verdict = test(standard);
       if (successes) return worst([successes(standard)!, verdict ?? 'inconclusive']);
       // One run does not show how the share of failures varies, which is all that fails this mean.
