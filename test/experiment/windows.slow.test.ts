@@ -145,7 +145,7 @@ test('the evening peak meets its SLO over the day and misses it around 20:00, wh
 test('the answer does not take a latency for a count of operations', () => {
   const report = reportOf(fileOf(['p99(app) < 1s'], '', 'arrivals: poisson(85/s)'));
   expect(report.result.expectations[0]!.metric!.isRough).toBe(true);
-  expect(JSON.stringify(composePage(report, { charts: [], missing: [] }))).toMatch(/holds: \d+ ms/);
+  expect(JSON.stringify(composePage(report, { charts: [], missing: [] }))).toMatch(/p99\(app\) is \d+ ms/);
 });
 
 test('the clause is printed back', () => {

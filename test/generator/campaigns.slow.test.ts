@@ -16,8 +16,10 @@ import { runnerOf } from '../support/runner.js';
 import { bottleneckOf } from './estimated.js';
 import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
 
-/** Outside campaigns, each kind of bottleneck is tested once, and all must be found. */
+/** Outside campaigns, there is one system for each kind of bottleneck, and no miss is allowed. */
 const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
+/** A search for the limit takes about ten seconds, so only campaigns search every system. */
+const searched = numbers.filter((number) => number % effort(10, 1) === 0);
 const MISSES_MAX = effort(0, 2);
 const EXCESSES_MAX = effort(0, 1);
 
@@ -46,7 +48,7 @@ test('limit is within 10 % of the capacity, names the same bottleneck as planted
   const misses: string[] = [];
   const excesses: string[] = [];
   const disagreements: string[] = [];
-  for (const system of numbers.map((number) => systemOf(number))) {
+  for (const system of searched.map((number) => systemOf(number))) {
     const { title, capacity, bottleneck } = system;
     const { held, named } = limitOf(system);
     const planted = `${bottleneck.group} ${bottleneck.resource}`;
@@ -59,7 +61,7 @@ test('limit is within 10 % of the capacity, names the same bottleneck as planted
     if (estimated !== named) disagreements.push(`${line}; estimated: ${estimated}`);
   }
   console.log(
-    `limit: ${numbers.length - misses.length} of ${numbers.length} right, ${excesses.length} too high; estimate agrees on ${numbers.length - disagreements.length}`,
+    `limit: ${searched.length - misses.length} of ${searched.length} right, ${excesses.length} too high; estimate agrees on ${searched.length - disagreements.length}`,
   );
   expect.soft(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
   expect.soft(excesses.length, excesses.join('\n')).toBeLessThanOrEqual(EXCESSES_MAX);

@@ -138,7 +138,7 @@ test('the smallest scenario has a default for everything else', () => {
     question: '',
     duration: 60 * s,
     seed: '1',
-    runs: 1,
+    runs: undefined,
     clients: [],
   });
 });

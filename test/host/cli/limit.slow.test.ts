@@ -163,14 +163,14 @@ test('with --surviving, size needs one node more than limit --vary finds without
 test('if no load passes, the finding names the bound that fails at most loads', () => {
   const result = limit(station('service: 10ms', 'arrivals: constant(50/s)'), '--precision', '30%');
   const step = (number: number, observed: string, failsOn = 'cost < $1/month') => {
-    const reason = unmet(failsOn, observed);
+    const expectation = { ...result.steps[0]!.expectations[0]!, ...unmet(failsOn, observed).expectation };
     return {
       ...result.steps[0]!,
       number,
       verdict: 'fail' as const,
       observed,
-      reasons: [reason],
-      expectations: [reason.expectation],
+      reasons: [{ kind: 'expectation' as const, expectation }],
+      expectations: [expectation],
     };
   };
   const steps = [step(4, 'over budget'), step(2, 'over budget'), step(1, 'nothing was checked', 'lag')];

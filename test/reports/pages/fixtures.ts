@@ -167,7 +167,15 @@ export function staleRead(options: RunOptions = {}): ReportData {
       ...healthy.result,
       scenario: options.scenario ?? 'Raft whose lease ignores clock drift',
       verdict: 'fail',
-      reasons: [unmet('linearizable(app)', 'fails in 1 of 5 runs: seed 3')],
+      reasons: [
+        {
+          kind: 'expectation',
+          expectation: {
+            ...unmet('linearizable(app)', 'fails in 1 of 5 runs').expectation,
+            reason: { kind: 'runs', runs: 5, seeds: ['3'], seed: '3', explanation: 'a stale read' },
+          },
+        },
+      ],
       expectations: healthy.result.expectations.map((row, i) =>
         i === 0
           ? {
