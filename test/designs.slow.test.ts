@@ -31,6 +31,7 @@ describe('the photo feed', () => {
     'nodes.api.params.operations.upload=[compute 20ms, call postgres, call redis.invalidate, publish uploads]',
     'clients.authors.arrivals=closed(think=1s)',
     'duration=15s',
+    'nodes.redis.params.capacity=10k',
   ].flatMap((setting) => ['--set', setting]);
 
   test('needs a third pod for the requests that pass the CDN', () => {
@@ -43,7 +44,7 @@ describe('the photo feed', () => {
     const at = (applyTime: string) =>
       pointOf(
         'designs/photo-feed.yaml',
-        { 'clients.users.arrivals': 'poisson(100/s)', 'nodes.postgres.params.applyTime': applyTime },
+        { 'clients.users.arrivals': 'poisson(100/s)', 'nodes.redis.params.capacity': '10k', 'nodes.postgres.params.applyTime': applyTime },
         { runs: 1, expect: ['read-your-writes(authors)'] },
       ).verdict;
     expect([at('100us'), at('300ms')]).toEqual(['pass', 'fail']);

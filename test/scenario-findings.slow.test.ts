@@ -38,12 +38,14 @@ const FINDINGS: readonly Finding[] = [
     says: 'p99 is ten times as high at 90 % load',
     at: { [USERS]: 'poisson(90/s)' },
     expect: ['p99(users) > 350ms', 'p99(users) < 600ms'],
+runs: 18,
   },
   {
     file: 'queueing/variability.yaml',
     says: 'with 10 % long requests, waits are six times as long as with constant service times',
     at: { 'nodes.server.params.service': 'hyperexponential(90% 5ms, 10% 55ms)' },
     expect: ['mean(server.wait) > 105ms', 'mean(server.wait) < 155ms'],
+runs: 15,
   },
   {
     file: 'queueing/variability.yaml',
@@ -56,13 +58,14 @@ const FINDINGS: readonly Finding[] = [
     says: '63 % of requests are slow at a fan-out of 100 (Dean and Barroso)',
     at: { 'nodes.root.params.hedgeAfter': 'none' },
     expect: ['p31(users) < 20ms', 'p43(users) > 1s'],
+runs: 10,
   },
   {
     file: 'queueing/tail-at-scale.yaml',
     says: 'with hedging, 18 % of requests are slow at a fan-out of 2,000',
     at: { 'nodes.root.params.fanOut': '2000' },
     expect: ['p75(users) < 40ms', 'p89(users) > 1s'],
-    runs: 2,
+    runs: 3,
   },
   {
     file: 'queueing/priority.yaml',
@@ -94,6 +97,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'one server fewer breaks the limit',
     at: { 'nodes.api.params.servers': '10' },
     expect: ['p99(users) > 100ms', 'p99(users) < 130ms'],
+runs: 20,
   },
   {
     file: 'capacity/chat-fan-out.yaml',

@@ -29,6 +29,6 @@ clients:
 faults:
   - { at: 1min, for: 1min, slow: payments, by: 5 }
 expect:
-  - availability(shoppers) > 99.9% outside faults
-  - p99(shoppers) < 900ms outside faults
+  - availability(shoppers) > 99.9% outside faults in every 1min
+  - p99(shoppers) < 900ms outside faults in every 1min
   - recovers(shoppers) within 1min

@@ -32,7 +32,7 @@ faults:
   - { at: 20s, for: 30s, crash: store }
 expect:
   - lag(writers) < 2s within 45s
-  - availability(agents) > 99.9%
+  - availability(agents) > 99.9% in every 1min
   - at-least-once(writers)
 sweep:
   path:
@@ -41,4 +41,4 @@ sweep:
       clients.agents.target: store
       nodes.kafka: null
       nodes.writers: null
-      expect: [ availability(agents) > 99.9% ]
+      expect: [ availability(agents) > 99.9% in every 1min ]

@@ -10,7 +10,6 @@ name: Model inference on GPUs
 question: How many GPUs does the daily peak need if one of them fails, and what does dynamic batching save?
 duration: 40s
 warmUp: 5s
-runs: 3
 nodes:
   api:
     model: service
@@ -27,8 +26,8 @@ clients:
 faults:
   - { at: 20s, crash: gpus/1 }
 expect:
-  - p99(users) < 150ms
-  - availability(users) > 99.9%
+  - p99(users) < 150ms in every 10s
+  - availability(users) > 99.9% in every 10s
   - cost < $3000/month
 sweep:
   design:

@@ -35,6 +35,7 @@ faults:
 expect:
   - lag(texters) < 5s
   - lag(mailers) < 1min
+  - lag(mailers) < 10s within 1min
   - no-duplicates(texters)
   - at-least-once(events)
   - no-duplicates(mailers)

@@ -33,8 +33,8 @@ clients:
   users: { target: cdn, arrivals: "daily(2000/s, peak=3, at=20:00)", operations: { view: 98%, upload: 2% }, keys: "zipf(10M, 1)" }
   authors: { target: lb, count: 2, arrivals: closed(think=200ms), operations: { view: 50%, upload: 50% }, keys: own }
 expect:
-  - p99(users) < 300ms
-  - availability(users) > 99.9%
+  - p99(users) < 300ms in every 10s
+  - availability(users) > 99.9% in every 10s
   - lag(workers) < 10s
   - utilisation(workers.cores) < 85%
   - read-your-writes(authors)

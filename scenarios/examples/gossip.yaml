@@ -4,6 +4,7 @@
 name: A rumour among ten thousand peers
 question: How long does an update take to reach all nodes?
 duration: 3s
+runs: 1
 nodes:
   peers: { model: examples/gossip, count: 10000 }
 clients:

@@ -19,6 +19,6 @@ clients:
 faults:
   - { at: 100s, for: 100s, crash: db-1 }
 expect:
-  - availability(users) > 90%
+  - availability(users) > 65% in every 1min
 sweep:
   stacks.cell.copies: [ 1, 2, 4, 8 ]

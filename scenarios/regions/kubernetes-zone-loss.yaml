@@ -19,4 +19,4 @@ clients:
 faults:
   - { at: 1min, outage: zone(us-a) }
 expect:
-  - availability(users) > 90%
+  - availability(users) > 60% in every 1min

@@ -34,7 +34,7 @@ clients:
 faults:
   - { at: 1min, for: 8min, slow: payments, by: 40 }
 expect:
-  - p99(users) < 4s
+  - p99(users) < 4s in every 1min
 sweep:
   remedy:
     also scale on concurrency: { nodes.hpa.params.metric: [ cpu(api), concurrency(api) ], nodes.hpa.params.target: [ 50%, 7 ] }

@@ -25,7 +25,7 @@ faults:
   - { at: 20s, for: 20s, pause: recommendations }
 expect:
   - availability(visitors) > 99.9%
-  - degraded(visitors) < 40%
+  - degraded(visitors) < 5% outside faults
   - p99(visitors) < 150ms
   - recovers(visitors) within 5s
 sweep:

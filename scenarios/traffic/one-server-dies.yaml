@@ -9,7 +9,6 @@ name: One of three servers dies
 question: How many requests fail if one of three servers dies, with and without health checks?
 duration: 60s
 warmUp: 2s
-runs: 3
 nodes:
   lb:
     model: traffic/load-balancer
@@ -24,7 +23,7 @@ clients:
 faults:
   - { at: 15s, for: 30s, crash: api/2 }
 expect:
-  - availability(users) > 88%
+  - availability(users) > 75% in every 30s
 sweep:
   checks:
     every 2 s: {}

@@ -149,7 +149,7 @@ describe('the damage', () => {
     expect(text).toMatch(/per release that was stopped, and [\d.]+ so far per release that was not/);
     const [, low, high] = /between (\S+ %) and (\S+ %)/.exec(text)!;
     expect(text).toContain(`interval: ${low} to ${high}`);
-    expect(text).toContain('(one-sided 95 % limit)');
+    expect(text).toContain(`its 95 % interval (${low} to ${high}) contains the bound`);
   });
 
   test('of a version that is stopped gets no warning', async () => {
@@ -177,7 +177,7 @@ describe('the damage', () => {
 test('no-pages says that none of the runs paged', async () => {
   const prom = monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '30s' } } });
   expect((await reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 })).text).toContain(
-    'no page in any of 2 runs',
+    'no page (2 runs)',
   );
 });
 

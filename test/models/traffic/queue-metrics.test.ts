@@ -16,7 +16,7 @@ nodes:
   api: { model: queueing/station, params: { service: exponential(1ms) } }
 clients: { users: { target: lb, arrivals: poisson(500/s), history: false } }
 expect: [ queue(lb) < 0.4, queue(lb) < 0.6 ]`;
-  expect(resultOf(parsed(text), 2).expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'pass']);
+  expect(resultOf(parsed(text), 4).expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'pass']);
 });
 
 test.each([
