@@ -125,12 +125,13 @@ export const lag: ExpectationKeyword<Lag> = {
   misuse: (options, group, groups) => ofStore(group) ?? misuse(options, group, groups),
   evaluate: (options, { record, scenario }) =>
     evaluateLag(options, ofKeyClass(options, record, scenario), scenario.warmUp),
-  metric: ({ text, limit, inclusive }) => ({
+  metric: ({ text, limit, inclusive, namesKey }) => ({
     name: withoutBound(text),
     unit: 'duration',
     comparison: inclusive ? '<=' : '<',
     bound: limit,
     isMaximum: true,
+    ...(namesKey && { namesKey }),
     chart: 'backlog',
   }),
   // With a `from GROUP` clause, no groups are listed, because the lag can also arise in a relay before the broker.

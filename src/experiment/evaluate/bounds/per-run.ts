@@ -152,13 +152,13 @@ function describe(
     return `${observed} (${runs})${lengthenedNote(typical)}`;
   const often = violating > 0 ? `; violated in ${violating} of ${runs}` : '';
   if (value === Infinity) return `${observed} (seed ${typical.seed})${often}`;
-  const { unit, bound } = boundedBy(expectation)!;
+  const { unit, bound, namesKey } = boundedBy(expectation)!;
   const { format } = UNITS[unit];
   const average =
     formatBeside(value, bound, format) +
     spreadText(value, interval, unit === 'ratio' ? SHARES : NOT_NEGATIVE, format);
   const example =
-    expectation.kind === 'worst-key'
+    namesKey || expectation.kind === 'worst-key'
       ? `; seed ${typical.seed}: ${observed}`
       : window && violating > 0
         ? `, typically ${window.when}`
