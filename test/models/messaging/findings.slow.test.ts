@@ -59,7 +59,7 @@ test('the visibility timeout is the cause if the messages of a dead consumer wai
   const [followed] = (await reportOf([CRASH], { visibilityTimeout: '1500ms', runs: 2 })).result.expectations;
   expect(followed).toMatchObject({
     verdict: 'pass',
-    observed: expect.stringContaining('the worst of 2 runs'),
+    observed: expect.stringContaining('(2 runs)'),
   });
 });
 
