@@ -168,6 +168,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
       bySeed,
       runs.map(({ measures }) => measures),
       all,
+      scenario.clients.every(({ arrivals }) => arrivals.kind !== 'closed'),
     );
   };
 

@@ -13,7 +13,9 @@ import { countAbove, countOf } from '../../../analysis/metrics/histogram.js';
 import { measure } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { isShare } from '../../../analysis/metrics/share-counts.js';
+import type { Counts } from '../../../analysis/stats/share-interval.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
+import type { Compared } from '../../../scenario/expectations/holds.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isAbsolute } from '../statistics/shares.js';
 import { timesOf } from '../statistics/tails.js';
@@ -31,11 +33,21 @@ export function excessOf(bound: Bound, run: Metrics, { clients }: Pick<Scenario,
   const isUpper = comparison.startsWith('<');
   if (metric.kind === 'quantile') {
     const times = timesOf(run, bound);
-    if (!isUpper || metric.quantile >= 1 || countOf(times) < OPERATIONS_MIN) return 0;
-    return countAbove(times, bound.bound) / countOf(times) / (1 - metric.quantile);
+    return tailExcess(bound, metric.quantile, {
+      part: countAbove(times, bound.bound),
+      count: countOf(times),
+    });
   }
   if (!isShare(bound) || isAbsolute(bound)) return 0;
   const measured = measure(run, bound);
   if (measured.kind !== 'measured' || measured.checked < OPERATIONS_MIN) return 0;
   return isUpper ? measured.value / bound.bound : (1 - measured.value) / (1 - bound.bound);
 }
+
+/** Like {@link excessOf}, for a run in which `part` of `count` values exceed the bound of a percentile. */
+export const tailExcess = ({ comparison }: Compared, quantile: number, { part, count }: Counts): number =>
+  comparison.startsWith('<') && quantile < 1 && count >= OPERATIONS_MIN ? part / count / (1 - quantile) : 0;
+
+/** Whether the excesses of the runs show a violation with this two-sided confidence. */
+export const isRefuted = (excesses: readonly number[], confidence: number): boolean =>
+  excesses.reduce((product, each) => Math.min(Number.MAX_VALUE, product * each), 1) >= 2 / (1 - confidence);

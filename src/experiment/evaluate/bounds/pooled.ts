@@ -36,7 +36,7 @@ import { FEW_RUNS, intervalOf } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
 import { whyUnreliable } from '../statistics/trust.js';
 import { roundUp } from '../steadiness.js';
-import { excessOf } from './evidence.js';
+import { excessOf, isRefuted, tailExcess } from './evidence.js';
 import {
   type Finding,
   findingOf,
@@ -88,16 +88,13 @@ export function findPooled(
   const steady = inSteadyState(bound, own, intervalAt, all);
   const { test } = steady;
   if (test === undefined) return steady;
-  const evidence = exceedances.reduce(
-    (product, { excess }) => Math.min(Number.MAX_VALUE, product * excess),
-    1,
-  );
+  const excesses = exceedances.map(({ excess }) => excess);
   const successes =
     (found.qualifiers.succeeded ?? 1) < 1 && perRun.runs > 1 && countsTest(FAILURES, exceedances);
   return {
     ...steady,
     test(standard) {
-      if (evidence >= 2 / (1 - standard.confidence)) return 'fail';
+      if (isRefuted(excesses, standard.confidence)) return 'fail';
       const verdict = test(standard);
       if (successes) return worst([successes(standard)!, verdict ?? 'inconclusive']);
       // One run does not show how the share of failures varies, which is all that fails this mean.
@@ -115,6 +112,7 @@ export function findMeasured(
   bySeed: readonly SeedEvaluation[],
   measures: readonly (readonly MeasureRecord[])[],
   { steadiness }: Together,
+  isOpenLoop = false,
 ): Finding {
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
   const shares = bound.unit === 'ratio' && !bound.isAmount ? sharesByRun(bound, measures) : [];
@@ -142,7 +140,13 @@ export function findMeasured(
   // The runs' own percentiles understate the error if large values come in bursts, so the counts must agree.
   const counts = measures.map((run) => countsAbove(bound, metricsIn(bound, run)));
   const counted = testOf(bound, found, perRun, () => undefined, counts);
-  return { ...found, test: unanimous(counted, intervalTest(bound, value, intervalAt)) };
+  const test = unanimous(counted, intervalTest(bound, value, intervalAt));
+  const { quantile } = bound.metric;
+  const excesses = isOpenLoop ? counts.map((each) => tailExcess(bound, quantile, each)) : [];
+  return {
+    ...found,
+    test: (standard) => (isRefuted(excesses, standard.confidence) ? 'fail' : test(standard)),
+  };
 }
 
 /** A percentile that has no value yet will have one after more runs. Twice its minimum sample can usually decide it. */
