@@ -44,7 +44,11 @@ describe('the photo feed', () => {
     const at = (applyTime: string) =>
       pointOf(
         'designs/photo-feed.yaml',
-        { 'clients.users.arrivals': 'poisson(100/s)', 'nodes.redis.params.capacity': '10k', 'nodes.postgres.params.applyTime': applyTime },
+        {
+          'clients.users.arrivals': 'poisson(100/s)',
+          'nodes.redis.params.capacity': '10k',
+          'nodes.postgres.params.applyTime': applyTime,
+        },
         { runs: 1, expect: ['read-your-writes(authors)'] },
       ).verdict;
     expect([at('100us'), at('300ms')]).toEqual(['pass', 'fail']);

@@ -78,3 +78,7 @@ export function matchesPrinted(printed: string, output: string): boolean {
     `^${escaped.map((line) => (line === '…' ? '[\\s\\S]*?' : line.replace(/…$/, '.*'))).join('\\n')}\\s*$`,
   ).test(output);
 }
+
+export const mismatches = (ran: readonly Ran[]) =>
+  ran.filter(({ printed, output }) => !matchesPrinted(printed, output));
+export const unwrapped = ({ output }: Ran): string => output.replace(/\s+/g, ' ');

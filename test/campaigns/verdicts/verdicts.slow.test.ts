@@ -8,7 +8,6 @@
 
 import { writeSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { models } from '../../support/small-scenario.js';
 import type { MetricResult } from '../../../src/analysis/results/result.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
@@ -18,12 +17,13 @@ import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { groupedBy } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
-import { holds } from '../../../src/scenario/expectations/holds.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
+import { holds } from '../../../src/scenario/expectations/holds.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
 import { once } from '../../support/once.js';
+import { models } from '../../support/small-scenario.js';
 import { DISTURBED, STEADY, type System } from './systems.js';
 
 const SYSTEMS = effort([STEADY[3]!, DISTURBED[0]!], [...STEADY, ...DISTURBED]);

@@ -40,7 +40,11 @@ expect: [ lag(billing) < 15s ]
 
 test('size says that a value is inconclusive because its runs reach no steady state', async () => {
   const { result } = (await runSizing(...(await searchOf('poisson(12/s)'))))!;
-  expect(result.notes?.join()).toMatch(/is inconclusive because utilisation reaches .*handlers of billing/);
+  expect(result.steps.at(-1)).toMatchObject({
+    verdict: 'inconclusive',
+    reasons: [{ kind: 'too short', needs_s: 80 }],
+    resource: 'billing handlers',
+  });
 });
 
 test('limit says that it was stopped after it had found the answer', async () => {

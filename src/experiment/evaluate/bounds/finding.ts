@@ -105,6 +105,6 @@ export const shareTest =
 export const unanimous =
   (...tests: readonly (Test | false | undefined)[]): Test =>
   (standard) => {
-    const verdicts = new Set(tests.flatMap((test) => (test && test(standard)) || []));
+    const verdicts = new Set(tests.flatMap((test) => (test ? (test(standard) ?? []) : [])));
     return verdicts.size > 1 ? 'inconclusive' : [...verdicts][0];
   };

@@ -9,19 +9,20 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { summary } from '../reports/pages/run-page.js';
-import { reasonText } from '../reports/reason-text.js';
-import { createExperiment } from '../src/experiment/experiment.js';
-import { seedsOf } from '../src/experiment/run/simulate.js';
-import { runOne } from '../src/experiment/run-one.js';
-import { parseScenario } from '../src/host/builtin.js';
-import { published } from '../src/host/cli/published.js';
-import { withKeywords, withoutKeywords } from '../src/language/outside.js';
-import { keywordsOf } from '../src/scenario/family.js';
-import { validate } from './scenario/json-schema-validator.js';
-import { chartNames } from './support/charts.js';
-import { effort } from './support/effort.js';
-import { once } from './support/once.js';
+import { summary } from '../../reports/pages/run-page.js';
+import { reasonText } from '../../reports/reason-text.js';
+import { BUDGET } from '../../src/experiment/evaluate/stopping.js';
+import { createExperiment } from '../../src/experiment/experiment.js';
+import { seedsOf } from '../../src/experiment/run/simulate.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { published } from '../../src/host/cli/published.js';
+import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
+import { keywordsOf } from '../../src/scenario/family.js';
+import { validate } from '../scenario/json-schema-validator.js';
+import { chartNames } from '../support/charts.js';
+import { effort } from '../support/effort.js';
+import { once } from '../support/once.js';
 import {
   FOLDER,
   files,
@@ -30,16 +31,16 @@ import {
   pointOf,
   type Settings,
   scenarioOf,
+  shipped,
   textOf,
-} from './support/small-scenario.js';
-import { heightOf } from './support/terminal.js';
+} from '../support/small-scenario.js';
+import { heightOf } from '../support/terminal.js';
 
-/** Enough runs for a smoke test. The files specify more, for their users. */
+/** Enough runs for a smoke test. More are added if the verdict is inconclusive, up to the number that users get. */
 const RUNS = effort(1, 2);
 /** Slowly changing queues and tight bounds on shares need more runs to decide their expectations. */
 const MORE: Readonly<Record<string, number>> = {
   'capacity/ad-serving.yaml': 2,
-  'designs/shop.yaml': effort(1, 4),
   'queueing/call-centre.yaml': 6,
   'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
@@ -64,6 +65,9 @@ const FEWER: Readonly<Record<string, Settings>> = {
   'caching/expire-together.yaml': { duration: '9s' },
   'clocks/size.yaml': rate('app', 100),
   'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },
+  'designs/photo-feed.yaml': { ...rate('users', 600), 'nodes.redis.params.capacity': '10k' },
+  // The tests of the README run this file as it is.
+  'designs/web-stack.yaml': rate('users', 400),
   'examples/distributions.yaml': { duration: '8s' },
   'queueing/tail-at-scale.yaml': { duration: '3s', 'clients.users.until': '1s' },
   'replication/quorum-price.yaml': { duration: '8s', 'clients.app.until': '6s' },
@@ -97,7 +101,20 @@ function outcomeAt(file: string, end: 'first' | 'last') {
   return { verdict: 'pass', reasons: [] };
 }
 
-describe.each(files)('%s', (file) => {
+/** Uses all the runs of the file only if a few do not decide. */
+function decidedPoint(file: string, at: Settings, few: number) {
+  const point = pointOf(file, at, { runs: few });
+  return point.verdict === 'inconclusive' ? pointOf(file, at, { runs: scenarioOf(file).runs ?? 1 }) : point;
+}
+
+const PARTS = 6;
+
+/** Tests every sixth scenario. Each part has its own file, so that workers can share the scenarios. */
+export function testPart(part: number): void {
+  describe.each(files.filter((_, i) => i % PARTS === part - 1))('%s', testScenario);
+}
+
+function testScenario(file: string): void {
   const text = textOf(file);
   const full = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
   const few = MORE[file] ?? Math.min(RUNS, (full.ok && full.scenario.runs) || 1);
@@ -108,9 +125,13 @@ describe.each(files)('%s', (file) => {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
     const runs = Math.min(few, scenario.runs ?? few);
-    const seeds = seedsOf(scenario.seed, runs);
+    const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMin);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
-    for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
+    const isOpen = () => experiment.conclude().result.verdict === 'inconclusive';
+    for (const seed of seeds) {
+      if (experiment.done >= runs && (experiment.done >= experiment.needed || !isOpen())) break;
+      experiment.add(runOne(scenario, models, seed, STRICT));
+    }
     // This repeats the displayed run with the other event queue, and throws if the two runs differ.
     return (await experiment.concludeWithCause()).report;
   });
@@ -122,6 +143,8 @@ describe.each(files)('%s', (file) => {
       verdict: expected,
       reasons: [],
     });
+    if (shipped.includes(file))
+      expect(result.expectations.flatMap(({ dilution }) => dilution ?? [])).toEqual([]);
     // The output of `--json` matches its schema.
     expect(validate(schema, JSON.parse(JSON.stringify(published(result))), schema.$defs.result)).toEqual([]);
   });
@@ -155,10 +178,10 @@ describe.each(files)('%s', (file) => {
       const { verdict, reasons } =
         isAsWritten && few <= (parsed.scenario.runs ?? few)
           ? (await asWritten()).result
-          : pointOf(file, at, { runs: few });
+          : decidedPoint(file, at, few);
       expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(
         outcomeAt(file, settings === ends[0] ? 'first' : 'last'),
       );
     },
   );
-});
+}

@@ -1,0 +1,3 @@
+import { testPart } from './suite.js';
+
+testPart(3);
