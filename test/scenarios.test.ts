@@ -1,4 +1,4 @@
-/** Every scenario of the repository is valid as a file, and one of each family runs. `scenarios.slow.test.ts` runs all. */
+/** Every scenario of the repository is valid as a file, and one of each family runs. `every-scenario/` runs all. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../models/index.js';

@@ -19,7 +19,7 @@ const SHIPPED = effort(['regressions/raft-leaving-node-stands.yaml', 'services/c
 const SHOP = `# </script><!-- $& stays a comment
 question: Is <i>this</i> text?
 duration: 4s
-runs: 2
+runs: 3
 nodes:
   api: { model: service, params: { threads: 4, operations: [ call db.read ] } }
   db: { model: service, params: { operations: [ wait exponential(5ms) ] } }

@@ -158,7 +158,7 @@ function evaluationOf(
     fingerprints: runs.map(fingerprintOf),
     costs: runs.map(({ costs }) => costs),
     downNodes: scenario.faults.flatMap(
-      (fault, i) => (keepsDown(fault) && runs.at(-1)?.faults[i]!.nodes) || [],
+      (fault, i) => (keepsDown(fault) && runs.at(-1)?.faults[i]?.nodes) || [],
     ),
     metrics: merged,
     ...busiest(scenario, merged, isGrowing),
