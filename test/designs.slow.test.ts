@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { limitResult } from '../src/analysis/results/limit.js';
 import { comparisonResult, sizingResult } from '../src/analysis/results/sweep.js';
 import { designs } from './support/designs.js';
+import { effort } from './support/effort.js';
 import { load, pointOf, textOf } from './support/small-scenario.js';
 
 const { runCommand } = designs();
@@ -34,7 +35,7 @@ describe('the photo feed', () => {
     'nodes.redis.params.capacity=10k',
   ].flatMap((setting) => ['--set', setting]);
 
-  test('needs a third pod for the requests that pass the CDN', () => {
+  test.runIf(effort(false, true))('needs a third pod for the requests that pass the CDN', () => {
     const { answer } = size('photo-feed', 'nodes.api.count=2..3', ...SMALL);
     expect(answer?.number).toBe(3);
     expectNear(answer?.load, ((1200 * (0.98 * 0.15 + 0.02) + 2) * 0.02) / 6);

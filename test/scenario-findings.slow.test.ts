@@ -38,7 +38,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'p99 is ten times as high at 90 % load',
     at: { [USERS]: 'poisson(90/s)' },
     expect: ['p99(users) > 350ms', 'p99(users) < 600ms'],
-    runs: 18,
+    runs: 50,
   },
   {
     file: 'queueing/variability.yaml',
@@ -58,7 +58,7 @@ const FINDINGS: readonly Finding[] = [
     says: '63 % of requests are slow at a fan-out of 100 (Dean and Barroso)',
     at: { 'nodes.root.params.hedgeAfter': 'none' },
     expect: ['p31(users) < 20ms', 'p43(users) > 1s'],
-    runs: 10,
+    runs: 25,
   },
   {
     file: 'queueing/tail-at-scale.yaml',

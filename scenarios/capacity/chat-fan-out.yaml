@@ -18,7 +18,6 @@ name: Chat fan-out
 question: How many gateways are needed to deliver 99 % of messages within 200 ms?
 duration: 120s
 warmUp: 5s
-runs: 10
 nodes:
   gateway: { model: queueing/station, count: 8, params: { servers: 1, service: exponential(500us) } }
 network:

@@ -125,7 +125,7 @@ function testScenario(file: string): void {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
     const runs = Math.min(few, scenario.runs ?? few);
-    const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMin);
+    const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMax);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
     const isOpen = () => experiment.conclude().result.verdict === 'inconclusive';
     for (const seed of seeds) {
