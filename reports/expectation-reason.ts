@@ -70,8 +70,9 @@ const RUNS_WORTHWHILE = 500;
 /** A percentile can be this far from its bound and still have a very wide interval, if it lies between two modes. */
 const MARGIN_CLEAR = 0.05;
 
-const hasMargin = ({ value, bound }: MetricResult): boolean =>
-  value !== null && Math.abs(value - bound) > MARGIN_CLEAR * Math.abs(bound);
+const hasMargin = ({ value, bound, unit }: MetricResult): boolean =>
+  value === null ||
+  Math.abs(value - bound) > MARGIN_CLEAR * Math.abs(unit === 'ratio' ? Math.min(bound, 1 - bound) : bound);
 
 function adviceText({ reason, metric }: ExpectationResult): string | undefined {
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;

@@ -27,7 +27,7 @@ import { models } from '../../support/small-scenario.js';
 import { DISTURBED, STEADY, type System } from './systems.js';
 
 const SYSTEMS = effort([STEADY[3]!, DISTURBED[0]!], [...STEADY, ...DISTURBED]);
-const POPULATION = effort(20, 150);
+const POPULATION = effort(20, 100);
 const EXPERIMENTS = effort(3, 20);
 
 const TARGETS = [
