@@ -136,7 +136,7 @@ test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
   'the guide to %s prints what it shows',
   (guide) => {
     const project = projectOutside({ without: ['fast-check', 'vitest'] });
-    const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project) as [Ran];
+    const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project, { hasReports: true }) as [Ran];
     project.remove();
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   },

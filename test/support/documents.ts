@@ -38,7 +38,7 @@ export interface Ran {
 
 /**
  * Each thread compiles the simulator again, and results do not depend on the thread count (`cli/jobs.slow.test.ts`).
- * Drawing a report takes longer than most of these simulations.
+ * Drawing a report takes longer than most of these simulations. Without one, the output lacks the findings from spans.
  */
 function cheaply(command: string, hasReports: boolean): string {
   if (!/^npx foretell (run|hunt|sweep|size|limit) /.test(command)) return command;
