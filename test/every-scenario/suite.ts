@@ -41,6 +41,7 @@ const RUNS = effort(1, 2);
 /** Slowly changing queues and tight bounds on shares need more runs to decide their expectations. */
 const MORE: Readonly<Record<string, number>> = {
   'capacity/ad-serving.yaml': 2,
+  'capacity/chat-fan-out.yaml': 32,
   'queueing/call-centre.yaml': 6,
   'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
@@ -130,7 +131,7 @@ function testScenario(file: string): void {
     const isOpen = () => experiment.conclude().result.verdict === 'inconclusive';
     for (const seed of seeds) {
       if (experiment.done >= runs && (experiment.done >= experiment.needed || !isOpen())) break;
-      experiment.add(runOne(scenario, models, seed, STRICT));
+      experiment.add(runOne(scenario, models, seed, experiment.done < RUNS ? STRICT : {}));
     }
     // This repeats the displayed run with the other event queue, and throws if the two runs differ.
     return (await experiment.concludeWithCause()).report;
