@@ -125,7 +125,7 @@ export const stoppedText = (tested: string, result: Parameters<typeof sloText>[0
   `The time limit (--for) or Ctrl-C ended the search after ${tested}, before it found one that meets ${sloText(result)}`;
 
 const noEffectText = ({ parameter, answer, identicalTo }: Search): string =>
-  `The varied value had no effect: the runs with ${setting(parameter, answer!.number)} and with ${quantity(identicalTo!, parameter.unit ?? 'count')} are identical`;
+  `The varied value had no effect: the results with ${setting(parameter, answer!.number)} and with ${quantity(identicalTo!, parameter.unit ?? 'count')} are identical`;
 
 /** Describes the next cheaper value: `3 fails: 95.3 ms`; or says that there is none. */
 export function nextCheaperText(result: Search): string | undefined {

@@ -92,8 +92,12 @@ function spec(data: ReportData): Spec {
     ...lineLabels([{ name: label, y: (HEIGHT * (high - metric.bound)) / (high - low) }], width, HEIGHT),
   ];
   const [first, ...others] = observed.split('; ');
-  const when =
-    metric.value === null ? `Worst window: ${first}.` : `The metric has this value ${metric.window!.text}.`;
+  const { length: runs } = data.result.seeds;
+  const basis =
+    runs === 1
+      ? `The metric has this value ${metric.window?.text}.`
+      : `The value is the mean of ${runs} runs, and the line shows a typical run.`;
+  const when = metric.value === null ? `Worst window: ${first}.` : basis;
   return runFrame(
     data,
     {

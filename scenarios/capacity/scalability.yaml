@@ -26,6 +26,6 @@ sweep:
   clients.users.count: 1, 9, 18, 36, 54, 72, 96, 108, 144, 180, 216
 # These bounds hold for any number of users. Throughput is 90/s with one user, and 1,884/s at the peak.
 expect:
-  - throughput(users) > 80/s
+  - throughput(users) > 85/s
   - throughput(users) < 1950/s
 report: [ scalability, latency-against-load ]

@@ -24,5 +24,5 @@ expect:
   - utilisation(server) < 96%
   - mean(users) < 240ms
   - p99(users) > 48ms
-  - p99(users) < 1500ms
+  - p99(users) < 1200ms
 report: [ latency-against-load ]

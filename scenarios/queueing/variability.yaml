@@ -26,7 +26,7 @@ sweep:
   clients.users.arrivals: poisson(10/s..90/s:9)
 # At every point the formula gives a mean wait between 0.6 ms (constant, 10 %) and 293 ms (M/H2/1, 90 %).
 expect:
-  - mean(server.wait) > 0.4ms
+  - mean(server.wait) > 0.5ms
   - mean(server.wait) < 350ms
-  - utilisation(server) < 93%
+  - utilisation(server) < 91%
 report: [ latency-against-load ]

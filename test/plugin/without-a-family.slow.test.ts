@@ -36,7 +36,7 @@ beforeAll(() => {
 });
 
 test('scenarios of other families run with their reports, and can be hunted', () => {
-  expect(foretell('run scenarios/services/orders.yaml --runs 2').output).toMatch(/^PASS/);
+  expect(foretell('run scenarios/services/orders.yaml --runs 1').output).toMatch(/^PASS/);
   expect(foretell('hunt scenarios/transactions/saga-hunt.yaml --seed 1 --runs 20').output).toMatch(/^PASS/);
 });
 

@@ -31,7 +31,7 @@ export const metric = record('The metric that an expectation bounds, over all ru
     'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
   ),
   window: record(
-    'The worst time window of a typical run. Present only for a bound with the clause "in every".',
+    'The worst time window of a typical run. Present only for a bound with the clause "in every", and if most runs agree on the time.',
     {
       from_s: number('Start of the window.'),
       to_s: number('End of the window.'),

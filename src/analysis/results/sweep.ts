@@ -253,7 +253,7 @@ export const sizingResult = record('Output of foretell size.', {
   ),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),
   identicalTo: number(
-    'A neighbouring value whose runs are identical to the runs of the answer. If present, the runs did not exercise the answer.',
+    'A neighbouring value whose results are identical to those of the answer. If present, the runs did not exercise the answer.',
   ).exactOptional(),
   nextCheaper: sizingStep
     .nullable()

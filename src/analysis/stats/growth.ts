@@ -61,13 +61,14 @@ export const emptySeries = (queues = 1): QueueSeries => ({
 
 /**
  * Adds one run's mean queue lengths in equal time windows. The period is the index range from `from` up to `to`. A
- * period of fewer than five windows is ignored.
+ * period of fewer than five windows is ignored. The usual length of the queue is measured before the index `disturbed`.
  */
 export function addLengths(
   series: QueueSeries,
   lengths: readonly number[],
   from = 0,
   to = lengths.length,
+  disturbed = Infinity,
 ): void {
   const examined = lengths.slice(from, to);
   if (examined.length < LEVELS_MIN) return;
@@ -79,7 +80,7 @@ export function addLengths(
   series.squares += sumOf(changes, (change) => change * change);
   series.first += levels[0]!;
   series.last += levels.at(-1)!;
-  series.before += meanOf(lengths.slice(0, Math.min(from, to / 3)));
+  series.before += meanOf(lengths.slice(0, Math.min(from, to / 3, Math.max(1, disturbed))));
   series.within += meanOf(examined);
   if (lastEmpty < 0) series.neverEmpty += 1;
   if (lastEmpty < Math.floor((2 * examined.length) / 3)) series.neverEmptyLate += 1;

@@ -15,7 +15,6 @@ import { sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
@@ -30,7 +29,7 @@ import { findingOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
 import { findPerRun } from './bounds/per-run.js';
 import type { Exceedance } from './bounds/pooled.js';
-import { exceedanceOf, findMeasured, findPooled } from './bounds/pooled.js';
+import { exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { isNamedBy } from './reasons.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -160,9 +159,12 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
 
   const findOwn = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding | undefined => {
     if (!isStatistical(expectation)) return undefined;
-    if (!isMetric(expectation) || expectation.metric.kind === 'max') return findPerRun(expectation, bySeed);
-    if (expectation.kind === 'bound')
-      return findPooled(expectation, bySeed, exceedances.get(expectation)!, all);
+    if (expectation.kind === 'bound') {
+      const find = expectation.metric.kind === 'max' ? findMaximum : findPooled;
+      return find(expectation, bySeed, exceedances.get(expectation)!, all);
+    }
+    if (expectation.kind !== 'measured' || expectation.metric.kind === 'max')
+      return findPerRun(expectation, bySeed);
     return findMeasured(
       expectation,
       bySeed,

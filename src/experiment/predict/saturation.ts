@@ -40,7 +40,9 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
   if (scenario === undefined || changeOf(scenario) !== undefined || canLoseWork(scenario)) return [];
   const system = new System(scenario, models);
   const sources = startSources(scenario, system);
-  if (sources.some(isClosed) || !settle(system, sources, 1) || isApproximate(system)) return [];
+  if (sources.some(isClosed) || !settle(system, sources, 1)) return [];
+  // An approximation never yields exactly 100 %, so such a load does not depend on one.
+  const loadMax = isApproximate(system) ? 1 + LOAD_ROUNDING : Infinity;
   const random = sources.flatMap(({ clients, root }) =>
     clients?.arrivals.kind === 'poisson' ? root.source : [],
   );
@@ -48,7 +50,7 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
   return resources
     .filter(
       ({ scope, unit, utilisation }) =>
-        scope === 'group' && unit === 'servers' && utilisation >= 1 - LOAD_ROUNDING,
+        scope === 'group' && unit === 'servers' && utilisation >= 1 - LOAD_ROUNDING && utilisation <= loadMax,
     )
     .map((each) => ({
       group: each.group,
@@ -63,7 +65,10 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
 /** Replaces permanent crashes by smaller groups. Returns `undefined` if a fault cannot be expressed in that way. */
 function withoutCrashedNodes(scenario: Scenario): Scenario | undefined {
   const down = new Map<string, number>();
-  for (const fault of scenario.faults) {
+  // A fault that ends within the run does not change the load afterwards.
+  for (const fault of scenario.faults.filter(
+    ({ at, duration = Infinity }) => at + duration >= scenario.duration,
+  )) {
     const hit = isPermanent(fault) && fault.action.kind === 'crash' && countOf((fault.action as Crash).nodes);
     // Two crashes in one group may hit the same node.
     if (!hit || down.has(hit.group)) return undefined;

@@ -17,6 +17,8 @@ export interface Change {
 export interface Period {
   readonly from: Instant;
   readonly to: Instant;
+  /** The start of the first temporary fault. A backlog that it leaves must not count as the usual queue length. */
+  readonly disturbedAt?: Instant;
 }
 
 /** Describes how the scenario deliberately changes its load or system. Returns `undefined` if nothing changes. */
@@ -59,7 +61,11 @@ export function examinedPeriod(scenario: Scenario): Period | undefined {
   const { duration, warmUp, faults } = scenario;
   const change = changeOf(scenario);
   const from = Math.max(laterPart(scenario).from, change?.last ?? 0);
-  if (change === undefined || from <= duration * LATEST) return { from, to: duration };
+  const disturbedAt = faults.reduce(
+    (first, each) => (each.duration ? Math.min(first, each.at) : first),
+    Infinity,
+  );
+  if (change === undefined || from <= duration * LATEST) return { from, to: duration, disturbedAt };
   if (changeOf({ ...scenario, faults: [] }) !== undefined) return undefined;
   const to = faults.reduce((first, { at }) => Math.min(first, at), duration);
   const before = { from: Math.max(warmUp, to * BEGINNING), to };

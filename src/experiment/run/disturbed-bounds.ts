@@ -8,13 +8,14 @@
 import { WINDOWS_MAX } from '../../analysis/metrics/slices.js';
 import { cached } from '../../kernel/cached.js';
 import { numbersFrom } from '../../kernel/collect.js';
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { SECOND } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { limitsImprovement } from '../../scenario/expectations/bounded.js';
 import { isMetric } from '../../scenario/expectations/index.js';
 import { withoutBound } from '../../scenario/expectations/keyword.js';
 import type { DisturbedPeriod, Windowed } from '../../scenario/expectations/windowed.js';
+import { statisticOf } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { isActive, rateOf } from './load.js';
@@ -34,10 +35,13 @@ const USUAL_WINDOW_MAX = 10 * SECOND;
 
 /** For each expectation of the scenario, its `in every` form if the quiet part of a run can dilute it. */
 export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed | undefined)[] => {
-  const watch = scenario.expect.some(isMetric) ? watchOf(scenario) : undefined;
   const all = [...scenario.expect, ...scenario.observe];
   return scenario.expect.map((inner) => {
-    if (watch === undefined || !isMetric(inner) || !canBeDiluted(inner)) return undefined;
+    if (!isMetric(inner) || !canBeDiluted(inner)) return undefined;
+    // In a short window, random arrivals alone move a rate or a utilisation far from its mean.
+    const isNoisy = ['rate', 'level'].includes(statisticOf(inner).kind);
+    const watch = watchOf(scenario, isNoisy ? USUAL_WINDOW_MAX : 0);
+    if (watch === undefined) return undefined;
     const name = withoutBound(inner.text);
     if (all.some((other) => other.kind === 'in every' && withoutBound(other.inner.text) === name))
       return undefined;
@@ -57,7 +61,10 @@ function canBeDiluted(bound: Windowed['inner']): boolean {
 }
 
 /** Chooses the periods, and a window that fits into the shortest of them. */
-function watchOf(scenario: Scenario): Pick<Required<Windowed>, 'window' | 'periods'> | undefined {
+function watchOf(
+  scenario: Scenario,
+  windowMin: Duration,
+): Pick<Required<Windowed>, 'window' | 'periods'> | undefined {
   const { warmUp, duration, faults } = scenario;
   const ofFaults = faults
     .filter((fault) => !isPermanent(fault))
@@ -80,6 +87,7 @@ function watchOf(scenario: Scenario): Pick<Required<Windowed>, 'window' | 'perio
     WINDOWS.findLast((each) => each <= shortest) ?? 0,
     (Math.min(duration, extent.to) - extent.from) / WATCHED_WINDOWS_MAX,
     measured / WINDOWS_MAX,
+    windowMin,
   );
   const window = WINDOWS.find((each) => each >= least);
   if (window === undefined || 2 * window > measured) return undefined;

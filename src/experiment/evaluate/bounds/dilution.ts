@@ -26,13 +26,16 @@ export function dilutionOf(watched: Windowed, bySeed: readonly SeedEvaluation[])
   const failed = measured.filter(({ evaluation }) => evaluation.verdict === 'fail');
   if (value === undefined || failed.length < RUNS_MIN * bySeed.length) return undefined;
   if (holds(metric, value) || Math.abs(value - metric.bound) < EXCESS_MIN * scaleOf(metric)) return undefined;
-  const { observed, worst: window } = typicalRun(metric, measured)!.evaluation;
+  const {
+    seed,
+    evaluation: { observed, worst: window },
+  } = typicalRun(metric, measured)!;
   const { from, to } = window!;
   const overlapping = watched.periods!.filter((each) => each.from < to && from < each.to);
   return {
     expectation: watched.text,
     value: value === Infinity ? null : value / UNITS[metric.unit].scale,
-    observed,
+    observed: bySeed.length > 1 ? `${observed} (seed ${seed})` : observed,
     from_s: from / SECOND,
     to_s: to / SECOND,
     faults: [...new Set(overlapping.flatMap(({ fault }) => fault ?? []))],

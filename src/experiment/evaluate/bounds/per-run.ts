@@ -7,6 +7,7 @@
 
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import { formatBeside, formatCount } from '../../../analysis/format.js';
+import type { WorstWindow } from '../../../analysis/results/worst-window.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
 import { CONFIDENCE, mean } from '../../../analysis/stats/interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
@@ -137,6 +138,18 @@ export function typicalRun(
   return greatest(alike, ({ evaluation }) => -Math.abs(evaluation.value! - centre));
 }
 
+/** The worst window of the typical run, if it overlaps that of most runs. In a steady system its time is random. */
+export function commonWindow(
+  metric: BoundedMetric,
+  bySeed: readonly SeedEvaluation[],
+): WorstWindow | undefined {
+  const window = typicalRun(metric, bySeed)?.evaluation.worst;
+  const alike = bySeed.filter(
+    ({ evaluation: { worst: own } }) => own && window && own.from < window.to && window.from < own.to,
+  );
+  return 2 * alike.length > bySeed.length ? window : undefined;
+}
+
 /** Formats the mean, how many runs violate the bound, and what a typical run observed. */
 function describe(
   expectation: Expectation,
@@ -146,7 +159,8 @@ function describe(
 ): string {
   if (expectation.kind === 'cost')
     return evaluateCost(expectation, finiteValuesOf(bySeed), interval).observed;
-  const { observed, worst: window } = typical.evaluation;
+  const { observed } = typical.evaluation;
+  const window = commonWindow(boundedBy(expectation)!, bySeed);
   const runs = formatCount(bySeed.length, 'run');
   if (bySeed.every(({ evaluation }) => evaluation.observed === observed))
     return `${observed} (${runs})${lengthenedNote(typical)}`;

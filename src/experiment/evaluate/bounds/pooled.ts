@@ -49,6 +49,7 @@ import {
   unanimous,
 } from './finding.js';
 import { inSteadyState } from './long-run.js';
+import { findPerRun } from './per-run.js';
 
 /** What one run contributes to the tests of a bound, besides its value. */
 export interface Exceedance extends Counts {
@@ -117,6 +118,36 @@ export function findPooled(
 
 /** A mean is representative only if this bound on the share of failed operations holds. */
 const FAILURES = { comparison: '<=', bound: 1 - SUCCEEDED_MIN } as const;
+
+/** A bound on the maximum latency. As for a mean, the share of successes that it requires is that of all runs together. */
+export function findMaximum(
+  bound: Bound,
+  bySeed: readonly SeedEvaluation[],
+  exceedances: readonly Exceedance[],
+  { merged }: Together,
+): Finding | undefined {
+  const byValue = bySeed.map(({ seed, evaluation }): SeedEvaluation => {
+    const isMet = bySeed.length > 1 && holds(bound, evaluation.value ?? Infinity);
+    return { seed, evaluation: isMet ? { ...evaluation, verdict: 'pass' } : evaluation };
+  });
+  const own = findPerRun(bound, byValue);
+  const qualifiers = qualifiersOf(measure(merged, bound));
+  const { succeeded = 1 } = qualifiers;
+  if (own?.verdict !== 'pass' || succeeded === 1 || bySeed.length === 1) return own && { ...own, qualifiers };
+  const successes = countsTest(
+    FAILURES,
+    exceedances.map(({ failed, count }) => ({ part: failed, count })),
+  );
+  if (succeeded < SUCCEEDED_MIN)
+    return {
+      ...own,
+      ...findingOf(evaluateBound(bound, merged)),
+      value: own.value,
+      qualifiers,
+      test: successes,
+    };
+  return { ...own, qualifiers, test: unanimous(own.test, successes) };
+}
 
 /** A bound on a measure that a model defines. `measures` has the measures of each run. */
 export function findMeasured(

@@ -20,7 +20,7 @@ import { FEW_RUNS } from '../statistics/statistics.js';
 import { roundUp } from '../steadiness.js';
 import type { Finding, SeedEvaluation, Standard } from './finding.js';
 import { finiteValuesOf, isUniform } from './finding.js';
-import { typicalRun } from './per-run.js';
+import { commonWindow } from './per-run.js';
 
 /**
  * The verdict that the runs justify. Returns `undefined` if they give no measure of their error. A test only ever
@@ -146,7 +146,7 @@ function metricResultOf(
   const { unit, scale } = UNITS[metric.unit];
   const shared =
     expectation.kind === 'bound' && !isMaximum ? standardKey(expectation, statistics) : undefined;
-  const window = expectation.kind === 'in every' && typicalRun(metric, bySeed)?.evaluation.worst;
+  const window = expectation.kind === 'in every' && commonWindow(metric, bySeed);
   return {
     name,
     unit,

@@ -51,7 +51,7 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
     const lengths = queueLengthsOf(resource, step);
     addWindows(sums.lengths, lengths);
-    addLengths(sums.series, lengths, ...windowsIn(period, step));
+    addLengths(sums.series, lengths, ...windowsIn(period, step), (period.disturbedAt ?? Infinity) / step);
     if (resource.isInput) addLengths(sums.together, totals.get(resource.group)!, ...windowsIn(period, step));
   }
 }

@@ -14,6 +14,7 @@ import { greatest, sumOf } from '../../../kernel/collect.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
+import { queuesBefore } from './clients.js';
 import { awaitedStations, type Observed, usedStations } from './observed.js';
 import {
   confirmedSaturation,
@@ -59,7 +60,7 @@ export function findGrowth(observed: Observed): Growth {
 
 /** The backlog that must grow because the rates in the scenario saturate this station, if there is one. */
 function certainBacklog(
-  { loads, stations, examined }: Observed,
+  { loads, stations, examined, scenario }: Observed,
   station: StationSums,
 ): BacklogSums | undefined {
   const { backlogs } = examined;
@@ -70,9 +71,14 @@ function certainBacklog(
   if (saturation === undefined || [...backlogs.values()].some(({ rejected }) => rejected > 0))
     return undefined;
   // The backlog may form at a resource that is held meanwhile, such as the threads in front of the cores.
-  const keys = [own, ...saturation.holders.map(({ group, resource }) => stationKey(group, resource))];
+  // Behind a message queue, it forms at the broker.
+  const brokers = [station, ...saturation.holders].flatMap(({ group }) => queuesBefore(scenario, group));
+  const holders = saturation.holders.filter(({ group }) => !brokers.includes(group));
+  const keys = [own, ...holders.map(({ group, resource }) => stationKey(group, resource))];
   if (keys.some((key) => stations.get(key)?.queueLimit !== Infinity)) return undefined;
-  const queues = keys.map((key) => backlogs.get(key)!);
+  const queues = [...backlogs].flatMap(([key, sums]) =>
+    keys.includes(key) || brokers.includes(sums.group) ? sums : [],
+  );
   const longest = greatest(queues, ({ series }) => series.within)!;
   const { series } = longest;
   const isQueued = saturation.mustQueue ? series.within > EMPTY_LENGTH * series.runs : hasBuiltUp(series);
@@ -85,13 +91,31 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
   const [station, stated] = [observed.stations.get(stationKey(group, name)), observed.loads.get(group)];
   const trend = measuredTrend(sums);
   // A slight overload first fills the bounded buffers behind a queue, such as the prefetch slots of its consumers.
+  const risesLate = 2 * series.neverEmptyLate >= series.runs && rises(series);
   if (station === undefined)
-    return trend === 'none' && 2 * series.neverEmptyLate >= series.runs && rises(series) ? 'unclear' : trend;
+    return trend === 'none' && (risesLate || mayFeedSaturated(observed, sums)) ? 'unclear' : trend;
   if (stated?.bounded || stated?.load !== undefined) return 'none';
   if (rises(series) && isSaturated(station) && exceedsClosedLoop(observed, sums)) return 'growing';
   // After a rise in load, a queue is longer than before. With spare servers, only further growth is suspicious.
   const isExplained = observed.change !== undefined && hasSpareServers(station) && trend === 'unclear';
   return trend === 'none' || isExplained || observed.isClosed || station.dropped > 0 ? 'none' : 'unclear';
+}
+
+/** Consumers with a lower utilisation keep up, however small the sample is. */
+const SATURATED_MIN = 0.9;
+
+/**
+ * Whether messages wait for consumers whose load the runs cannot distinguish from 100 %. The queue then wanders so
+ * slowly that a short run shows no trend. The work of n random messages has a relative variance of about 2 / n.
+ */
+function mayFeedSaturated(observed: Observed, { group, series, rejected }: BacklogSums): boolean {
+  if (observed.change !== undefined || observed.isClosed || rejected > 0 || series.within < series.runs)
+    return false;
+  return usedStations(observed).some(
+    ({ group: consumers, busy, time, servers, arrivals }) =>
+      busy / (time * servers) >= Math.max(SATURATED_MIN, 1 - 3 * Math.sqrt(2 / arrivals)) &&
+      queuesBefore(observed.scenario, consumers).includes(group),
+  );
 }
 
 /**

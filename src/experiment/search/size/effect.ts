@@ -6,6 +6,7 @@ import type { Duration } from '../../../kernel/time.js';
 import type { AnyModel } from '../../../model/model.js';
 import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { isSameData } from '../../run/same-data.js';
 import { fingerprintOf } from '../../run/summary.js';
 import { collectFinished } from '../../run/variants.js';
 import type { SizingOutcome } from './outcome.js';
@@ -21,7 +22,7 @@ interface Search {
 }
 
 /**
- * Returns the answer's neighbour if both values give identical runs. The neighbour is the next whole number, or else
+ * Returns the answer's neighbour if both give identical runs, or all values the same metrics. The neighbour is the next whole number, or else
  * the nearest tested value. If a cheaper value does not pass, the parameter is known to have an effect.
  */
 export async function identicalNeighbour(
@@ -33,6 +34,7 @@ export async function identicalNeighbour(
   const [nearest] = tried
     .filter((each) => each !== chosen)
     .sort((a, b) => distance(a.number) - distance(b.number));
+  if (nearest !== undefined && hasSameMetrics(tried)) return nearest.number;
   const number = range.whole ? chosen.number + (goal === 'smallest' ? 1 : -1) : nearest?.number;
   if (number === undefined || number < range.from || number > range.to) return undefined;
   const own = chosen.evaluation.fingerprints;
@@ -53,6 +55,21 @@ export async function identicalNeighbour(
     },
   }));
   return values.length === own.length && isSame() ? number : undefined;
+}
+
+/** Whether all values gave exactly the same metrics. A metric that sits at 0 or 100 % proves nothing by being equal. */
+function hasSameMetrics(tried: SizingOutcome['tried']): boolean {
+  const [first = [], ...others] = tried.map(({ evaluation }) =>
+    evaluation.bounds.map(({ metric }) => metric),
+  );
+  const varies = first.some(
+    ({ value, ciLow, ciHigh }) => value !== null && ciLow! < value && value < ciHigh!,
+  );
+  return (
+    varies &&
+    tried.every(({ evaluation }) => evaluation.verdict === 'pass') &&
+    others.every((each) => isSameData(each, first))
+  );
 }
 
 /** If the varied value is the minimum size of a group that starts with more nodes, advises how to test that minimum. */

@@ -1,0 +1,28 @@
+/** Consumers that cannot keep up do not pass, even if short runs show no trend in their queue. */
+import { expect, test } from 'vitest';
+import { resultOf } from './result-of.js';
+
+const system = (work: string, rest = '') => `
+duration: 60s
+warmUp: 5s
+nodes:
+  q: { model: messaging/queue, params: { consumers: w, prefetch: 5 } }
+  w: { model: service, count: 2, params: { threads: 1, operations: [ wait ${work} ] } }
+clients:
+  users: { target: q, arrivals: poisson(10/s), operations: { write: 100% } }
+expect: [ lag(w) < 1min ]
+${rest}`;
+
+test.each([
+  ['200ms', 'fail'],
+  ['201ms', 'inconclusive'],
+  ['150ms', 'pass'],
+])('two consumers that need %s for each of ten messages per second get the verdict %s', (work, verdict) => {
+  expect(resultOf(system(work), 3).verdict).toBe(verdict);
+});
+
+test('a backlog that an early fault leaves behind is not taken for the usual queue length', () => {
+  const fault = 'faults: [ { at: 2s, for: 6s, pause: w } ]';
+  expect(resultOf(system('201ms', fault), 3).verdict).toBe('inconclusive');
+  expect(resultOf(system('100ms', fault), 3).verdict).toBe('pass');
+});
