@@ -54,9 +54,15 @@ const SHORT: Readonly<Record<string, string>> = {
 /** All scenarios of these families fail as they are written. */
 const REMEDIES: Readonly<Record<string, Settings>> = { releases: { 'nodes.api.lifecycle.preStop': '5s' } };
 
+/** One run does not decide the bounds of these scenarios. */
+const RUNS: Readonly<Record<string, number>> = { queueing: 8 };
+
 test.each(builtinFamilies)('a scenario of the family $name passes', ({ name, models: own }) => {
   const file =
     SHORT[name] ?? files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: fail/.test(textOf(each)))!;
   expect(scenarioOf(file, {}).nodes.some(({ model }) => own.some((each) => each.name === model))).toBe(true);
-  expect(pointOf(file, REMEDIES[name] ?? {}, { runs: 1 })).toMatchObject({ verdict: 'pass', reasons: [] });
+  expect(pointOf(file, REMEDIES[name] ?? {}, { runs: RUNS[name] ?? 1 })).toMatchObject({
+    verdict: 'pass',
+    reasons: [],
+  });
 });

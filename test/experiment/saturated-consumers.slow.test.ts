@@ -26,3 +26,22 @@ test('a backlog that an early fault leaves behind is not taken for the usual que
   expect(resultOf(system('201ms', fault), 3).verdict).toBe('inconclusive');
   expect(resultOf(system('100ms', fault), 3).verdict).toBe('pass');
 });
+
+test.each([
+  ['100ms', 'fail'],
+  ['70ms', 'pass'],
+])(
+  'a consumer of a log that needs %s for each of ten records per second gets the verdict %s',
+  (work, verdict) => {
+    const text = `
+duration: 60s
+warmUp: 5s
+nodes:
+  log: { model: streaming/log, params: { partitions: 2 } }
+  w: { model: streaming/consumer, params: { log: log, operations: [ wait ${work} ] } }
+clients:
+  users: { target: log, arrivals: poisson(10/s), operations: { write: 100% }, keys: uniform(100) }
+expect: [ lag(w) < 1min ]`;
+    expect(resultOf(text, 3).verdict).toBe(verdict);
+  },
+);

@@ -1,3 +1,5 @@
+/** Compares a value with a limit. */
+
 export type Comparison = '<' | '<=' | '>' | '>=';
 
 export function satisfies(value: number, comparison: Comparison, limit: number): boolean {

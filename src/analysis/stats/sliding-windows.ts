@@ -52,7 +52,7 @@ const RULE_OF_THREE = 3;
 const NUDGE = 1e-9;
 
 /** The number of values that a window needs. */
-export function neededBy({ statistic, bound }: WindowBound): number {
+export function neededBy({ statistic, bound }: Pick<WindowBound, 'statistic' | 'bound'>): number {
   if (statistic.kind === 'quantile') return valuesNeeded(statistic.quantile);
   if (statistic.kind === 'share')
     return bound <= 0 || bound >= 1 ? 1 : Math.round(RULE_OF_THREE / Math.min(bound, 1 - bound));

@@ -49,6 +49,8 @@ export const affordableRuns = (events: number): number =>
 
 /** Fewer runs than this hardly show what differs from seed to seed, such as the placement of keys or clients. */
 export const RUNS_FOR_SPREAD = 3;
+/** A single operation sets a maximum, so a few runs with a large one can dominate the mean. */
+const RUNS_FOR_MAXIMUM = 16;
 /** With fewer runs, a value must also differ from its bound by this factor. */
 const CLEAR_FACTOR = 1.5;
 
@@ -68,11 +70,12 @@ export function settledVerdict(
   });
   if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
   if (verdict === 'pass' && hasThinTail(expectation, found)) return undefined;
-  if (runs >= RUNS_FOR_SPREAD) return verdict;
+  const isExtreme = verdict === 'pass' && isMetric(expectation) && expectation.metric.kind === 'max';
+  if (runs >= (isExtreme ? RUNS_FOR_MAXIMUM : RUNS_FOR_SPREAD)) return verdict;
   const { unit, bound } = boundedBy(expectation)!;
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   const isClear = Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes);
-  return isClear && (isSteady || verdict === 'fail') ? verdict : undefined;
+  return isClear && (isSteady || verdict === 'fail' || runs >= RUNS_FOR_SPREAD) ? verdict : undefined;
 }
 
 /** Slow operations come in bursts, which the smallest sample that has a percentile easily misses. */

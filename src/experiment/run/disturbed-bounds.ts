@@ -6,6 +6,7 @@
  */
 
 import { WINDOWS_MAX } from '../../analysis/metrics/slices.js';
+import { neededBy } from '../../analysis/stats/sliding-windows.js';
 import { cached } from '../../kernel/cached.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -38,9 +39,7 @@ export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed |
   const all = [...scenario.expect, ...scenario.observe];
   return scenario.expect.map((inner) => {
     if (!isMetric(inner) || !canBeDiluted(inner)) return undefined;
-    // In a short window, random arrivals alone move a rate or a utilisation far from its mean.
-    const isNoisy = ['rate', 'level'].includes(statisticOf(inner).kind);
-    const watch = watchOf(scenario, isNoisy ? USUAL_WINDOW_MAX : 0);
+    const watch = watchOf(scenario, shortestWindow(inner, scenario));
     if (watch === undefined) return undefined;
     const name = withoutBound(inner.text);
     if (all.some((other) => other.kind === 'in every' && withoutBound(other.inner.text) === name))
@@ -58,6 +57,18 @@ function canBeDiluted(bound: Windowed['inner']): boolean {
   if (bound.metric.kind === 'max' || limitsImprovement(bound)) return false;
   if (bound.kind === 'bound') return bound.during === 'always';
   return bound.unit !== 'duration' || bound.comparison.startsWith('<');
+}
+
+/** The shortest window in which the system could pass the bound if nothing disturbed it. */
+function shortestWindow(bound: Windowed['inner'], { clients, duration, warmUp }: Scenario): Duration {
+  const statistic = statisticOf(bound);
+  // In a short window, random arrivals alone move a rate or a utilisation far from its mean.
+  if (statistic.kind === 'rate' || statistic.kind === 'level') return USUAL_WINDOW_MAX;
+  const group = clients.find(({ name }) => bound.kind === 'bound' && name === bound.of);
+  const rate = group && rateOf(group.arrivals, warmUp);
+  if (!rate) return 0;
+  const longest = WINDOWS.findLast((each) => 2 * each <= duration - warmUp) ?? 0;
+  return Math.min(longest, (neededBy({ statistic, bound: bound.bound }) * SECOND) / rate);
 }
 
 /** Chooses the periods, and a window that fits into the shortest of them. */

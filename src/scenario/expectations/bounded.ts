@@ -1,3 +1,5 @@
+/** A common interface for all expectations that put a bound on a number, whichever keyword defines them. */
+
 import type { Bound } from './bound.js';
 import { type Expectation, isMetric, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';

@@ -73,10 +73,12 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
   const isFlawless = slices.beyond.every((count) => count === 0);
   if (
     worst === undefined ||
-    (!worst.isSignificant && !isFlawless && windows.every((each) => each.isLengthened))
+    (!worst.isViolated && !isFlawless && windows.every((each) => each.isLengthened))
   ) {
     const observed = `no window has the ${formatCount(needed, noun)} that the bound needs`;
+    // The value of the lengthened windows counts in the mean of several runs, which would otherwise be biased.
     return evaluation('inconclusive', observed, checked, {
+      value: worst?.value,
       reason: `${observed}. ${longerWindow(slices, needed, checked)}`,
     });
   }

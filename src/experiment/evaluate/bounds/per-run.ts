@@ -44,16 +44,19 @@ export function findPerRun(expectation: Expectation, all: readonly SeedEvaluatio
   const metric = boundedBy(expectation)!;
   // A rare event, such as a failover, need not be measured in every run.
   const bySeed = all.filter(({ evaluation }) => !isMetric(expectation) || evaluation.checked > 0);
-  const isUnchecked = ({ evaluation: { value, verdict } }: SeedEvaluation) =>
-    value === undefined || (verdict === 'inconclusive' && value < Infinity && holds(metric, value));
-  if (bySeed.length === 0 || bySeed.some(isUnchecked)) return undefined;
+  if (bySeed.length === 0 || bySeed.some(({ evaluation }) => evaluation.value === undefined))
+    return undefined;
   const typical = typicalRun(metric, bySeed)!;
   const evaluations = bySeed.map(({ evaluation }) => evaluation);
   const value = meanOverRuns(metric, evaluations)!;
+  // A run that meets the bound without being able to check it prevents a pass, but not a failure.
+  const isUnchecked = (each: Evaluation) =>
+    each.verdict === 'inconclusive' && each.value! < Infinity && holds(metric, each.value!);
+  if (holds(metric, value) && evaluations.some(isUnchecked)) return undefined;
   const values = evaluations.map((each) => valueIn(metric, each)).filter(Number.isFinite);
   const intervalAt = (confidence: number) =>
     value === Infinity ? undefined : intervalAround(value, values, confidence);
-  const violating = evaluations.filter(({ verdict }) => verdict !== 'pass').length;
+  const violating = evaluations.filter((each) => each.verdict !== 'pass' && !isUnchecked(each)).length;
   const hasFailed = evaluations.some(({ verdict }) => verdict === 'fail');
   // No other run can make up for a violation of a bound such as 0 pages or 100 %.
   const isFinal = hasFailed && scaleOf(metric) === 0 && holds(metric, metric.bound);

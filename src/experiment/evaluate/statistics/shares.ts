@@ -1,3 +1,5 @@
+/** Counts the metrics that are shares, such as an error rate, by run and time window. */
+
 import { measure, type What } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { Sample } from '../../../analysis/metrics/sample.js';

@@ -12,6 +12,7 @@ import {
 } from '../../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import { isExempt } from '../../run/key-classes.js';
 import { type BacklogSums, measuredTrend, plainBacklog } from './backlog.js';
 import { queuesBefore } from './clients.js';
@@ -73,11 +74,14 @@ function certainBacklog(
   // The backlog may form at a resource that is held meanwhile, such as the threads in front of the cores.
   // Behind a message queue, it forms at the broker.
   const brokers = [station, ...saturation.holders].flatMap(({ group }) => queuesBefore(scenario, group));
-  const holders = saturation.holders.filter(({ group }) => !brokers.includes(group));
+  const holders = saturation.holders.filter(
+    ({ group, resource }) =>
+      stations.has(stationKey(group, resource)) || (group !== station.group && !brokers.includes(group)),
+  );
   const keys = [own, ...holders.map(({ group, resource }) => stationKey(group, resource))];
   if (keys.some((key) => stations.get(key)?.queueLimit !== Infinity)) return undefined;
   const queues = [...backlogs].flatMap(([key, sums]) =>
-    keys.includes(key) || brokers.includes(sums.group) ? sums : [],
+    keys.includes(key) || [station, ...holders].some(({ group }) => feeds(scenario, sums, group)) ? sums : [],
   );
   const longest = greatest(queues, ({ series }) => series.within)!;
   const { series } = longest;
@@ -101,6 +105,10 @@ function trendAt(observed: Observed, sums: BacklogSums): Trend {
   return trend === 'none' || isExplained || observed.isClosed || station.dropped > 0 ? 'none' : 'unclear';
 }
 
+/** Whether the backlog holds the messages of these consumers: at their broker, or in one of their inputs, such as a partition. */
+const feeds = (scenario: Scenario, { group, together }: BacklogSums, consumers: string): boolean =>
+  group === consumers ? together.runs > 0 : queuesBefore(scenario, consumers).includes(group);
+
 /** Consumers with a lower utilisation keep up, however small the sample is. */
 const SATURATED_MIN = 0.9;
 
@@ -108,13 +116,14 @@ const SATURATED_MIN = 0.9;
  * Whether messages wait for consumers whose load the runs cannot distinguish from 100 %. The queue then wanders so
  * slowly that a short run shows no trend. The work of n random messages has a relative variance of about 2 / n.
  */
-function mayFeedSaturated(observed: Observed, { group, series, rejected }: BacklogSums): boolean {
+function mayFeedSaturated(observed: Observed, sums: BacklogSums): boolean {
+  const { series, rejected } = sums;
   if (observed.change !== undefined || observed.isClosed || rejected > 0 || series.within < series.runs)
     return false;
   return usedStations(observed).some(
     ({ group: consumers, busy, time, servers, arrivals }) =>
       busy / (time * servers) >= Math.max(SATURATED_MIN, 1 - 3 * Math.sqrt(2 / arrivals)) &&
-      queuesBefore(observed.scenario, consumers).includes(group),
+      feeds(observed.scenario, sums, consumers),
   );
 }
 
