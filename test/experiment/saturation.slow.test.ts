@@ -37,9 +37,8 @@ test.each([
   ['threads in front of the cores', { params: 'threads: 8' }, 'threads'],
   ['a crashed node whose requests are retried', { ...CRASH, policy: 'attempts: 5, retry: failed' }, 'cores'],
 ])('a backlog at full load is certain after two runs with %s', (_, options, resource) => {
-  const { steadiness, isOverrun } = tracked(service(options));
+  const { steadiness } = tracked(service(options));
   expect(steadiness).toMatchObject({ kind: 'growing', certain: true, of: 'api', resource });
-  expect(isOverrun).toBe(true);
 });
 
 test.each([

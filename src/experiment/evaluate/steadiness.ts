@@ -58,9 +58,7 @@ export function trackSteadiness(
     get exempt() {
       return growth().exempt;
     },
-    get isOverrun() {
-      return growth().isOverrun;
-    },
+
     grows: (of, resource) => growth().growing.some((each) => each.of === of && each.resource === resource),
     spans: (runs) =>
       growth().unclear.length > 0 ? { start: longer, steady: longer } : neededSpans(observed, runs),
@@ -99,7 +97,7 @@ export const ANY_LENGTH: SteadinessTracker = {
   add() {},
   steadiness: { kind: 'steady' },
   exempt: [],
-  isOverrun: false,
+
   grows: () => false,
   spans: () => ANY_SPAN,
   reliability: () => RELIABLE,

@@ -49,7 +49,7 @@ function schema() {
 
 /** The source of a worker, compressed to keep the page small. */
 const compressed = (name) =>
-  `<script type="text/plain" id="${name}">${deflateSync(built(`${name}.js`)).toString('base64')}</script>`;
+  `<script type="text/plain" id="${name}">${deflateSync(built(`${name}.js`), { level: 9 }).toString('base64')}</script>`;
 
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,

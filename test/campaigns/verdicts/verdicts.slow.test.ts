@@ -149,12 +149,16 @@ const trials = once(() => {
   return all;
 });
 
+/** The campaign must meet the target itself. The few verdicts of the test suite can only show a rate 3 standard errors above it. */
+const limitOf = (target: number, count: number): number => target + effort(3 * Math.sqrt(target / count), 0);
+
 test.each(TARGETS)('verdicts at a distance of $distance from the truth are rarely wrong', (target) => {
-  const { wrong, decided } = ratesOf(trials(), target.distance);
-  expect(wrong).toBeLessThanOrEqual(target.wrongMax);
+  const { wrong, decided, count } = ratesOf(trials(), target.distance);
+  expect(wrong).toBeLessThanOrEqual(limitOf(target.wrongMax, count));
   expect(decided).toBeGreaterThanOrEqual(target.decidedMin);
 });
 
 test('negative control: the value of a single run is wrong more often than that', () => {
-  expect(ratesOf(trials(), TARGETS[0]!.distance).firstWrong).toBeGreaterThan(TARGETS[0]!.wrongMax);
+  const { firstWrong, count } = ratesOf(trials(), TARGETS[0]!.distance);
+  expect(firstWrong).toBeGreaterThan(limitOf(TARGETS[0]!.wrongMax, count));
 });

@@ -15,7 +15,7 @@ nodes:
   api: { model: service, count: ${count}, params: { cores: 1, operations: [ compute 10ms ] } }
   hpa: { model: scaling/autoscaler, params: { group: api, min: 1, max: 30, target: 60% } }
 clients:
-  users: { target: api, operations: { get: 100% }, arrivals: poisson(30/s), timeout: 1s }
+  users: { target: api, balance: random, operations: { get: 100% }, arrivals: poisson(30/s), timeout: 1s }
 expect: [ mean(users) < 100ms ]`;
   const { json, status } = runCommand('size', text, '--vary', `nodes.hpa.params.min=${range}`);
   return { ...sizingResult.parse(json), status };

@@ -26,7 +26,7 @@ export const register = defineModel({
 const FILES: Readonly<Record<string, string>> = {
   'good.yaml': TEXT.replace('register.js', 'good.js').replace('A register', 'A good one'),
   'good.js': MODEL('ctx.persist(state);'),
-  'bad.yaml': `${TEXT.replace('register.js', 'bad.js').replace('A register', 'A bad one')}  - p90(app) < 10s
+  'bad.yaml': `${TEXT.replace('register.js', 'bad.js').replace('A register', 'A bad one')}  - p50(app) < 10s
 faults:
   - { at: 1s, for: 100ms, crash: store/1 }
   - { at: 2s, for: 100ms, partition: isolate(store) }
@@ -82,7 +82,7 @@ describe('scenario files as tests', () => {
 
   test('fail one by one, each with its explanation', () => {
     expect(output).toMatch(/× files\.test\.ts > A bad one > linearizable\(app\)/);
-    expect(output).toMatch(/✓ files\.test\.ts > A bad one > p90\(app\) < 10s/);
+    expect(output).toMatch(/✓ files\.test\.ts > A bad one > p50\(app\) < 10s/);
     expect(output).toMatch(/× files\.test\.ts > A bad one > no rule was violated/);
     expect(output).toMatch(/Error: linearizable\(app\) does not hold: a stale read/);
     expect(output).toMatch(

@@ -5,7 +5,6 @@ import {
   drains,
   EMPTY_LENGTH,
   emptySeries,
-  growthOf,
   hasBuiltUp,
   rises,
   type Trend,
@@ -28,13 +27,10 @@ import {
 } from './station.js';
 import type { Backlog, SteadinessTracker } from './types.js';
 
-export interface Growth extends Pick<SteadinessTracker, 'exempt' | 'isOverrun'> {
+export interface Growth extends Pick<SteadinessTracker, 'exempt'> {
   readonly growing: readonly Backlog[];
   readonly unclear: readonly Backlog[];
 }
-
-/** If growth exceeds this many standard errors in more than one run, further runs would agree. */
-const OVERRUN_MIN = 10;
 
 export function findGrowth(observed: Observed): Growth {
   const { examined, scalingOut, runs } = observed;
@@ -54,8 +50,6 @@ export function findGrowth(observed: Observed): Growth {
     growing: growing.map(describe),
     unclear: unclear.filter(matters).map(describe),
     exempt: rising.filter((sums) => !matters(sums)).map(describe),
-    isOverrun:
-      runs > 1 && growing.some((sums) => certain.includes(sums) || growthOf(sums.series) > OVERRUN_MIN),
   };
 }
 

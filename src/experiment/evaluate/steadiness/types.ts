@@ -96,8 +96,7 @@ export interface SteadinessTracker {
   readonly steadiness: Steadiness;
   /** The backlogs that grow, but only for classes of keys that the expectations do not select. */
   readonly exempt: readonly Backlog[];
-  /** Whether a backlog grows so clearly that more runs would not change the result. */
-  readonly isOverrun: boolean;
+
   /** Whether the queue of this resource grows without bound. */
   grows(of: string, resource: string): boolean;
   /** The durations needed with this number of runs. */
