@@ -43,13 +43,18 @@ const MORE: Readonly<Record<string, number>> = {
   'capacity/ad-serving.yaml': 2,
   'capacity/chat-fan-out.yaml': 32,
   'queueing/call-centre.yaml': 6,
-  'queueing/hockey-stick.yaml': 48,
+  'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
-  'queueing/variability.yaml': 32,
+  'queueing/variability.yaml': 2,
   'releases/small-canary.yaml': 10,
   'replication/quorum-price.yaml': 2,
   'replication/quorum-visibility.yaml': 3,
   'transactions/coordinator-dies.yaml': 2,
+};
+/** Only runs of the length in the file decide the bounds at the ends of these sweeps. */
+const FULL_LENGTH: Readonly<Record<string, Settings>> = {
+  'queueing/hockey-stick.yaml': { duration: '2000s' },
+  'queueing/variability.yaml': { duration: '1000s' },
 };
 const rate = (group: string, perS: number): Settings => ({
   [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,
@@ -105,7 +110,9 @@ function outcomeAt(file: string, end: 'first' | 'last') {
 /** Uses all the runs of the file only if a few do not decide. */
 function decidedPoint(file: string, at: Settings, few: number) {
   const point = pointOf(file, at, { runs: few });
-  return point.verdict === 'inconclusive' ? pointOf(file, at, { runs: scenarioOf(file).runs ?? 1 }) : point;
+  return point.verdict === 'inconclusive'
+    ? pointOf(file, { ...at, ...FULL_LENGTH[file] }, { runs: scenarioOf(file).runs ?? 1 })
+    : point;
 }
 
 const PARTS = 6;
