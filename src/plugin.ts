@@ -70,6 +70,7 @@ export type {
   Preparation,
   Preparer,
   Product,
+  Proposer,
   Scenario,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';

@@ -16,6 +16,7 @@ export { type Candidate, isBusier, type Picker } from './balancing/picker.js';
 export { powerOfChoices } from './balancing/random.js';
 export { NO_SERVER, Ranking } from './balancing/ranking.js';
 export { roundRobin, smoothWeighted } from './balancing/round-robin.js';
+export { change, withChanges } from './change.js';
 export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type {
   ControlPlane,

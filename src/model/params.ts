@@ -4,7 +4,9 @@
  * Scenario files, `foretell models`, the documentation and the JSON Schema take names, units and defaults from here.
  * `quantity.ts` parses the notation.
  */
+
 import type { Duration } from '../kernel/time.js';
+import type { Change } from './change.js';
 import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
@@ -12,9 +14,9 @@ import type { StructuredSpec } from './structured.js';
 
 /**
  * The definition of one parameter. The field `none` is set by {@link orNone}, and is the value that turns the feature
- * off.
+ * off. `withChanges` sets the field `changes`.
  */
-export type ParamSpec = KindSpec & { readonly none?: number };
+export type ParamSpec = KindSpec & { readonly none?: number; readonly changes?: readonly Change[] };
 
 type KindSpec =
   | {

@@ -20,6 +20,7 @@ import type { KeyClass } from '../language/keys/classes.js';
 import type { Link } from '../language/links/link.js';
 import type { OwnKeyword } from '../language/outside.js';
 import type { Selector } from '../language/selectors/selector.js';
+import type { Proposal } from '../model/change.js';
 import type { AnyModel } from '../model/model.js';
 import type { DeclaredOperations } from '../model/operations.js';
 import type { AnyFault, Fault } from '../sim/faults/index.js';
@@ -79,10 +80,14 @@ export interface Family extends OwnKeyword {
   readonly explanations: readonly Explainer[];
   readonly notes: readonly NoteWriter[];
   readonly causes: readonly CauseFinder[];
+  readonly proposals: readonly Proposer[];
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
   readonly products: readonly Product[];
 }
+
+/** Proposes changes that the search for a remedy tries in addition to those that parameters declare. */
+export type Proposer = (scenario: Scenario) => readonly Proposal[];
 
 /** Writes a family's notes on the runs of a scenario. All commands show the warnings among them. */
 export type NoteWriter = (scenario: Scenario, found: RunFindings) => readonly FamilyNote[];
