@@ -2,6 +2,7 @@
 
 import {
   type Context,
+  change,
   demand,
   duration,
   type Json,
@@ -11,6 +12,7 @@ import {
   type Process,
   type Request,
   type Router,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import {
@@ -29,7 +31,7 @@ import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
 import { cached } from './demand.js';
 
-const params = {
+const definitions = {
   ...patternParams,
   partitioner: shared.partitioner(
     [...ALGORITHMS.map(({ name }) => name), 'none'],
@@ -50,6 +52,14 @@ const params = {
   threads: shared.threads(4, 'A request that is waiting for the backing store does not hold a thread'),
   service: shared.service('20us'),
 };
+
+const params = withChanges(definitions, {
+  partitioner: change.to('rendezvous', ['latency', 'faults'], { from: ['none', 'modulo'] }),
+  replicas: change.more('faults', { givesUp: 'cache capacity' }),
+  warmFor: change.more('faults', { start: '30s' }),
+  threads: change.limit('threads'),
+  service: change.work(),
+});
 
 interface Server extends Caching {
   countMax: 1000;

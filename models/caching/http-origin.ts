@@ -5,7 +5,16 @@
  * request in ms, so that the history shows which fetch produced each response.
  */
 
-import { count, defineModel, demand, list, MILLISECOND, scalable } from '../../src/model/index.js';
+import {
+  change,
+  count,
+  defineModel,
+  demand,
+  list,
+  MILLISECOND,
+  scalable,
+  withChanges,
+} from '../../src/model/index.js';
 import { serverParams, shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { headersOf, injectedResponse } from './api.js';
@@ -20,15 +29,18 @@ export const httpOrigin = defineModel({
     'An HTTP origin server that responds with a status and cache headers. Another model can supply the content.',
   source: 'RFC 9111 §5; RFC 5861',
   leavesOut: 'headers that differ by key, ETag and 304, Expires, Vary, the time to send a body',
-  params: {
-    headers: list('Cache headers of the responses, such as [max-age=60, stale-if-error=600]', readHeaders),
-    status: count(200, 'HTTP status of the responses', { min: 200, max: 599 }),
-    service: shared.service('10ms', 'It does not include the time spent waiting for the upstream group'),
-    ...serverParams(),
-    upstream: shared.upstream(
-      'If set, these groups supply the content of the responses. Their errors are passed on without cache headers',
-    ),
-  },
+  params: withChanges(
+    {
+      headers: list('Cache headers of the responses, such as [max-age=60, stale-if-error=600]', readHeaders),
+      status: count(200, 'HTTP status of the responses', { min: 200, max: 599 }),
+      service: shared.service('10ms', 'It does not include the time spent waiting for the upstream group'),
+      ...serverParams(),
+      upstream: shared.upstream(
+        'If set, these groups supply the content of the responses. Their errors are passed on without cache headers',
+      ),
+    },
+    { service: change.work(), threads: change.limit('workers') },
+  ),
   checkParams: (_, groupsOf) => [
     groupsOf('upstream').some(({ isOwn }) => isOwn) && {
       param: 'upstream',

@@ -1,11 +1,19 @@
 /** Membership by heartbeats. Every node sends them to every other node, and runs a failure detector for each peer. */
-import type { Context, Duration, Model, NodeId, Request } from '../../src/model/index.js';
+import {
+  type Context,
+  change,
+  type Duration,
+  type Model,
+  type NodeId,
+  type Request,
+  withChanges,
+} from '../../src/model/index.js';
 import { type Heartbeats, recordHeartbeat, silenceAt } from '../kit/failure-detectors.js';
-import { shared } from '../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../kit/params.js';
 import { MembershipMonitor } from './membership/monitor.js';
 import { clearChanges, type Measure, measures, type View } from './membership/view.js';
 
-const params = {
+const definitions = {
   detector: shared.detector(
     ['timeout', 'phi'],
     'timeout',
@@ -15,6 +23,12 @@ const params = {
   nodeTimeout: shared.nodeTimeout('5s'),
   phiThreshold: shared.phiThreshold(),
 };
+
+const params = withChanges(definitions, {
+  heartbeat: change.less(['faults', 'errors']),
+  nodeTimeout: FAILURE_TIMEOUT_CHANGES,
+  phiThreshold: FAILURE_TIMEOUT_CHANGES,
+});
 
 interface Peer extends Heartbeats {
   /** The time at which the peer will be declared failed, or `Infinity` if it already has been. */

@@ -4,7 +4,7 @@
  * The handler is a generator. If the profile call fails, the request fails. If only the recommendations call fails, the
  * response is degraded.
  */
-import { defineModel, delay, nodes, scalable } from '../../src/model/index.js';
+import { change, defineModel, delay, nodes, scalable, withChanges } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
 export const frontend = defineModel({
@@ -13,12 +13,18 @@ export const frontend = defineModel({
     'A service that calls two others in parallel with a timeout, and returns a degraded response if the optional call fails.',
   source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and good-enough responses',
   leavesOut: 'Retries, hedged requests and circuit breakers. The scenario file defines them under `calls`.',
-  params: {
-    profiles: nodes('Node group of the user profile service'),
-    recommendations: nodes('Node group of the recommendation service'),
-    timeout: shared.timeout('50ms'),
-    render: delay('exponential(1ms)', 'Time to assemble the response'),
-  },
+  params: withChanges(
+    {
+      profiles: nodes('Node group of the user profile service'),
+      recommendations: nodes('Node group of the recommendation service'),
+      timeout: shared.timeout('50ms'),
+      render: delay('exponential(1ms)', 'Time to assemble the response'),
+    },
+    {
+      timeout: [change.more('errors'), change.less('latency', { givesUp: 'slow responses' })],
+      render: change.work(),
+    },
+  ),
   follows: ['profiles', 'recommendations'],
   traits: [scalable(true)],
   init: () => ({}),

@@ -3,11 +3,23 @@
  *
  * The model scales to ten thousand nodes, because a node keeps no state per peer.
  */
-import { type Context, delay, type Model, type NodeId, type Request } from '../../src/model/index.js';
+import {
+  type Context,
+  change,
+  delay,
+  type Model,
+  type NodeId,
+  type Request,
+  withChanges,
+} from '../../src/model/index.js';
 
-const params = {
+const definitions = {
   interval: delay('uniform(90ms, 110ms)', 'Time between two gossip rounds of a node'),
 };
+
+const params = withChanges(definitions, {
+  interval: change.less('latency'),
+});
 
 type Message =
   | Request

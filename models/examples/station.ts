@@ -3,10 +3,10 @@
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */
-import { demand, type Model, type Request, scalable } from '../../src/model/index.js';
+import { change, demand, type Model, type Request, scalable, withChanges } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
-const params = {
+const definitions = {
   servers: shared.servers(1),
   service: shared.service('exponential(1ms)'),
   queueLimit: shared.queueLimit(1_000_000, 'Requests that arrive at a full queue are rejected', {
@@ -14,6 +14,12 @@ const params = {
   }),
   reply: shared.reply(),
 };
+
+const params = withChanges(definitions, {
+  servers: change.hardware('servers'),
+  service: change.work(),
+  queueLimit: change.more('errors'),
+});
 
 type Served = { readonly kind: 'served'; readonly request: Request };
 

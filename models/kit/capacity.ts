@@ -7,6 +7,7 @@
 
 import {
   type Context,
+  change,
   costsPerItem,
   count,
   type Handler,
@@ -15,6 +16,7 @@ import {
   type ParamsOf,
   type Request,
   type Resource,
+  withChanges,
 } from '../../src/model/index.js';
 import { itemsIn, readsFromDisk } from './engine/store.js';
 import { shared } from './params.js';
@@ -24,25 +26,38 @@ export const connectionParams = (
   limit: number | 'unlimited',
   queueLimit: number | 'unlimited',
   idle = ', and idle connections do not count',
-) => ({
-  maxConnections: count(
-    limit,
-    `Maximum number of concurrent requests to each server. A request holds its connection until the response${idle}`,
-    { min: 1, unlimited: true },
-  ),
-  queueLimit: shared.queueLimit(
-    queueLimit,
-    'These requests wait for a connection. Requests that arrive at a full queue fail with "too many connections"',
-  ),
-});
+) =>
+  withChanges(
+    {
+      maxConnections: count(
+        limit,
+        `Maximum number of concurrent requests to each server. A request holds its connection until the response${idle}`,
+        { min: 1, unlimited: true },
+      ),
+      queueLimit: shared.queueLimit(
+        queueLimit,
+        'These requests wait for a connection. Requests that arrive at a full queue fail with "too many connections"',
+      ),
+    },
+    {
+      maxConnections: change.limit('connections'),
+      queueLimit: change.more('errors', { start: 100 }),
+    },
+  );
 
-/** The parameters of a store whose requests take no processor time by default. */
-export const capacityParams = {
+const definitions = {
   service: shared.serviceByOperation('0ms', 'The request occupies one core for this time'),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),
   ...connectionParams('unlimited', 'unlimited'),
 };
+
+/** The parameters of a store whose requests take no processor time by default. */
+export const capacityParams = withChanges(definitions, {
+  service: change.work(),
+  servicePerItem: change.work(),
+  cores: change.hardware('cores'),
+});
 
 type Params = ParamsOf<typeof capacityParams>;
 

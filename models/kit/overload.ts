@@ -1,15 +1,17 @@
 /** The parameters that protect a queue from overload, shared by services and stations. */
 import {
+  change,
   choice,
   type Discipline,
   duration,
   type Overload,
   orNone,
   type ParamsOf,
+  withChanges,
 } from '../../src/model/index.js';
 import { rule } from './rule.js';
 
-export const overloadParams = {
+const definitions = {
   lifoAfter: orNone(
     duration(
       'none',
@@ -37,6 +39,15 @@ export const overloadParams = {
     'Which request a full queue rejects. With `newest`, it rejects the arriving request. With `by-priority`, it rejects the request with the lowest priority, even if that request is already waiting',
   ),
 };
+
+export const overloadParams = withChanges(definitions, {
+  lifoAfter: change.to('50ms', 'faults', { givesUp: 'the order of waiting requests' }),
+  codelTarget: [
+    change.to('20ms', 'faults', { givesUp: 'requests that wait too long' }),
+    change.more('errors'),
+  ],
+  shed: change.to('by-priority', 'errors', { givesUp: 'requests of low priority' }),
+});
 
 type Params = ParamsOf<typeof overloadParams>;
 

@@ -6,6 +6,7 @@
  * with a full stop. If the feature can be turned off, the model wraps the result in `orNone`.
  */
 import {
+  change,
   choice,
   count,
   delay,
@@ -17,6 +18,7 @@ import {
   numbersByKeyClass,
   ratio,
   size,
+  withChanges,
 } from '../../src/model/index.js';
 
 type Limit = { readonly unlimited?: boolean };
@@ -136,14 +138,42 @@ export const shared = {
   like: sharedChoice('Real program whose defaults and behaviour the model reproduces'),
 };
 
+/** The change to a setting that delays the reaction to a failed node. */
+export const FASTER_DETECTION = change.less('faults', { givesUp: 'tolerance of short pauses' });
+
+/** The changes to a failure detector, which can be too slow or too suspicious. */
+export const FAILURE_TIMEOUT_CHANGES = [
+  FASTER_DETECTION,
+  change.more('errors', { givesUp: 'fast detection of failures' }),
+];
+
+/** A short queue rejects bursts, and a long queue keeps a server busy with requests that have timed out. */
+export const QUEUE_LIMIT_CHANGES = [
+  change.more('errors', { start: 10 }),
+  change.less('faults', { start: 100, givesUp: 'requests that find the queue full' }),
+];
+
 /** The thread pool of a server and its queue, which is unlimited by default. */
-export const serverParams = (threads: number | 'unlimited' = 'unlimited') => ({
-  threads: shared.threads(threads),
-  queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
-});
+export const serverParams = (threads: number | 'unlimited' = 'unlimited') =>
+  withChanges(
+    {
+      threads: shared.threads(threads),
+      queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
+    },
+    {
+      threads: change.limit('threads'),
+      queueLimit: QUEUE_LIMIT_CHANGES,
+    },
+  );
 
 /** The parameters `upstream` and `timeout` of a proxy. `more` extends the description of `upstream`. */
-export const upstreamParams = <const D extends string>(timeout: D, more?: string) => ({
-  upstream: shared.upstream(more),
-  timeout: shared.timeout(timeout, undefined, UNLIMITED),
-});
+export const upstreamParams = <const D extends string>(timeout: D, more?: string) =>
+  withChanges(
+    {
+      upstream: shared.upstream(more),
+      timeout: shared.timeout(timeout, undefined, UNLIMITED),
+    },
+    {
+      timeout: [change.more('errors'), change.less('faults', { givesUp: 'slow responses' })],
+    },
+  );

@@ -4,6 +4,7 @@ import {
   type Caller,
   type CallResult,
   type Context,
+  change,
   type Demand,
   demand,
   type MeansOf,
@@ -14,13 +15,14 @@ import {
   type Ticket,
   type Wait,
   type WorkOptions,
+  withChanges,
 } from '../../src/model/index.js';
 import { checkWeights, FAIR, turnOf } from './fairness.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
 import { serverParams, shared } from './params.js';
 import { rule } from './rule.js';
 
-export const serviceParams = {
+const definitions = {
   ...serverParams(),
   discipline: shared.discipline(
     ['fifo', 'lifo', 'priority', 'fair'],
@@ -36,6 +38,12 @@ export const serviceParams = {
     'Steps to run for each request, or a mapping from operation names to steps. In a mapping, the key `other` matches all unlisted operations',
   ),
 };
+
+export const serviceParams = withChanges(definitions, {
+  discipline: change.to('fair', 'latency', { from: ['fifo'], givesUp: 'the order of waiting requests' }),
+  cores: change.hardware('cores'),
+  operations: change.work(['latency', 'overload', 'errors']),
+});
 
 type Params = ParamsOf<typeof serviceParams>;
 // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has these resources

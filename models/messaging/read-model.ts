@@ -8,6 +8,7 @@
 
 import {
   type Context,
+  change,
   choice,
   delay,
   demand,
@@ -15,6 +16,7 @@ import {
   type Model,
   type Request,
   share,
+  withChanges,
 } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, syncDisk, withEngine, wrote } from '../kit/engine/store.js';
@@ -22,7 +24,7 @@ import { shared } from '../kit/params.js';
 import { connected, executed, written } from '../kit/store-demand.js';
 import { type Change, changeIn, delivery } from './api.js';
 
-const params = {
+const definitions = {
   upstream: shared.upstream('This is the database that the model copies and forwards writes to'),
   apply: delay('1ms', 'Time to apply one message. Messages are applied one at a time'),
   whenBehind: choice(
@@ -32,6 +34,15 @@ const params = {
   ),
   maxWait: duration('500ms', 'Time after which a waiting read is forwarded to the database'),
 };
+
+const params = withChanges(definitions, {
+  apply: change.work(),
+  whenBehind: [
+    change.to('wait', 'safety', { from: ['read-stale'] }),
+    change.to('read-database', ['latency', 'safety']),
+  ],
+  maxWait: change.less('latency'),
+});
 
 interface State {
   /** All versions up to this one are applied. */

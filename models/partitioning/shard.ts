@@ -6,6 +6,7 @@
  * responses are never stale.
  */
 import {
+  change,
   delay,
   demand,
   type Json,
@@ -14,9 +15,10 @@ import {
   orNone,
   type Request,
   share,
+  withChanges,
 } from '../../src/model/index.js';
 import { servesItemsAt, serviceTime } from '../kit/capacity.js';
-import { shared } from '../kit/params.js';
+import { QUEUE_LIMIT_CHANGES, shared } from '../kit/params.js';
 import { createMemory, load, type Memory, recall } from './shard/memory.js';
 
 /** The stored entry of a key, which consists of a version and a value. */
@@ -33,7 +35,7 @@ interface Served extends Message {
   readonly request: Request;
 }
 
-const params = {
+const definitions = {
   threads: shared.threads(1),
   service: shared.serviceByOperation('exponential(1ms)'),
   servicePerItem: shared.servicePerItem(),
@@ -44,6 +46,14 @@ const params = {
   ),
   cacheService: delay('exponential(100us)', 'Service time of a read that hits the cache'),
 };
+
+const params = withChanges(definitions, {
+  threads: change.limit('threads'),
+  service: change.work(),
+  servicePerItem: change.work(),
+  queueLimit: QUEUE_LIMIT_CHANGES,
+  cacheKeys: change.more(['latency', 'overload']),
+});
 
 interface State {
   readonly cells: Map<string, Cell>;

@@ -8,18 +8,20 @@
  */
 import {
   type Context,
+  change,
   choice,
   count,
   duration,
   MILLISECOND,
   type Model,
   type NodeId,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
 import { measureAffected, measures, type Odds, oddsOf, type TenantStats } from './tenants/harm.js';
 
-const params = {
+const definitions = {
   upstream: shared.upstream('Their nodes are the workers'),
   sharding: choice(
     ['none', 'cells', 'shuffle'],
@@ -35,6 +37,11 @@ const params = {
   ),
   measureFrom: duration('2s', 'The time at which measurement starts. Earlier requests are not counted'),
 };
+
+const params = withChanges(definitions, {
+  sharding: change.to('shuffle', ['errors', 'faults']),
+  workersPerTenant: [change.more('errors'), change.less('faults')],
+});
 
 /** Policy for calls to workers, unless the scenario sets one. */
 const POLICY = { timeout: 100 * MILLISECOND };

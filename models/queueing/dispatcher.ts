@@ -4,11 +4,20 @@
  * Responses pass through the dispatcher, so it knows how many requests are outstanding at each server. All balancing is
  * done by `ctx.forward`, which any model can use.
  */
-import { choice, defineModel, demand, forwards, type Policy, scalable } from '../../src/model/index.js';
+import {
+  change,
+  choice,
+  defineModel,
+  demand,
+  forwards,
+  type Policy,
+  scalable,
+  withChanges,
+} from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 
-const params = {
+const definitions = {
   upstream: shared.upstream(),
   balance: shared.balance(
     ['random', 'round-robin', 'least-connections', 'power-of-d', 'redundant'],
@@ -28,6 +37,13 @@ const params = {
   ),
   timeout: shared.timeout('10s'),
 };
+
+const params = withChanges(definitions, {
+  balance: change.to('least-connections', ['latency', 'overload']),
+  choices: [change.more('latency'), change.less('overload')],
+  cancel: change.to('on-start', 'overload'),
+  timeout: change.more('errors'),
+});
 
 export const dispatcher = defineModel({
   name: 'queueing/dispatcher',

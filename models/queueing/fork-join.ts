@@ -7,6 +7,7 @@
  */
 import {
   type Callee,
+  change,
   count,
   defineModel,
   demand,
@@ -17,12 +18,13 @@ import {
   type Policy,
   scalable,
   shuffleFront,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { rule } from '../kit/rule.js';
 
-const params = {
+const definitions = {
   upstream: shared.upstream('The nodes of these groups are the leaf servers, to which each request fans out'),
   fanOut: count(
     0,
@@ -55,6 +57,13 @@ const params = {
     { unlimited: true },
   ),
 };
+
+const params = withChanges(definitions, {
+  quorum: change.less('latency', { givesUp: 'the completeness of results' }),
+  hedgeAfter: [change.less('latency', { start: '50ms' }), change.more('overload')],
+  cancelLosers: change.to(true, 'overload'),
+  timeout: change.more('errors'),
+});
 
 interface State {
   /** All leaves in random order, starting with those chosen for the latest request. */

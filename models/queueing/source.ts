@@ -4,11 +4,21 @@
  * This is the cheapest open-loop workload, because it records no history. The stations measure the requests instead. Set
  * `reply: false` at the stations to avoid unused responses.
  */
-import { type Context, count, delay, demand, type Model, names, SECOND } from '../../src/model/index.js';
+import {
+  type Context,
+  change,
+  count,
+  delay,
+  demand,
+  type Model,
+  names,
+  SECOND,
+  withChanges,
+} from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
 
-const params = {
+const definitions = {
   interarrival: delay('exponential(2ms)', 'Time between two arrivals'),
   batch: count(1, 'Number of requests in each arrival', { min: 1, max: 100_000 }),
   upstream: shared.upstream(),
@@ -17,6 +27,10 @@ const params = {
     'Names of the operations to send. Each request picks one at random. If the list is empty, every request has the operation name `request`',
   ),
 };
+
+const params = withChanges(definitions, {
+  balance: change.to('round-robin', 'latency'),
+});
 
 interface Tick {
   readonly kind: 'tick';

@@ -1,11 +1,13 @@
 /** A DNS record with health checks. See docs/how-to/global-routing.md. */
 import {
   type Context,
+  change,
   type Duration,
   duration,
   forwards,
   type Model,
   nameService,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { routedDemand } from './routing/demand.js';
@@ -16,7 +18,7 @@ const GDNSD = 'gdnsd@3.8';
 /** gdnsd forgets failed checks only after this many consecutive successful checks (`ok_thresh`). */
 const GDNSD_OK_THRESHOLD = 10;
 
-const params = {
+const definitions = {
   like: shared.like(['none', GDNSD], 'none'),
   ...routingParams('failover'),
   ttl: shared.ttl('60s', 'It applies to an address in a DNS cache'),
@@ -25,6 +27,11 @@ const params = {
     'Time to live of a negative response. It applies to the answer that the name has no address (the SOA minimum)',
   ),
 };
+
+const params = withChanges(definitions, {
+  ttl: change.less('faults'),
+  negativeTtl: change.less('faults'),
+});
 
 interface Dns extends Omit<Routing, 'params'> {
   params: typeof params;

@@ -2,6 +2,7 @@
 import {
   type Address,
   type Context,
+  change,
   type Duration,
   flag,
   forwards,
@@ -12,6 +13,7 @@ import {
   nameService,
   type Request,
   SECOND,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { rule } from '../kit/rule.js';
@@ -25,7 +27,7 @@ const UNBOUND = 'unbound@1.17';
 const TIMEOUT = { min: 80 * MILLISECOND, max: 120 * SECOND, record: 900 * SECOND };
 const EXPIRED_TTL = 30 * SECOND;
 
-const params = {
+const definitions = {
   like: shared.like(['none', UNBOUND], 'none'),
   upstream: shared.upstream('Name one DNS record or another resolver'),
   serveExpired: flag(
@@ -33,6 +35,10 @@ const params = {
     'Whether the first query after expiry gets the old answer, with a TTL of 30 s, while the cache refreshes it. The old answer is also used while the upstream server is silent',
   ),
 };
+
+const params = withChanges(definitions, {
+  serveExpired: change.to(true, 'faults', { givesUp: 'freshness' }),
+});
 
 interface State {
   /** The cached answers, keyed by the caller's region because an answer may depend on the region. */

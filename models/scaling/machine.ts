@@ -1,5 +1,5 @@
 /** A machine on which the nodes of other groups run. The core places them; see `lifecycle.machines`. */
-import { count, defineModel, hostsNodes, scalable } from '../../src/model/index.js';
+import { count, defineModel, hostsNodes, scalable, withChanges } from '../../src/model/index.js';
 
 export const machine = defineModel({
   name: 'scaling/machine',
@@ -9,7 +9,10 @@ export const machine = defineModel({
   leavesOut:
     'nodes of different sizes, contention between the nodes on a machine, the time that Kubernetes takes to notice a lost machine (add a scaling/node-controller for that)',
   operations: {},
-  params: { nodesPerMachine: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
+  params: withChanges(
+    { nodesPerMachine: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
+    { nodesPerMachine: [] },
+  ),
   callees: [],
   traits: [scalable(true), hostsNodes(({ nodesPerMachine }) => nodesPerMachine as number)],
   init: () => null,

@@ -9,16 +9,22 @@ import {
   type Request,
   resizes,
   SECOND,
+  withChanges,
 } from '../../src/model/index.js';
 import { isSilent } from '../kit/failure-detectors.js';
-import { shared } from '../kit/params.js';
+import { FASTER_DETECTION, shared } from '../kit/params.js';
 
-const params = {
+const definitions = {
   like: shared.like(['kubernetes@1.34'], 'kubernetes@1.34'),
   machines: nodes('The group of machines to watch'),
   gracePeriod: duration('50s', 'The time without a heartbeat after which a machine is Unknown'),
   toleration: duration('300s', 'The time from the taint of a machine until its pods are evicted'),
 };
+
+const params = withChanges(definitions, {
+  gracePeriod: FASTER_DETECTION,
+  toleration: FASTER_DETECTION,
+});
 
 /** Times are in seconds since the controller started. */
 interface State {

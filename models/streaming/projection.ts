@@ -5,6 +5,7 @@
 
 import {
   type Context,
+  change,
   count,
   delay,
   duration,
@@ -16,13 +17,14 @@ import {
   type Process,
   pullsFrom,
   type Request,
+  withChanges,
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { type Change, changeIn } from '../messaging/api.js';
 import type { LogRecord, Metadata, PartitionName } from './api.js';
 import { askLeaders, BACKOFF, checkUpstream, fetchRecords, WAIT_MAX } from './partition-reader.js';
 
-const params = {
+const definitions = {
   upstream: shared.upstream(
     'This is the log whose first topic the model reads, and to which it forwards writes',
   ),
@@ -38,6 +40,11 @@ const params = {
     Infinity,
   ),
 };
+
+const params = withChanges(definitions, {
+  apply: change.work(),
+  snapshotEvery: change.less('faults', { start: 2000 }),
+});
 
 /** The rows together with the offsets that they reflect, which is what a snapshot holds. */
 interface View {

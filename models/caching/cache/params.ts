@@ -1,6 +1,7 @@
 /** The parameters and measures that a cache server and a cache in a service share. */
 
 import {
+  change,
   choice,
   count,
   delay,
@@ -14,6 +15,7 @@ import {
   type ParamsOf,
   ratio,
   share,
+  withChanges,
 } from '../../../src/model/index.js';
 import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams, checkCacheParams } from '../../kit/cache.js';
@@ -22,7 +24,7 @@ import { rule } from '../../kit/rule.js';
 import { hitRatio, unlessPlainRatio } from '../plain-ratio.js';
 import { start } from '../start.js';
 
-export const patternParams = {
+const definitions = {
   upstream: shared.upstream(
     'These groups are the backing store of the cache. Without a backing store, callers must fetch missing values and fill the cache themselves (cache-aside)',
   ),
@@ -94,6 +96,17 @@ export const patternParams = {
     0,
   ),
 };
+
+export const patternParams = withChanges(definitions, {
+  negativeTtl: change.more('overload', { start: '5s', givesUp: 'freshness' }),
+  writePolicy: change.to('through', ['latency', 'safety']),
+  flushAfter: change.less('faults'),
+  invalidation: change.to('sync', 'safety', { from: ['event', 'ttl'] }),
+  leases: change.to(true, 'safety'),
+  holdOff: change.more('safety', { start: '500ms' }),
+  stampede: change.to('single-flight', ['overload', 'latency']),
+  refreshAhead: change.more('latency', { start: '1s' }),
+});
 
 export const measures = {
   hit: overTime(share('reads served from the cache')),

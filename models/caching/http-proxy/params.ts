@@ -1,6 +1,7 @@
 /** The parameters of the HTTP proxy. */
 
 import {
+  change,
   count,
   duration,
   flag,
@@ -8,6 +9,7 @@ import {
   names,
   orNone,
   type ParamsOf,
+  withChanges,
 } from '../../../src/model/index.js';
 import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams } from '../../kit/cache.js';
@@ -22,7 +24,7 @@ const unlimited = { unlimited: true };
 const { eviction, capacity, memory, valueSize } = cacheParams;
 const staleTime = (when: string) =>
   orNone(duration('none', `How long an expired response may still be served ${when}`, unlimited), 0);
-export const params = {
+const definitions = {
   like: shared.like(PROGRAMS, 'none', 'With none, the proxy follows RFC 9111 and RFC 5861'),
   ...upstreamParams(
     '60s',
@@ -100,6 +102,21 @@ export const params = {
     unlimited,
   ),
 };
+
+export const params = withChanges(definitions, {
+  attempts: change.more('faults'),
+  invalidate: change.to(true, 'safety'),
+  ttl: [change.more(['overload', 'latency'], { start: '10s', givesUp: 'freshness' }), change.less('safety')],
+  negativeTtl: change.more('overload', { start: '5s', givesUp: 'freshness' }),
+  staleWhileRevalidate: change.more('latency', { start: '30s', givesUp: 'freshness' }),
+  backgroundUpdate: change.to(true, 'latency'),
+  staleIfError: change.more('faults', { start: '5min', givesUp: 'freshness' }),
+  staleIfDown: change.more('faults', { start: '5min', givesUp: 'freshness' }),
+  errorsReplace: change.to(false, 'faults'),
+  collapse: change.to(true, 'overload'),
+  lockTimeout: change.more('overload'),
+  uncacheableTtl: change.more('latency', { start: '60s' }),
+});
 
 export type Params = ParamsOf<typeof params>;
 

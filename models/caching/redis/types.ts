@@ -2,22 +2,30 @@
 import {
   type ConnectionEvent,
   type Context,
+  change,
   duration,
   flag,
   type Request,
   type ServerHost,
   type Socket,
+  withChanges,
 } from '../../../src/model/index.js';
+import { FASTER_DETECTION } from '../../kit/params.js';
 import type { Change, Database, Keyspace, Watcher } from './keyspace.js';
 import type { Reply } from './reply.js';
 
-export const params = {
+const definitions = {
   persistence: flag(
     false,
     'Whether a node keeps its data when it restarts. If it is set, each write is synced to disk before its reply, as with `appendfsync always`. Otherwise a restart loses all data',
   ),
   failoverAfter: duration('5s', 'Time from the failure of the primary until a replica is promoted'),
 };
+
+export const params = withChanges(definitions, {
+  persistence: change.to(true, 'safety'),
+  failoverAfter: FASTER_DETECTION,
+});
 
 export interface State {
   readonly keyspace: Keyspace;

@@ -1,12 +1,20 @@
 /** The parameters, messages and state of Multi-Paxos. Slots are numbered from 1. */
 
-import { type Context, choice, type Fifo, type NodeId, type Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  change,
+  choice,
+  type Fifo,
+  type NodeId,
+  type Request,
+  withChanges,
+} from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
 import type { GroupCommit, Synced } from '../../kit/group-commit.js';
-import { shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { CONDITIONS, type Command, type Replica } from '../replica/replica.js';
 
-export const params = {
+const definitions = {
   electionTimeout: shared.electionTimeout('uniform(150ms, 300ms)', 'An election is phase 1 of a new ballot'),
   heartbeat: shared.heartbeat('50ms', 'At this interval, the leader also repeats its undecided proposals'),
   fencing,
@@ -16,6 +24,12 @@ export const params = {
     'A published error to reproduce. With `accept-without-promise`, an acceptor does not raise its promise when it accepts a proposal (Brooker 2021)',
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  electionTimeout: FAILURE_TIMEOUT_CHANGES,
+  fencing: change.to(true, 'safety'),
+  flaw: change.to('none', 'safety'),
+});
 
 export const conditions = [
   ...CONDITIONS,

@@ -4,12 +4,19 @@
  * The paper's op-number is the length of `log`, and its commit-number is the length of `decided`.
  */
 
-import { type Context, choice, type NodeId, type Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  change,
+  choice,
+  type NodeId,
+  type Request,
+  withChanges,
+} from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
-import { shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { CONDITIONS, type Command, type Replica } from '../replica/replica.js';
 
-export const params = {
+const definitions = {
   electionTimeout: shared.electionTimeout(
     'uniform(150ms, 300ms)',
     'An election is a view change. If it takes longer than this time, the next view change begins',
@@ -22,6 +29,12 @@ export const params = {
     'A published error to reproduce. With `state-transfer`, a node that hears of a later view truncates its log and joins that view before the new state has arrived (Vanlightly 2022). With `diskless-recovery`, a node does not store its view number, so a crash makes it forget its view-change messages (Michael et al. 2017)',
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  electionTimeout: FAILURE_TIMEOUT_CHANGES,
+  fencing: change.to(true, 'safety'),
+  flaw: change.to('none', 'safety'),
+});
 
 export const conditions = [
   ...CONDITIONS,

@@ -1,6 +1,15 @@
 /** The parameters of the lock service and of its clients. */
-import { choice, type Duration, duration, flag, type ParamsOf, SECOND } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import {
+  change,
+  choice,
+  type Duration,
+  duration,
+  flag,
+  type ParamsOf,
+  SECOND,
+  withChanges,
+} from '../../../src/model/index.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
@@ -12,7 +21,7 @@ export const KUBERNETES = 'kubernetes@1.34';
 /** A Kubernetes standby waits for the retry period, plus a random jitter of up to this many retry periods. */
 export const JITTER = 1.2;
 
-export const params = {
+const definitions = {
   like: shared.like(
     ['none', ETCD, ZOOKEEPER, KUBERNETES],
     'none',
@@ -68,6 +77,17 @@ export const params = {
     'A bug to reproduce. With renews-expired, the service confirms the renewal of an expired session. With reuses-tokens, tokens begin at 1 after a restart or failover. With grants-before-commit, the leader grants a free lock before the grant is durable. With releases-any-owner, a release frees the lock even if another client holds it. With grants-expired-waiters, a waiter whose session has expired is granted the lock. With wall-clock-lease, a client measures its lease on the wall clock. With keeps-abandoned-claims, a client that stops waiting stays in the queue',
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  replication: change.to('raft', 'safety'),
+  lease: FAILURE_TIMEOUT_CHANGES,
+  renewEvery: change.less('errors'),
+  onLoss: change.to('stop', 'safety'),
+  releaseOnShutdown: change.to(true, 'latency'),
+  timeout: change.more('errors'),
+  persistence: change.to(true, 'safety'),
+  defect: change.to('none', 'safety'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

@@ -1,8 +1,8 @@
 /** The parameters of SWIM. The defaults are the values of the profile `lan` of memberlist. */
-import { count, duration, flag, orNone } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { change, count, duration, flag, orNone, withChanges } from '../../../src/model/index.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 
-export const params = {
+const definitions = {
   like: shared.like(['none', 'serf@0.9'], 'none', 'With none, probes use only datagrams, as in the papers'),
   probeInterval: duration('1s', 'Interval at which a member probes one other member'),
   probeTimeout: duration(
@@ -39,5 +39,15 @@ export const params = {
     Infinity,
   ),
 };
+
+export const params = withChanges(definitions, {
+  probeInterval: change.less(['latency', 'faults']),
+  probeTimeout: change.more('errors'),
+  indirectProbes: change.more('errors', { start: 2 }),
+  tcpFallback: change.to(true, 'errors'),
+  suspicionMultiplier: FAILURE_TIMEOUT_CHANGES,
+  suspicionMaxMultiplier: change.more('errors'),
+  healthScoreMax: change.more('errors', { start: 4 }),
+});
 
 export const DEFAULTS_LIKE = { 'serf@0.9': { tcpFallback: true } };

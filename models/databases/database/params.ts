@@ -1,11 +1,20 @@
 /** Parameters, measures and conditions of `database`. */
 
-import { choice, count, duration, flag, type ParamsOf, type SettingsOf } from '../../../src/model/index.js';
+import {
+  change,
+  choice,
+  count,
+  duration,
+  flag,
+  type ParamsOf,
+  type SettingsOf,
+  withChanges,
+} from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
 import { fencing } from '../../kit/fencing.js';
-import { params as replicationParams } from '../../kit/leader-follower/params.js';
+import { REPLICATION_CHANGES, params as replicationParams } from '../../kit/leader-follower/params.js';
 import { measures as replicationMeasures } from '../../kit/leader-follower/types.js';
-import { shared } from '../../kit/params.js';
+import { FASTER_DETECTION, shared } from '../../kit/params.js';
 import { applyTime, REPLICATION_LAG } from '../../kit/replay.js';
 import { rule } from '../../kit/rule.js';
 import {
@@ -16,7 +25,7 @@ import {
   lockParams,
 } from '../../kit/transactions/params.js';
 
-export const params = {
+const definitions = {
   service: shared.serviceByOperation(
     '1ms',
     'This is the query time, for which the request occupies a core. In a transaction, each `read` and each `write` takes this time. A commit also waits for the disk',
@@ -100,6 +109,30 @@ export const params = {
     unlimited: true,
   }),
 };
+
+export const params = withChanges(definitions, {
+  service: change.work(),
+  servicePerItem: change.work(),
+  cores: change.hardware('cores'),
+  replication: REPLICATION_CHANGES,
+  applyTime: change.work(),
+  reads: change.to('token', 'safety'),
+  failover: change.to('automatic', 'faults'),
+  failoverAfter: FASTER_DETECTION,
+  backupEvery: change.less('faults'),
+  restoreTime: change.work('faults'),
+  isolation: [
+    change.to('repeatable-read', 'safety', { from: ['read-committed'] }),
+    change.to('serializable', 'safety'),
+    change.to('read-committed', 'errors', { givesUp: 'isolation' }),
+  ],
+  fencing: change.to(true, 'safety'),
+  outbox: change.to('cdc', ['latency', 'overload'], { from: ['poll'] }),
+  pollEvery: change.less(['latency', 'overload']),
+  maxBatch: change.limit('outbox'),
+  inbox: change.to(true, 'safety'),
+  inboxSize: change.more('safety'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

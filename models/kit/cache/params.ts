@@ -1,6 +1,7 @@
 /** The parameters that all models with a cache share. */
 
 import {
+  change,
   choice,
   count,
   duration,
@@ -9,14 +10,14 @@ import {
   type ParamsOf,
   ratio,
   size,
+  withChanges,
 } from '../../../src/model/index.js';
 import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../eviction/index.js';
 import { shared } from '../params.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
 
-/** A model spreads all or some of these parameters into its `params`. */
-export const cacheParams = {
+const definitions = {
   like: shared.like(
     ['none', 'redis@7.0', 'memcached@1.6'],
     'none',
@@ -43,6 +44,16 @@ export const cacheParams = {
   admitSize: orNone(size('none', 'Maximum size of a cached value. Larger values are not stored'), 0),
   samples: count(5, 'Number of keys that Redis samples for each eviction', { min: 1, max: 64 }),
 };
+
+/** A model spreads all or some of these parameters into its `params`. */
+export const cacheParams = withChanges(definitions, {
+  eviction: change.to('w-tinylfu', 'latency'),
+  capacity: change.more(['latency', 'overload'], { start: 1000 }),
+  memory: change.more(['latency', 'overload']),
+  ttl: [change.more(['latency', 'overload'], { givesUp: 'freshness' }), change.less('safety')],
+  jitter: change.more('overload', { start: '10%' }),
+  admitAfter: change.less('latency'),
+});
 
 // Cache servers and HTTP proxies share the next three parameters. Each model appends its own details in `more`.
 export const cachedOperations = (more: string) =>

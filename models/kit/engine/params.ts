@@ -1,5 +1,13 @@
 /** The parameter `engine` of a store, and the metrics of an engine. */
-import { count, type Given, MICROSECOND, overTime, structured } from '../../../src/model/index.js';
+import {
+  change,
+  count,
+  type Given,
+  MICROSECOND,
+  overTime,
+  structured,
+  withChanges,
+} from '../../../src/model/index.js';
 import { bTree } from './b-tree.js';
 import { lsm } from './lsm/lsm.js';
 import { bandwidthOr, countIn, durationOr, GIB, MIB, sizeIn } from './settings.js';
@@ -14,10 +22,25 @@ const COMMON = ['kind', 'stored', 'recordSize', 'cache', 'disk'];
 const STORED_MAX = 1e15;
 const IOPS_MAX = 100_000_000;
 
-export const engineParam = structured(
+const engine = structured(
   'The storage engine of each node and its disk, such as `{ kind: b-tree, stored: 100GB, cache: 8GB, disk: { iops: 3000 } }`. ' +
     'See docs/how-to/storage-engines.md. Without it, the amount of data and the write rate do not affect the disk',
   readEngine,
+);
+
+export const engineParams = withChanges(
+  { engine },
+  {
+    engine: [
+      change.hardware('disk', { within: 'disk.iops', start: 3000 }),
+      change.hardware('disk', { within: 'disk.bandwidth', start: '125MB/s' }),
+      change.hardware('disk', { within: 'cache', start: '1GiB' }),
+      change.limit('compaction', { within: 'rateLimit' }),
+      change.more('latency', { within: 'bloomBitsPerKey', start: 5 }),
+      change.more('overload', { within: 'maxWalSize', start: '1GiB', givesUp: 'fast crash recovery' }),
+      change.to('90%', 'latency', { within: 'checkpointCompletionTarget' }),
+    ],
+  },
 );
 
 export const ENGINE_MEASURES = {

@@ -4,7 +4,7 @@
  */
 import type { Duration, Handler, Message, Model, ModelTypes } from '../../../src/model/index.js';
 import { type Ctx, EngineNode } from './node.js';
-import { ENGINE_MEASURES, engineParam } from './params.js';
+import { ENGINE_MEASURES, engineParams } from './params.js';
 
 /** Protocols receive only parts of the context, so a node's engine is found by its disk. */
 type OnDisk = { readonly disk: object };
@@ -37,7 +37,7 @@ export function withEngine<T extends ModelTypes, Entry>(
   return {
     ...store,
     leavesOut: `${store.leavesOut.replace(/\.$/, '')}. ${LEAVES_OUT}`,
-    params: { ...store.params, engine: engineParam },
+    params: { ...store.params, ...engineParams },
     measures: { ...store.measures, ...ENGINE_MEASURES },
     init(durable: unknown, ctx: Ctx, prepared: unknown) {
       const { engine } = ctx.params;

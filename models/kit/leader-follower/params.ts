@@ -1,8 +1,8 @@
 /** Parameters of leader-follower replication. */
-import { choice, count, duration, flag } from '../../../src/model/index.js';
-import { shared } from '../params.js';
+import { change, choice, count, duration, flag, withChanges } from '../../../src/model/index.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../params.js';
 
-export const params = {
+const definitions = {
   replication: shared.replication(
     ['sync', 'semi-sync', 'async'],
     'sync',
@@ -48,3 +48,25 @@ export const params = {
     'Time without a response after which synchronous writes stop waiting for a follower, until it responds again',
   ),
 } as const;
+
+export const REPLICATION_CHANGES = [
+  change.to('semi-sync', 'safety', { from: ['async'] }),
+  change.to('sync', 'safety'),
+  change.to('semi-sync', 'latency', { from: ['sync'], givesUp: 'durability if several nodes fail' }),
+  change.to('async', 'latency', { givesUp: 'durability in a failover' }),
+];
+
+export const params = withChanges(definitions, {
+  replication: REPLICATION_CHANGES,
+  acks: [change.more('safety'), change.less('latency', { givesUp: 'durability if several nodes fail' })],
+  reads: [
+    change.to('token', 'safety', { from: ['any'] }),
+    change.to('leader', 'safety'),
+    change.to('token', 'overload', { from: ['leader'], givesUp: 'the freshness of reads' }),
+  ],
+  fencing: change.to(true, 'safety'),
+  fencingTokens: change.to(true, 'safety'),
+  promote: change.to('most-up-to-date', 'safety'),
+  electionTimeout: FAILURE_TIMEOUT_CHANGES,
+  syncTimeout: change.less('faults'),
+});

@@ -1,10 +1,10 @@
 /** Parameters of Raft. */
 
-import { count, duration, flag, orNone } from '../../../src/model/index.js';
+import { change, count, duration, flag, orNone, withChanges } from '../../../src/model/index.js';
 import { fencing } from '../fencing.js';
-import { shared } from '../params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../params.js';
 
-export const params = {
+const definitions = {
   electionTimeout: shared.electionTimeout(
     'uniform(150ms, 300ms)',
     'Each node draws a new random timeout for every election (Raft paper §5.2)',
@@ -40,3 +40,19 @@ export const params = {
     'Time after which a membership change is abandoned if the new servers have not caught up',
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  electionTimeout: FAILURE_TIMEOUT_CHANGES,
+  preVote: change.to(true, 'faults'),
+  reads: [
+    change.to('read-index', 'safety', { from: ['lease', 'stale'] }),
+    change.to('read-index', ['latency', 'overload'], { from: ['log'] }),
+    change.to('lease', 'latency', {
+      from: ['log', 'read-index'],
+      givesUp: 'linearizability if clocks drift',
+    }),
+  ],
+  fencing: change.to(true, 'safety'),
+  maxBatch: change.limit('replication'),
+  pipeline: change.limit('replication'),
+});

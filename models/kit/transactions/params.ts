@@ -1,26 +1,34 @@
 /** Parameters, isolation levels, measures and conditions of the transaction engine. */
 
-import { count, delay, type delays, duration, share } from '../../../src/model/index.js';
+import { change, count, delay, type delays, duration, share, withChanges } from '../../../src/model/index.js';
 
 /** The parameters for locks and the time that a transaction holds them. */
 export const lockParams = <const D extends string, const W extends string>(
   deadlockTimeout: D,
   waitTimeout: W,
-) => ({
-  roundTrip: delay(
-    '0ms',
-    'Time that the application spends after each read or write of a transaction, while it holds its locks',
-  ),
-  deadlockTimeout: duration(
-    deadlockTimeout,
-    'Time that a transaction waits for a lock before deadlock detection starts',
-  ),
-  waitTimeout: duration(
-    waitTimeout,
-    'Maximum time that a transaction waits for a lock, a shard or its client before it fails. It does not apply after a participant of two-phase commit has prepared',
-    { unlimited: true },
-  ),
-});
+) =>
+  withChanges(
+    {
+      roundTrip: delay(
+        '0ms',
+        'Time that the application spends after each read or write of a transaction, while it holds its locks',
+      ),
+      deadlockTimeout: duration(
+        deadlockTimeout,
+        'Time that a transaction waits for a lock before deadlock detection starts',
+      ),
+      waitTimeout: duration(
+        waitTimeout,
+        'Maximum time that a transaction waits for a lock, a shard or its client before it fails. It does not apply after a participant of two-phase commit has prepared',
+        { unlimited: true },
+      ),
+    },
+    {
+      roundTrip: change.work(),
+      deadlockTimeout: change.less('latency'),
+      waitTimeout: change.more('errors'),
+    },
+  );
 
 /** The parameters that the engine reads. */
 export type EngineParams = ReturnType<typeof lockParams> &

@@ -2,6 +2,7 @@
 
 import {
   type AppliesWhen,
+  change,
   choice,
   count,
   counts,
@@ -15,8 +16,9 @@ import {
   operationNames,
   orNone,
   type ParamsOf,
+  withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { FASTER_DETECTION, shared } from '../../kit/params.js';
 import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
@@ -24,7 +26,7 @@ import { rule } from '../../kit/rule.js';
 const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
 
-export const params = {
+const definitions = {
   like: shared.like(
     ['none', 'rabbitmq@3.10', 'rabbitmq-quorum@3.10', 'nats-jetstream@2.9', 'bullmq@6'],
     'none',
@@ -246,6 +248,49 @@ export const params = {
     'A bug to reproduce. Both bugs come from real brokers, and appear when a Raft leader is partitioned. With keeps-uncommitted, the old leader keeps its uncommitted messages in place of confirmed messages. With deaf-publishers, the old leader permanently stops responding to the publishers that are connected to it',
   ),
 };
+
+export const params = withChanges(definitions, {
+  dispatch: change.to('round-robin', 'overload', {
+    from: ['single-active'],
+    givesUp: 'the order of messages',
+  }),
+  prefetch: [change.limit('prefetch slots'), change.less(['latency', 'errors', 'safety'], { start: 20 })],
+  maxUnacked: change.limit('prefetch slots'),
+  maxUnackedPerKey: [change.limit('per-key limit'), change.less('latency', { start: 8 })],
+  ack: change.to('manual', 'safety'),
+  onFailure: change.to('requeue', 'safety'),
+  requeue: change.to('back', 'latency', { givesUp: 'the order of messages' }),
+  backoff: [change.more(['errors', 'safety'], { start: '1s' }), change.less('latency')],
+  maxDeliveries: [
+    change.more(['errors', 'safety']),
+    change.less('overload', { start: 10, givesUp: 'messages that keep failing' }),
+  ],
+  retryFor: change.more(['errors', 'safety']),
+  visibilityTimeout: [
+    change.more(['overload', 'safety']),
+    change.less(['latency', 'faults'], {
+      start: '30s',
+      givesUp: 'protection against duplicates of slow messages',
+    }),
+  ],
+  lateAck: change.to('accept', 'overload'),
+  onDisconnect: change.to('requeue', 'faults'),
+  heartbeatTimeout: { ...FASTER_DETECTION, start: '60s' },
+  ordering: [change.to('key', 'safety'), change.to('none', 'overload', { givesUp: 'the order of messages' })],
+  discipline: change.to('fair', 'latency', { givesUp: 'the order between keys' }),
+  ttl: change.more('safety'),
+  deduplicate: change.more('safety', { start: '1min' }),
+  queueLimit: change.more(['errors', 'safety']),
+  overflow: change.to('reject-publish', 'safety', { from: ['drop-head', 'drop-new'] }),
+  publishWindow: change.more('overload'),
+  retryDeadLetters: change.to(true, 'safety'),
+  replication: change.to('raft', 'safety'),
+  confirm: [change.to('disk', 'safety', { from: ['memory'] }), change.to('mirrors', 'safety')],
+  deliverEarly: change.to(false, 'safety'),
+  nodeTimeout: FASTER_DETECTION,
+  partitionHandling: change.to('pause-minority', 'safety', { givesUp: 'availability in a minority' }),
+  defect: change.to('none', 'safety'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

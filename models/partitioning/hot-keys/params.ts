@@ -1,8 +1,8 @@
 /** The parameters of the hot-key router. */
-import { choice, count, flag, orNone, ratio } from '../../../src/model/index.js';
+import { change, choice, count, flag, orNone, ratio, withChanges } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
-export const params = {
+const definitions = {
   upstream: shared.upstream('The nodes must use the model partitioning/shard'),
   partitioner: shared.partitioner(['ring', 'rendezvous', 'jump', 'maglev', 'modulo'], 'ring'),
   virtualNodes: shared.virtualNodes(100),
@@ -49,3 +49,16 @@ export const params = {
     { min: 1, max: 100_000 },
   ),
 };
+
+export const params = withChanges(definitions, {
+  mitigation: [
+    change.to('coalesce', 'overload', { givesUp: 'freshness' }),
+    change.to('copy', 'overload', { givesUp: 'the consistency of reads' }),
+    change.to('split', 'overload', { givesUp: 'cheap reads of hot keys' }),
+  ],
+  copies: change.more('overload'),
+  waitForCopies: change.to(true, 'safety'),
+  cleanReads: change.to(true, 'safety'),
+  ttl: change.more('overload', { givesUp: 'freshness' }),
+  hotAbove: change.less('overload'),
+});

@@ -1,10 +1,19 @@
 /** Parameters, measures, invariants and state of the placement model. */
-import { type Context, choice, count, orNone, ratio, share } from '../../../src/model/index.js';
+import {
+  type Context,
+  change,
+  choice,
+  count,
+  orNone,
+  ratio,
+  share,
+  withChanges,
+} from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { ALGORITHMS, HASHES, type HashName, type Layout } from '../../kit/partitioners/index.js';
 import { METRICS, type PlacementMetrics } from './measure.js';
 
-export const params = {
+const definitions = {
   partitioner: shared.partitioner(
     ALGORITHMS.map(({ name }) => name),
     'ring',
@@ -34,6 +43,12 @@ export const params = {
     'The maximum amount by which a member’s load may exceed the mean load (with partitioner: bounded)',
   ),
 };
+
+export const params = withChanges(definitions, {
+  partitioner: change.to('rendezvous', 'overload'),
+  virtualNodes: change.more('overload'),
+  cacheKeys: change.more('overload'),
+});
 
 export const measures = {
   error: share('standard error of the loads'),

@@ -1,6 +1,7 @@
 /** Parameters, state and messages of a secondary index. */
 import {
   type Context,
+  change,
   choice,
   count,
   duration,
@@ -8,10 +9,11 @@ import {
   type NodeId,
   type Request,
   share,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
-export const params = {
+const definitions = {
   upstream: shared.upstream(
     'Their nodes are the shards, which receive the operations query, fetch and write',
   ),
@@ -27,6 +29,13 @@ export const params = {
   ),
   slowAfter: duration('10ms', 'Latency above which a response counts as slow'),
 };
+
+export const params = withChanges(definitions, {
+  index: [
+    change.to('global', ['latency', 'overload'], { givesUp: 'writes to a single shard' }),
+    change.to('local', 'latency'),
+  ],
+});
 
 /** A message from the router to itself. Its handler sends one subrequest to a shard. */
 interface Part extends Message {

@@ -1,9 +1,9 @@
 /** Parameters of the sharded store. */
-import { bandwidth, choice, count, delay } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { bandwidth, change, choice, count, delay, withChanges } from '../../../src/model/index.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
-export const params = {
+const definitions = {
   partitioner: shared.partitioner(
     [
       'ring',
@@ -69,3 +69,17 @@ export const params = {
     },
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  partitioner: change.to('rendezvous', 'overload'),
+  virtualNodes: change.more('overload'),
+  slots: change.more('overload'),
+  replicas: change.more(['faults', 'safety']),
+  moveRate: [change.more('faults'), change.less('latency', { givesUp: 'fast rebalancing' })],
+  service: change.work(),
+  servicePerItem: change.work(),
+  cores: change.hardware('cores'),
+  applyTime: change.work(),
+  routing: change.to('redirect', 'latency'),
+  nodeTimeout: FAILURE_TIMEOUT_CHANGES,
+});

@@ -1,17 +1,19 @@
 /** Parameters and state of the tablet router. */
 import {
   type Context,
+  change,
   choice,
   count,
   type Message,
   type NodeId,
   orNone,
   type Request,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { layoutOf, member, rangeOf } from '../../kit/partitioners/index.js';
 
-export const params = {
+const definitions = {
   upstream: shared.upstream('Their nodes are the tablet servers'),
   keyedBy: choice(
     ['request', 'time', 'hash', 'prefix'],
@@ -34,6 +36,11 @@ export const params = {
   ),
   window: shared.window('1s', 'Tablets are split and merged at the end of each window'),
 };
+
+export const params = withChanges(definitions, {
+  keyedBy: change.to('prefix', 'overload', { from: ['time'], givesUp: 'scans in time order' }),
+  splitAbove: change.less('overload', { start: 1000 }),
+});
 
 interface Balance extends Message {
   readonly kind: 'balance';

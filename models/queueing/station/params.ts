@@ -1,10 +1,10 @@
 /** The parameters of a station. */
-import { choice, count, ratio, routes } from '../../../src/model/index.js';
+import { change, choice, count, ratio, routes, withChanges } from '../../../src/model/index.js';
 import { FAIR } from '../../kit/fairness.js';
 import { overloadParams } from '../../kit/overload.js';
-import { shared } from '../../kit/params.js';
+import { QUEUE_LIMIT_CHANGES, shared } from '../../kit/params.js';
 
-export const params = {
+const definitions = {
   servers: shared.servers(1, undefined, { unlimited: true }),
   queueLimit: shared.queueLimit(
     'unlimited',
@@ -58,3 +58,13 @@ export const params = {
   ),
   reply: shared.reply(),
 };
+
+export const params = withChanges(definitions, {
+  servers: change.hardware('servers'),
+  queueLimit: QUEUE_LIMIT_CHANGES,
+  discipline: change.to('fifo', 'latency', { from: ['lifo', 'random'] }),
+  service: change.work(),
+  queueTimeout: change.more('errors'),
+  contention: change.work(),
+  crosstalk: change.work(),
+});

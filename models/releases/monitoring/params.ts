@@ -1,5 +1,6 @@
 /** The parameters of monitoring, including its alerts. */
 import {
+  change,
   type Duration,
   duration,
   durations,
@@ -9,6 +10,7 @@ import {
   type ParamsOf,
   ratio,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
@@ -103,7 +105,7 @@ const readTargets = (given: Given) =>
 export const sloParam = (more: string) =>
   ratio(DEFAULTS.slo, `The share of requests that must succeed. ${more}`);
 
-export const params = {
+const definitions = {
   like: shared.like(['prometheus@2.42'], 'prometheus@2.42'),
   targets: structured(
     'The groups to scrape. A node counts the responses that it sends, and a client counts the outcomes that it sees',
@@ -125,6 +127,12 @@ export const params = {
     'Whether a node exports its error counter from its start. Otherwise the series appears with the first error',
   ),
 };
+
+export const params = withChanges(definitions, {
+  scrapeInterval: change.less('latency'),
+  evaluationInterval: change.less('latency'),
+  initialised: change.to(true, 'errors'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

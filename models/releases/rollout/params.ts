@@ -1,6 +1,7 @@
 /** The parameters of a rollout. */
 
 import {
+  change,
   choice,
   type Duration,
   delay,
@@ -14,6 +15,7 @@ import {
   type ParamsOf,
   SECOND,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
@@ -87,7 +89,7 @@ function readConditions(given: Given) {
 
 const AMOUNT = 'as a number or as a share of the desired size';
 
-export const params = {
+const definitions = {
   like: shared.like(['none', KUBERNETES], 'none', 'Kubernetes does not roll back a rollout that has stalled'),
   group: nodes('The node group that this model controls. The versions are released to it'),
   version: structured(
@@ -138,6 +140,22 @@ export const params = {
   ),
   slo: sloParam('The rest are the error budget of 30 days'),
 };
+
+export const params = withChanges(definitions, {
+  strategy: change.to('rolling', ['errors', 'overload'], {
+    from: ['recreate'],
+    givesUp: 'having one version at a time',
+  }),
+  maxSurge: change.more('latency', { start: '25%' }),
+  maxUnavailable: change.to(0, ['errors', 'overload', 'latency'], { with: { maxSurge: '25%' } }),
+  minReady: change.more(['latency', 'overload'], { start: '30s', givesUp: 'fast releases' }),
+  stages: change.less('errors'),
+  bake: [
+    change.more('errors', { givesUp: 'fast releases' }),
+    change.less('latency', { givesUp: 'evidence for the gate' }),
+  ],
+  gateInterval: change.less(['errors', 'latency'], { start: '1min' }),
+});
 
 export type Params = ParamsOf<typeof params>;
 

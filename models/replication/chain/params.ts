@@ -1,9 +1,11 @@
 /** Parameters of chain replication. */
+
+import { change, withChanges } from '../../../src/model/index.js';
 import { fencing } from '../../kit/fencing.js';
-import { shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
-export const params = {
+const definitions = {
   reads: shared.reads(
     ['tail', 'any'],
     'tail',
@@ -21,3 +23,11 @@ export const params = {
   driftBound: shared.driftBound('1%', 'The master waits correspondingly longer for a lease to expire'),
   applyTime: applyTime('0ms', 'Each node after the head applies a write before it passes it on'),
 } as const;
+
+export const params = withChanges(definitions, {
+  reads: change.to('any', 'overload'),
+  fencing: change.to(true, 'safety'),
+  lease: FAILURE_TIMEOUT_CHANGES,
+  driftBound: change.more('safety'),
+  applyTime: change.work(),
+});

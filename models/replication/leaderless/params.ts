@@ -1,9 +1,19 @@
 /** Parameters of leaderless replication. */
-import { choice, count, delay, duration, durations, flag, orNone } from '../../../src/model/index.js';
+import {
+  change,
+  choice,
+  count,
+  delay,
+  duration,
+  durations,
+  flag,
+  orNone,
+  withChanges,
+} from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
-export const params = {
+const definitions = {
   replicas: shared.replicas(
     3,
     'The replicas are the next N nodes after the key’s position on the ring. With 0, every node stores every key',
@@ -90,3 +100,23 @@ export const params = {
     'Delays between the acknowledgement of a write and a probe read of its key by the coordinator. The probes measure how soon writes become visible (t-visibility). Successive writes cycle through the delays',
   ),
 } as const;
+
+export const params = withChanges(definitions, {
+  r: [change.more('safety'), change.less(['latency', 'faults'], { givesUp: 'the consistency of reads' })],
+  w: [change.more('safety'), change.less(['latency', 'faults'], { givesUp: 'durability and consistency' })],
+  sendTo: [change.to('all', 'latency'), change.to('quorum', 'overload', { from: ['all'] })],
+  conflicts: change.to('version-vector', 'safety'),
+  context: change.to('quorum', 'safety'),
+  readRepair: change.to('blocking', 'safety'),
+  hintedHandoff: change.to(true, ['faults', 'safety']),
+  sloppy: [
+    change.to(false, 'safety'),
+    change.to(true, 'faults', { givesUp: 'the overlap of read and write quorums' }),
+  ],
+  antiEntropy: change.less('safety', { start: '2s' }),
+  tombstoneTtl: change.to('unlimited', 'safety'),
+  timeout: change.more('errors'),
+  service: change.work(),
+  servicePerItem: change.work(),
+  applyTime: change.work(),
+});

@@ -1,9 +1,9 @@
 /** Parameters of multi-leader replication. */
-import { choice, count, orNone } from '../../../src/model/index.js';
+import { change, choice, count, orNone, withChanges } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
-export const params = {
+const definitions = {
   topology: choice(
     ['all-to-all', 'ring', 'star'],
     'all-to-all',
@@ -38,3 +38,13 @@ export const params = {
   maxBatch: shared.maxBatch(100),
   applyTime: applyTime('0ms'),
 } as const;
+
+export const params = withChanges(definitions, {
+  topology: change.to('all-to-all', ['latency', 'faults']),
+  conflicts: change.to('crdt', 'safety'),
+  timestamps: change.to('hybrid', 'safety'),
+  delivery: change.to('causal', 'safety'),
+  antiEntropy: change.less(['faults', 'safety'], { start: '2s' }),
+  maxBatch: change.more('overload'),
+  applyTime: change.work(),
+});

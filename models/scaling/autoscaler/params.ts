@@ -1,5 +1,6 @@
 /** The parameters of the autoscaler, and the plan that they describe. */
 import {
+  change,
   count,
   type Duration,
   duration,
@@ -12,6 +13,7 @@ import {
   ratio,
   share,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
@@ -63,7 +65,7 @@ function readCores(given: Given): number {
   return millicores === undefined ? given.quantity('ratio', RATIO_MAX) : Number(millicores) / 1000;
 }
 
-export const params = {
+const definitions = {
   like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
   group: nodes(
     'The node group that this model controls. Its `count` is the initial size, but at least `min` and at most `max`',
@@ -120,6 +122,24 @@ export const params = {
     (given) => given.fields().map(([, each]) => readSignal(each).text),
   ),
 };
+
+export const params = withChanges(definitions, {
+  min: [
+    change.more(['overload', 'latency', 'errors'], { start: 1 }),
+    change.less('cost', { givesUp: 'headroom' }),
+  ],
+  max: [change.more(['overload', 'latency', 'errors']), change.less('cost', { givesUp: 'headroom' })],
+  target: [change.less(['overload', 'latency']), change.more('cost', { givesUp: 'headroom' })],
+  cooldown: change.less('overload'),
+  cpuRequest: [change.more('cost', { givesUp: 'headroom' }), change.less('overload')],
+  decisionInterval: change.less('overload'),
+  window: change.less('overload'),
+  scaleUpWindow: [
+    change.less('overload'),
+    change.more('cost', { start: '1min', givesUp: 'a fast response to load' }),
+  ],
+  scaleDownWindow: [change.more('latency', { start: '1min' }), change.less('cost', { givesUp: 'headroom' })],
+});
 
 export const measures = { zero: overTime(share('decisions at which every metric was zero')) };
 

@@ -1,18 +1,20 @@
 /** The parameters and measures of `scaling/function`. */
 import {
+  change,
   count,
   duration,
   type NamedGroup,
   overTime,
   type ParamsOf,
   share,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 
 const CONCURRENCY_MAX = 10_000;
 
-export const params = {
+const definitions = {
   upstream: shared.upstream(
     'Name one group, whose nodes are the instances. Its `count` is the number of instances that are warm when the run begins, and its `lifecycle.start` is the cold start',
   ),
@@ -32,6 +34,16 @@ export const params = {
     'It excludes the cold start. An instance that exceeds it is removed, unless it has other requests',
   ),
 };
+
+export const params = withChanges(definitions, {
+  maxConcurrency: [
+    { ...change.limit('concurrency'), against: ['overload', 'errors', 'safety'] },
+    change.less('errors', { givesUp: 'peak throughput' }),
+  ],
+  provisioned: [change.more('latency', { start: 4 }), change.less('cost', { givesUp: 'warm instances' })],
+  idleTimeout: change.more('latency'),
+  timeout: change.more('errors'),
+});
 
 export const measures = { cold: overTime(share('requests that waited for a cold start')) };
 

@@ -1,6 +1,7 @@
 /** The parameters of a consumer, and the presets for the client libraries that were measured. */
 import {
   type AppliesWhen,
+  change,
   choice,
   count,
   duration,
@@ -12,8 +13,9 @@ import {
   nodes,
   type ParamsOf,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { checkService, serviceParams } from '../../kit/service.js';
 import { type Params as LogParams, topicsOf } from '../log/params.js';
@@ -55,7 +57,7 @@ export const CLIENTS = {
   },
 };
 
-export const params = {
+const definitions = {
   like: shared.like(
     ['none', 'librdkafka@2.14', 'librdkafka-flowing@2.14', 'librdkafka-promise@2.14', 'kafkajs@2.2'],
     'none',
@@ -137,6 +139,25 @@ export const params = {
     readTopic,
   ),
 };
+
+export const params = withChanges(definitions, {
+  handlers: change.limit('handlers'),
+  assignor: change.to('cooperative-sticky', ['latency', 'faults']),
+  staticMembership: change.to(true, 'faults'),
+  sessionTimeout: FAILURE_TIMEOUT_CHANGES,
+  heartbeat: change.less('faults'),
+  heartbeats: change.to('background', ['latency', 'safety']),
+  maxPollInterval: change.more(['latency', 'safety']),
+  maxPollRecords: [change.less(['latency', 'safety']), change.more('overload')],
+  commitOffsets: change.to('after-work', 'safety', { givesUp: 'at-most-once processing' }),
+  commitBy: change.to('batch', 'overload', { from: ['record'] }),
+  autoOffsetReset: change.to('earliest', 'safety'),
+  maxDeliveries: [
+    change.more('safety'),
+    change.less('latency', { start: 4, givesUp: 'records that keep failing' }),
+  ],
+  backoff: change.less('latency'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

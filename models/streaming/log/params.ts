@@ -1,17 +1,20 @@
 /** The parameters of `streaming/log`. The defaults are those of Apache Kafka 4.0, unless a description says otherwise. */
-import type { Model, ParamsOf } from '../../../src/model/index.js';
 import {
   bandwidth,
+  change,
   choice,
   count,
   delay,
   duration,
   flag,
+  type Model,
   orNone,
+  type ParamsOf,
   size,
   structured,
+  withChanges,
 } from '../../../src/model/index.js';
-import { shared } from '../../kit/params.js';
+import { FASTER_DETECTION, shared } from '../../kit/params.js';
 import { GROUP_OPERATIONS } from '../coordinator/operations.js';
 
 const PARTITIONS_MAX = 10_000;
@@ -22,7 +25,7 @@ const DEFAULT_TOPIC = 'events';
 /** The operations of consumers and administrators. All other operations publish. */
 export const COMMANDS: readonly string[] = ['metadata', 'fetch', ...GROUP_OPERATIONS];
 
-export const params = {
+const definitions = {
   partitions: count(1, `Number of partitions. The log then has one topic, named ${DEFAULT_TOPIC}`, {
     min: 1,
     max: PARTITIONS_MAX,
@@ -107,6 +110,27 @@ export const params = {
     'A published error to reproduce. With kip-101, a follower truncates its log to its high watermark. With kip-279, it does not check that the leader knows its last epoch. With kip-966, the last in-sync replica becomes the leader again after it has lost unflushed records',
   ),
 };
+
+export const params = withChanges(definitions, {
+  partitions: change.more('overload'),
+  replicas: change.more(['faults', 'safety']),
+  requiredAcks: [
+    change.to('all', 'safety'),
+    change.to('1', 'latency', { from: ['all'], with: { idempotence: false }, givesUp: 'durability' }),
+  ],
+  minInsyncReplicas: [change.more('safety'), change.less('faults', { givesUp: 'durability' })],
+  uncleanElection: change.to(false, 'safety'),
+  idempotence: change.to(true, 'safety', { with: { requiredAcks: 'all' } }),
+  linger: [change.less('latency'), change.more('overload', { start: '5ms' })],
+  batchSize: change.more('overload'),
+  throughput: change.hardware('throughput'),
+  flushInterval: change.to('0s', 'safety'),
+  retention: change.more('safety'),
+  retentionSize: change.more('safety'),
+  nodeTimeout: FASTER_DETECTION,
+  replicaLagTime: FASTER_DETECTION,
+  flaw: change.to('none', 'safety'),
+});
 
 export type Params = ParamsOf<typeof params>;
 

@@ -1,8 +1,16 @@
 /** The parameters of `streaming/processor`. */
-import { choice, delay, duration, orNone, type ParamsOf } from '../../../src/model/index.js';
+import {
+  change,
+  choice,
+  delay,
+  duration,
+  orNone,
+  type ParamsOf,
+  withChanges,
+} from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
-export const params = {
+const definitions = {
   upstream: shared.upstream('This is the log. The processor reads every partition of its first topic'),
   perEvent: delay('20us', 'Time to process one event. Each node processes one event at a time'),
   windowSize: duration('10s', 'Length of the tumbling windows, in event time'),
@@ -28,5 +36,17 @@ export const params = {
     'How results are written. A plain sink adds each new count to its total, so a replay counts events twice. An idempotent sink overwrites the row of the key and window',
   ),
 };
+
+export const params = withChanges(definitions, {
+  perEvent: change.work(),
+  watermarkDelay: [
+    change.more(['errors', 'safety'], { start: '1s' }),
+    change.less('latency', { givesUp: 'late events' }),
+  ],
+  allowedLateness: change.more(['errors', 'safety'], { start: '5s' }),
+  idleness: change.less('latency', { start: '10s', givesUp: 'late events of idle partitions' }),
+  checkpointInterval: change.less('faults'),
+  sink: change.to('idempotent', 'safety'),
+});
 
 export type Params = ParamsOf<typeof params>;

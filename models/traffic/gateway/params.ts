@@ -1,6 +1,7 @@
 /** The parameters of a gateway. */
 
 import {
+  change,
   choice,
   count,
   duration,
@@ -8,13 +9,14 @@ import {
   type NamedGroup,
   nodes,
   type ParamsOf,
+  withChanges,
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
 import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
-export const params = {
+const definitions = {
   ...upstreamParams('60s', 'These groups receive the requests that pass the rate limit'),
   like: shared.like(['none', 'nginx@1.22', 'haproxy@2.6'], 'none'),
   algorithm: choice(
@@ -69,6 +71,26 @@ export const params = {
     'Precision of the Retry-After header in rejections. With `seconds`, the time is rounded up to whole seconds. With `none`, the header is omitted',
   ),
 };
+
+export const params = withChanges(definitions, {
+  algorithm: change.to('token-bucket', 'errors'),
+  limit: [
+    change.limit('rate limit', { givesUp: 'protection of the upstream' }),
+    change.less('overload', { givesUp: 'requests above the limit' }),
+  ],
+  burst: [
+    change.more('errors', { start: 50, givesUp: 'protection of the upstream' }),
+    change.less('latency', { givesUp: 'bursts of requests' }),
+  ],
+  countRefused: change.to(false, 'errors'),
+  limitPer: [
+    change.to('tenant', 'errors', { from: ['all'], givesUp: 'the limit on the total rate' }),
+    change.to('key', 'errors', { from: ['all'], givesUp: 'the limit on the total rate' }),
+  ],
+  divide: change.to(true, 'overload', { givesUp: 'requests above the limit' }),
+  storeTimeout: change.less('faults'),
+  onStoreFailure: change.to('local', 'faults', { givesUp: 'an exact limit while the store is down' }),
+});
 
 export const DEFAULTS_LIKE = {
   'nginx@1.22': { algorithm: 'limit-req', refuseAs: 'error', retryAfterHeader: 'none' },

@@ -14,9 +14,11 @@ import {
   type ParamsOf,
   ratio,
   type SettingsOf,
+  withChanges,
 } from '../../../src/model/index.js';
 import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
+import { changes } from './changes.js';
 
 export const NGINX = 'nginx@1.22';
 export const HAPROXY = 'haproxy@2.6';
@@ -26,7 +28,7 @@ export const WEIGHT_MAX = 256;
 const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
 
-export const params = {
+const definitions = {
   like: shared.like(['none', NGINX, HAPROXY], 'none'),
 
   ...upstreamParams('10s', 'The balancer spreads requests over the nodes of these groups'),
@@ -196,6 +198,8 @@ export const params = {
     0,
   ),
 };
+
+export const params = withChanges(definitions, changes);
 
 export type Params = ParamsOf<typeof params>;
 

@@ -2,6 +2,7 @@
 
 import {
   type Context,
+  change,
   choice,
   count,
   duration,
@@ -10,6 +11,7 @@ import {
   type Json,
   type Request,
   ratio,
+  withChanges,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
 import { shared } from '../../kit/params.js';
@@ -18,7 +20,7 @@ import type { Result, Saga } from '../saga/flow.js';
 
 const unlimited = { unlimited: true };
 
-export const params = {
+const definitions = {
   service: {
     ...shared.serviceByOperation('1ms', 'It can be set separately for do, confirm, undo, release and read'),
     ownKeys: ['do', 'confirm', 'undo', 'release'],
@@ -62,6 +64,19 @@ export const params = {
   ),
   ...retryParams,
 };
+
+export const params = withChanges(definitions, {
+  service: change.work(),
+  threads: change.limit('servers'),
+  expiresAfter: change.more('errors'),
+  lateConfirm: change.to('refuse', 'safety'),
+  compensation: change.to('commutative', 'safety'),
+  semanticLock: [
+    change.to(true, 'safety'),
+    change.to(false, 'errors', { givesUp: 'isolation between sagas' }),
+  ],
+  idempotencyKeyTtl: change.to('unlimited', 'safety'),
+});
 
 /** A participant's record of one saga. */
 export interface Step {

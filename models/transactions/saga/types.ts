@@ -1,6 +1,7 @@
 /** Parameters, state and messages of the coordinator of sagas. */
 import {
   type Context,
+  change,
   choice,
   duration,
   type Instant,
@@ -8,12 +9,13 @@ import {
   nodes,
   type Request,
   ratio,
+  withChanges,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
 import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
 
-export const params = {
+const definitions = {
   steps: nodes('The node groups that take part in the saga, in the order of their steps'),
   pivot: nodes(
     'The node group whose step is the first that cannot be compensated. Later steps are retried until they succeed',
@@ -42,6 +44,12 @@ export const params = {
     'Response to an order that reuses an idempotency key with a different amount or item: an error (reject) or the original response (replay)',
   ),
 };
+
+export const params = withChanges(definitions, {
+  stepDeadline: [change.more('errors'), change.less('faults', { start: '4s' })],
+  randomBackoff: change.less('latency'),
+  onKeyConflict: change.to('reject', 'safety'),
+});
 
 export const CONDITIONS = [
   'a saga is completed',

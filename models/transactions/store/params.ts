@@ -1,11 +1,11 @@
 /** Parameters of the transactional store. */
-import { choice } from '../../../src/model/index.js';
+import { change, choice, withChanges } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
 import { shared } from '../../kit/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { lockParams } from '../../kit/transactions/params.js';
 
-export const params = {
+const definitions = {
   isolation: choice(
     [
       'read-uncommitted',
@@ -39,3 +39,20 @@ export const params = {
   ),
   ...logParams,
 } as const;
+
+export const params = withChanges(definitions, {
+  isolation: [
+    change.to('read-committed', 'safety', { from: ['read-uncommitted'] }),
+    change.to('snapshot-isolation', 'safety', { from: ['read-uncommitted', 'read-committed'] }),
+    change.to('two-phase-locking', ['safety', 'errors']),
+    change.to('serializable-snapshot', 'latency', {
+      from: ['two-phase-locking'],
+      givesUp: 'strict serializability',
+    }),
+  ],
+  conflicts: change.to('first-updater-wins', 'safety', { from: ['ignored'] }),
+  service: change.work(),
+  servicePerItem: change.work(),
+  cores: change.hardware('cores'),
+  backoff: change.less('faults'),
+});
