@@ -30,8 +30,6 @@ export const builtinFamilies: readonly Family[] = [
   traffic,
   regions,
   scaling,
-  // Causes are tested in this order. `streaming` precedes `releases`, because a rebalance is a more specific cause than
-  // the rollout that triggered it.
   streaming,
   releases,
   caching,

@@ -74,14 +74,13 @@ export type {
   Scenario,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
-export { printDefects } from './sim/deployments/defects.js';
 export type { Active } from './sim/faults/action.js';
 export type { FaultKeyword } from './sim/faults/fault.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { readCallee } from './sim/steps/callee.js';
 export type { Execution, RunStep } from './sim/steps/execution.js';
-export { allSteps, changed as withParts, groupsCalled } from './sim/steps/parts.js';
+export { allSteps, groupsCalled } from './sim/steps/parts.js';
 export { readStepArguments, stepsIn } from './sim/steps/shared-syntax.js';
 export type { OnNode, Step, StepKeyword } from './sim/steps/step.js';
 export type { ClientGroup } from './sim/workload/client-group.js';

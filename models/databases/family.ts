@@ -4,13 +4,13 @@ import { database } from './database.js';
 import { burstCredits } from './plugin/credits-chart.js';
 import { amplificationNotes, creditNotes } from './plugin/engine-notes.js';
 import { products } from './plugin/products.js';
-import { remotePrimaryCause } from './plugin/remote-primary.js';
+import { localPrimary } from './plugin/proposals.js';
 
 export const databases = defineFamily({
   name: 'databases',
   models: [database],
   products,
   charts: [burstCredits],
-  causes: [remotePrimaryCause],
+  proposals: [localPrimary],
   notes: [amplificationNotes, creditNotes],
 });

@@ -1,7 +1,6 @@
 /** The family `messaging`: queues and topics, outboxes and read models. */
 import { defineFamily } from '../../src/plugin.js';
 import { backlog } from './plugin/backlog-chart.js';
-import { timeoutCause } from './plugin/causes.js';
 import { deliveriesChart } from './plugin/deliveries-chart.js';
 import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
@@ -18,7 +17,6 @@ export const messaging = defineFamily({
   steps: [publish, ifRedelivered, ifFirstDelivery],
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
-  causes: [timeoutCause],
   notes: [unconsumedQueues],
   charts: [backlog, deliveriesChart],
   products,

@@ -1,11 +1,11 @@
 /** The family `releases`: rollouts of new versions, and the monitoring that gates them and pages. */
 import { defineFamily } from '../../src/plugin.js';
 import { monitoring } from './monitoring.js';
-import { releaseCause } from './plugin/causes.js';
 import { dashboardChart } from './plugin/dashboard-chart.js';
 import { noPages, pages } from './plugin/expectations.js';
 import { pageNotes } from './plugin/page-notes.js';
 import { products } from './plugin/products.js';
+import { gatedCanary, soundVersions } from './plugin/proposals.js';
 import { releaseNotes } from './plugin/release-notes.js';
 import { rolloutChart } from './plugin/rollout-chart.js';
 import { warnings } from './plugin/warnings.js';
@@ -16,7 +16,7 @@ export const releases = defineFamily({
   models: [rollout, monitoring],
   expectations: [pages, noPages],
   notes: [releaseNotes, pageNotes, warnings],
-  causes: [releaseCause],
+  proposals: [soundVersions, gatedCanary],
   charts: [rolloutChart, dashboardChart],
   products,
 });

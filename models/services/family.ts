@@ -1,8 +1,8 @@
 /** The family `services`: services that are described by their steps. */
 import { defineFamily } from '../../src/plugin.js';
-import { crashCause } from './plugin/crash-cause.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
+import { admissionControl } from './plugin/proposals.js';
 import { scheduledRuns } from './plugin/scheduled-runs.js';
 import { scheduledRunsChart } from './plugin/scheduled-runs-chart.js';
 import { service } from './service.js';
@@ -12,7 +12,7 @@ export const services = defineFamily({
   models: [service],
   expectations: [atMostOncePerPeriod, atLeastOncePerPeriod],
   observers: [scheduledRuns],
-  causes: [crashCause],
+  proposals: [admissionControl],
   charts: [scheduledRunsChart],
   products,
 });

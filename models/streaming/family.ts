@@ -2,9 +2,9 @@
 import { defineFamily } from '../../src/plugin.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
-import { consumerCause } from './plugin/causes.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
 import { products } from './plugin/products.js';
+import { morePartitions } from './plugin/proposals.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
 
@@ -12,7 +12,7 @@ export const streaming = defineFamily({
   name: 'streaming',
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
-  causes: [consumerCause],
+  proposals: [morePartitions],
   observers: [windowResults],
   products,
 });

@@ -1,7 +1,6 @@
-/** Tests the step `if concurrency above`, and the report on nodes that crash in their own steps. */
+/** Tests the step `if concurrency above`. */
 import { expect, test } from 'vitest';
-import { crashCause } from '../../models/services/plugin/crash-cause.js';
-import { evaluated, firstBoundOf } from '../support/evaluated.js';
+import { evaluated } from '../support/evaluated.js';
 import type { Settings } from '../support/small-scenario.js';
 
 const TEXT = `
@@ -17,8 +16,6 @@ expect:
 const crashes = (settings: Settings) =>
   evaluated(TEXT, settings).record.counters.some(({ name }) => name === 'crashes');
 
-const causeWith = (settings: Settings) => crashCause(firstBoundOf(evaluated(TEXT, settings)))?.text;
-
 test('the nested steps run only above the limit', () => {
   expect(crashes({})).toBe(true);
   expect(crashes({ 'clients.users.arrivals': 'constant(30/s, batch=5)' })).toBe(false);
@@ -28,9 +25,4 @@ test('requests that wait for a thread count, and rejected requests do not', () =
   const burst = { 'clients.users.arrivals': 'constant(20/s, batch=20)', 'nodes.api.params.threads': '1' };
   expect(crashes(burst)).toBe(true);
   expect(crashes({ ...burst, 'nodes.api.params.queueLimit': '4' })).toBe(false);
-});
-
-test('crashes are the cause only if the bound holds without them', () => {
-  expect(causeWith({})).toMatch(/^Nodes of api crash \d+ times, because they hold too many requests/);
-  expect(causeWith({ 'clients.users.timeout': '5ms' })).toBeUndefined();
 });

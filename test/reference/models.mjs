@@ -34,6 +34,7 @@ function modelSection(model) {
   const { name, operations = {}, measures = {}, rules = [], selectors = {} } = model;
   const measureRows = Object.entries(measures).map(([key, { kind, doc }]) => [code(key), kind, plain(doc)]);
   const operationRows = Object.entries(operations).map(([key, about]) => [code(key), sentence(about)]);
+  const changeable = Object.keys(model.params).filter((key) => model.params[key].changes?.length > 0);
   return [
     `## ${name}`,
     plain(model.about),
@@ -41,6 +42,7 @@ function modelSection(model) {
     `**Not modelled:** ${sentence(model.leavesOut)}`,
     listed('Invariants, for `invariant(GROUP.NAME)`', rules),
     listed('Node selectors, for faults', Object.keys(selectors)),
+    listed('Parameters that the search for a remedy changes', changeable),
     ...titled('Operations', table(['Operation', 'Description'], operationRows)),
     ...titled('Parameters', keysTable(schema.$defs[`params.${name.replaceAll('/', '.')}`], '../')),
     ...titled('Measures', table(['Measure', 'Kind', 'Description'], measureRows)),

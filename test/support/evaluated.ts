@@ -4,7 +4,6 @@ import { linearizableObject } from '../../src/analysis/check/linearizable-object
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
-import type { FailedBound } from '../../src/scenario/scenario.js';
 import { models as builtin, type Settings } from './small-scenario.js';
 
 export const parsed = (text: string, settings: Settings = {}, models = builtin) =>
@@ -24,15 +23,3 @@ export function evaluated(text: string, settings: Settings = {}, models = builti
   const { evaluations, metrics } = summarise(scenario, record, linearizableObject);
   return { scenario, record, metrics, evaluations, verdicts: evaluations.map(({ verdict }) => verdict) };
 }
-
-/** The input of a family's `CauseFinder` for the first expectation of a run. */
-export const firstBoundOf = ({ scenario, record }: ReturnType<typeof evaluated>): FailedBound => ({
-  scenario,
-  record,
-  expectation: scenario.expect[0]!,
-  isPreventedBy(nodes) {
-    const changed = { ...scenario, nodes };
-    const again = simulate(changed, builtin, { seed: '1' }).record;
-    return summarise(changed, again, linearizableObject).evaluations[0]!.verdict === 'pass';
-  },
-});

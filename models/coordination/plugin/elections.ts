@@ -7,14 +7,11 @@ import { locks } from '../locks.js';
 const ELECTIONS_MIN = 3;
 
 export const electionNotes: NoteWriter = ({ nodes }, { rows }) =>
-  nodes.flatMap(({ name, model, params }) => {
+  nodes.flatMap(({ name, model }) => {
     const won = rows.find(({ of, metric }) => of === name && metric === 'elections-won')?.value ?? 0;
     if (model !== locks.name || won < ELECTIONS_MIN) return [];
-    const why = params.preVote
-      ? ''
-      : '. With preVote: false, a node that was cut off deposes a healthy leader when it returns';
     return {
       label: 'Elections',
-      text: `the nodes of ${name} elect a leader ${formatCount(Math.round(won))} times in a run, and cannot renew leases during an election${why}`,
+      text: `the nodes of ${name} elect a leader ${formatCount(Math.round(won))} times in a run, and cannot renew leases during an election`,
     };
   });

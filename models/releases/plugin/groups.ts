@@ -16,7 +16,6 @@ export interface RolloutGroup {
   readonly at: readonly Instant[];
   readonly stages: readonly number[];
   readonly hasGate: boolean;
-  readonly hasGateInterval: boolean;
 }
 
 /** The value of a structured parameter. */
@@ -38,7 +37,6 @@ export const rolloutsOf = ({ nodes }: Scenario): readonly RolloutGroup[] =>
         at: structuredIn<Instant[]>(controller, 'at') ?? FIRST_RELEASE,
         stages: structuredIn<number[]>(controller, 'stages') ?? [],
         hasGate: structuredIn(controller, 'gate') !== undefined,
-        hasGateInterval: (controller.params.gateInterval as number) < Infinity,
       };
     });
 

@@ -139,6 +139,14 @@ export const params = withChanges(definitions, {
     change.more('cost', { start: '1min', givesUp: 'a fast response to load' }),
   ],
   scaleDownWindow: [change.more('latency', { start: '1min' }), change.less('cost', { givesUp: 'headroom' })],
+  behavior: change.more('cost', {
+    within: 'scaleUp.stabilizationWindowSeconds',
+    start: 60,
+    givesUp: 'a fast response to load',
+  }),
+  spec: ['minReplicas', 'maxReplicas', 'spec.minReplicas', 'spec.maxReplicas'].map((within) =>
+    change.more('overload', { within }),
+  ),
 });
 
 export const measures = { zero: overTime(share('decisions at which every metric was zero')) };

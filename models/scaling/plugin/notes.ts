@@ -1,5 +1,5 @@
 /** Warns about an autoscaler whose metrics were zero at every decision. */
-import { type NoteWriter, queuesBefore } from '../../../src/plugin.js';
+import type { NoteWriter } from '../../../src/plugin.js';
 import type { Params } from '../autoscaler/params.js';
 import { autoscaler } from '../autoscaler.js';
 
@@ -9,17 +9,11 @@ export const scalingNotes: NoteWriter = (scenario, { series }) =>
     if (model !== autoscaler.name || key !== 'zero') return [];
     if (windows.every(({ count }) => count === 0) || windows.some(({ count, sum }) => sum < count)) return [];
     const spec = (params!.spec as { value: Params['spec'] }).value;
-    const group = spec?.group ?? (params!.group as { nodes: readonly string[] }).nodes[0]!;
     const signals =
       spec?.tracked.map(({ signal }) => signal) ?? (params!.metric as { value: Params['metric'] }).value;
     // The default metric is zero only if the group uses no CPU or, for machines, hosts no nodes.
     const metrics = signals?.map(({ text }) => text).join(' and ') ?? 'its default metric';
-    const queue = queuesBefore(scenario, group).find(
-      (each) => !signals?.some((signal) => signal.group === each),
-    );
-    const hint =
-      queue === undefined ? '' : `. The work of ${group} waits in ${queue}, so try metric: queue(${queue})`;
     return {
-      text: `The autoscaler ${name} read zero for ${metrics} at every decision, so its target had no effect${hint}`,
+      text: `The autoscaler ${name} read zero for ${metrics} at every decision, so its target had no effect`,
     };
   });

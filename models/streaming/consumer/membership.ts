@@ -9,7 +9,7 @@ import type { Ctx, Lane, State } from './types.js';
 const [REJOIN_MIN, REJOIN_MAX] = [5 * MILLISECOND, 100 * MILLISECOND];
 
 /** The name of the counter that records how often a consumer was removed from its group while processing a record. */
-export const REMOVED_WHILE_BUSY = 'removed while busy';
+const REMOVED_WHILE_BUSY = 'removed while busy';
 
 export const memberId = (ctx: Ctx, serial: number): string =>
   ctx.params.staticMembership ? ctx.name(ctx.self) : `${ctx.name(ctx.self)}-${serial}`;

@@ -10,9 +10,6 @@ import type { Ctx, Lane, State } from './types.js';
 const SESSIONS_FROM = 1e12;
 const LANES_MAX = 1e5;
 
-/** The prefix of the counters of failed deliveries. The error text completes each counter's name. */
-export const FAILED_WITH = 'deliveries that failed with: ';
-
 /** Starts all polls, fetches and handlers that can run now. Call this function after each change of the state. */
 export function proceed(state: State, ctx: Ctx): void {
   const { ready } = state;
@@ -159,7 +156,7 @@ function* afterFailure(
     }
   }
   lane.progress.blocked(ctx.controlPlane().now());
-  if (!result.ok) ctx.count(`${FAILED_WITH}${result.error}`);
+  if (!result.ok) ctx.count(`deliveries that failed with: ${result.error}`);
   yield* ctx.sleep(backoff);
   return 'retry';
 }

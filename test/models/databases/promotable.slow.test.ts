@@ -1,9 +1,7 @@
-/** The parameter `promotable`, and the report of a failover to another region. */
+/** The parameter `promotable`. */
 import { expect, test } from 'vitest';
-import { createExperiment } from '../../../src/experiment/experiment.js';
-import { runOne } from '../../../src/experiment/run-one.js';
-import { run, scenarioOf } from '../../sim/places/support.js';
-import { models, type Settings } from '../../support/small-scenario.js';
+import { run } from '../../sim/places/support.js';
+import type { Settings } from '../../support/small-scenario.js';
 
 const FILE = `
 duration: 20s
@@ -30,17 +28,4 @@ test('a majority without a promotable node promotes no replica', () => {
 
 test('a promotable replica replaces a crashed primary with the votes of the others', () => {
   expect(primariesOf({ ...IN_EAST, faults: '[{ at: 3s, crash: db/1 }]' })).toEqual(['db/1', 'db/2']);
-});
-
-test('a failover to another region is named as the cause only if the expectation holds without it', async () => {
-  const causeOf = async (set: Settings) => {
-    const scenario = scenarioOf(FILE, set);
-    const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
-    experiment.add(runOne(scenario, models, '1'));
-    const { verdict, modelCause } = (await experiment.concludeWithCause()).report.result;
-    expect(verdict).toBe('fail');
-    return modelCause?.text;
-  };
-  expect(await causeOf({})).toContain('moved the primary of db from east to west');
-  expect(await causeOf({ expect: '[p50(app) < 1us]' })).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** The first screen and the first chart say what a release did, and name only the causes that an experiment confirms. */
+/** The first screen and the first chart say what a release did. */
 import { describe, expect, test } from 'vitest';
 import { dashboardData } from '../../../models/releases/plugin/dashboard-chart.js';
 import { rolloutData, usersPanels } from '../../../models/releases/plugin/rollout-chart.js';
@@ -40,53 +40,25 @@ const canaryOf = (v2: object, stages = '50%') => ({
   deploy: rolloutOf({ strategy: 'canary', stages, bake: '1min', monitoring: 'prom', gate: 'errors < 0.1%' }),
 });
 
-describe('the cause', () => {
-  const EARLY = { discovery: '3s', preStop: '0s' };
-  const CAUSES = [/is defective \(errors: 50%\)/, /took capacity away/, /stop before their callers know/];
-
-  test.each([
-    ['a defect', apiOf(4, { v2: { errors: '50%' } }, { start: '20s' }), [true, false, false]],
-    [
-      'lost capacity',
-      {
-        ...apiOf(4, { v2: {} }, { start: '20s' }),
-        params: { threads: 1, queueLimit: 1, operations: 'wait 390ms' },
-      },
-      [false, true, false],
-    ],
-    ['an early stop', apiOf(4, { v2: {} }, { ...EARLY, start: '20s' }), [false, false, true]],
-    ['a defect and an early stop', apiOf(4, { v2: { errors: '50%' } }, EARLY), [true, false, true]],
-  ])('is %s', async (_, api, named) => {
+describe('the first chart', () => {
+  test('is the rollout if a version is defective', async () => {
+    const api = apiOf(4, { v2: { errors: '50%' } }, { start: '20s' });
     const { result, text, charts } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
     expect(result.verdict).toBe('fail');
-    expect(CAUSES.map((cause) => cause.test(text))).toEqual(named);
     expect(charts[0]).toBe('rollout');
     expect(charts).not.toContain('autoscaling');
     expect(text).not.toContain('Size:');
   });
 
-  test('is the fault, if the defect of the version is too small to matter', async () => {
+  test('is about the fault, if the defect of the version is too small to matter', async () => {
     const nodes = { api: apiOf(4, { v2: { slowdown: 2 } }), deploy: rolloutOf({}) };
     const { result, charts } = await reportOf(nodes, AVAILABLE, {
       faults: [{ at: '50s', for: '20s', fail: 'api' }],
     });
-    expect(result.modelCause).toBeUndefined();
     expect(result.cause!.faults).toHaveLength(1);
     expect(charts[0]).not.toBe('rollout');
   });
 });
-
-test.each([
-  ['50%', true],
-  ['25%', false],
-])(
-  'a smaller first stage than %s of four nodes is advised only if it is possible',
-  async (stages, isAdvised) => {
-    const { next } = (await reportOf(canaryOf({ errors: '50%' }, stages), AVAILABLE)).result.modelCause!;
-    expect(next).toContain('a gateInterval');
-    expect(next.includes('smaller first stage')).toBe(isAdvised);
-  },
-);
 
 describe('the measures', () => {
   test('the probability that a gate stops a version has the exact binomial interval', async () => {

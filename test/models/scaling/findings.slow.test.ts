@@ -1,4 +1,4 @@
-/** The report names why a group had too few nodes, and a change of that one setting confirms it. */
+/** What the report shows about a group that changes size. */
 import { describe, expect, test } from 'vitest';
 import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
 import { summary } from '../../../reports/pages/run-page.js';
@@ -39,58 +39,19 @@ const STEP: Scaled = {
 const SLOW_START = { 'nodes.api.lifecycle.start': '30s' };
 
 describe('a step in load', () => {
-  test('has no cause if nodes start at once, may be many and need no machines', async () => {
-    const { verdict, sizeCause, sizes } = (await reportOf(STEP)).result;
-    expect({ verdict, sizeCause }).toEqual({ verdict: 'pass', sizeCause: undefined });
+  test('passes if nodes start at once, may be many and need no machines', async () => {
+    const { verdict, sizes } = (await reportOf(STEP)).result;
+    expect(verdict).toBe('pass');
     expect(sizes).toEqual([{ group: 'api', min: 1, peak: expect.any(Number), mean: expect.any(Number) }]);
   });
 
-  test('with a slow start, capacity is late by the time of the start, and the first chart shows when', async () => {
+  test('with a slow start, the first chart shows when the SLO was missed', async () => {
     const report = await reportOf(STEP, SLOW_START);
-    const { kind, late_s } = report.result.sizeCause!;
-    expect(kind).toBe('late');
     // The queue fills in about a second, the metric covers 2 s, and a window of the report lasts 2 s.
-    expect(Math.abs(late_s! - 30)).toBeLessThanOrEqual(4);
     const [missed] = report.sizeCourse!.missed;
     expect(Math.abs(missed!.from_s - 40) + Math.abs(missed!.to_s - 72)).toBeLessThanOrEqual(6);
     expect(chooseCharts(report, undefined).drawn[0]!.name).toBe('autoscaling');
     expect(vegaLite.safeParse(autoscaling.spec(report)).error?.issues[0] ?? 'pass').toBe('pass');
-    expect(summary(report, { width: 200, color: false })).toMatch(/Cause: Capacity arrived about \d+ s late/);
-  });
-
-  test('nodes that never become ready are dated from their first request, and a preceding scale-in is named', async () => {
-    const { sizeCause } = (
-      await reportOf(STEP, {
-        'nodes.api.count': '6',
-        'nodes.api.lifecycle.start': '10min',
-        'nodes.scaler.params.scaleDownWindow': '5s',
-        'clients.users.arrivals': 'profile(0s 18/s, 10s 18/s, 10s 2/s, 40s 2/s, 100s 18/s)',
-      })
-    ).result;
-    // The rate passes the target of one node at 45 s, and its capacity only at 51 s.
-    expect(sizeCause!.text).toMatch(/requested at 4\d s were not ready.*scaled in from \d nodes to 1 by/);
-  });
-
-  test.each([
-    ['maximum', STEP, { 'nodes.scaler.params.max': '2' }],
-    ['too few', STEP, { 'nodes.scaler.params.target': '12/s per node' }],
-    [
-      'no machine',
-      { ...STEP, nodes: { pool: { model: 'scaling/machine', params: { nodesPerMachine: 2 } } } },
-      { 'nodes.api.lifecycle.machines': 'pool' },
-    ],
-  ])('the cause can be: %s', async (kind, scaled, settings) => {
-    expect((await reportOf(scaled, settings)).result.sizeCause).toMatchObject({ kind, groups: ['api'] });
-  });
-
-  test('the autoscaler is not blamed for a bottleneck elsewhere', async () => {
-    const nodes = { db: service({ threads: 1, queueLimit: 2, operations: 'wait 100ms' }) };
-    const report = await reportOf(
-      { ...STEP, nodes },
-      { ...SLOW_START, 'nodes.api.params.operations': '[call db]' },
-    );
-    expect(report.result.sizeCause!.kind).toBe('other');
-    expect(summary(report, { width: 200, color: false })).not.toMatch(/Cause:|nodes\.api\.count/);
   });
 
   test('a comparison charts both designs, also if one has a fixed size', () => {
@@ -119,25 +80,6 @@ describe('a step in load', () => {
   });
 });
 
-test('nodes that are removed while requests wait for a dependency are named as the cause', async () => {
-  const slow: Scaled = {
-    duration: '200s',
-    api: {
-      count: 4,
-      ...service({ cores: 1, threads: 3, operations: ['compute 200ms', 'call db'] }),
-      calls: { db: { timeout: '10s' } },
-    },
-    scaler: { target: '50%', window: '10s', scaleDownWindow: '40s' },
-    nodes: { db: service({ operations: 'wait 100ms' }) },
-    users: { count: 10, arrivals: 'closed(think=800ms)' },
-    more: { faults: [{ at: '20s', slow: 'db', by: 40 }], expect: ['p90(users) < 7s'] },
-  };
-  expect((await reportOf(slow)).result.sizeCause!.kind).toBe('scaled in');
-  expect((await reportOf(slow, { 'nodes.scaler.params.min': '4' })).result.expectations[0]!.verdict).toBe(
-    'pass',
-  );
-});
-
 describe('the report', () => {
   const WIDE = { width: 400, color: false };
   const ONE_SERVER = service({ threads: 1, operations: 'wait 400ms' });
@@ -149,32 +91,12 @@ describe('the report', () => {
     more: { expect: ['lag(api) < 10s'] },
   };
 
-  test('warns of a metric that is always zero, suggests the queue, and cites a size with spare capacity', async () => {
+  test('warns of a metric that is always zero', async () => {
     const text = summary(await reportOf(QUEUED), WIDE).replace(/\s+/g, ' ');
-    expect(text).toMatch(/read zero for queue\(api\) .* try metric: queue\(jobs\)/);
-    expect(text).toMatch(/api fixed at 4 nodes.* Next: Scale on queue\(jobs\)/);
+    expect(text).toMatch(/read zero for queue\(api\)/);
     const { notes, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
       .result;
     expect({ notes, verdict }).toEqual({ notes: undefined, verdict: 'pass' });
-  });
-
-  test('has the cause, the size and the next step with --verbose', async () => {
-    expect(summary(await reportOf(STEP, SLOW_START), { ...WIDE, verbose: true })).toMatch(
-      /Cause: Capacity arrived.*Size: api has.*Next: Keep more/s,
-    );
-  });
-
-  test('does not mention more nodes if a fault is the cause', async () => {
-    const more = { faults: [{ at: '20s', for: '10s', crash: 'db' }], expect: ['availability(users) > 99%'] };
-    const nodes = { db: service({ operations: 'wait 1ms' }) };
-    const report = await reportOf({
-      api: service({ operations: 'call db' }),
-      scaler: { metric: 'rate(api)', target: '20/s' },
-      nodes,
-      more,
-    });
-    expect(report.result.sizeCause!.kind).toBe('other');
-    expect(summary(report, WIDE)).not.toContain('fixed at');
   });
 
   test('explains a gap in the line of a percentile', async () => {

@@ -1,0 +1,38 @@
+/** Proposes a canary with a gate, and tests whether a released version is the cause of a failure. */
+import type { Proposer } from '../../../src/plugin.js';
+import { MONITORING } from '../monitoring/params.js';
+import { rolloutsOf } from './groups.js';
+
+const GATE = '[errors < baseline + 0.5%, mean < 1.2 x baseline]';
+
+export const soundVersions: Proposer = (scenario) =>
+  rolloutsOf(scenario).flatMap(({ target, versions }) =>
+    versions.map((version) => ({
+      group: target.name,
+      role: 'environment',
+      against: ['errors', 'latency'],
+      subject: `version ${version} of ${target.name}`,
+      label: `release a ${version} of ${target.name} that changes nothing`,
+      set: { [`nodes.${target.name}.versions.${version}`]: '{}' },
+    })),
+  );
+
+export const gatedCanary: Proposer = (scenario) =>
+  rolloutsOf(scenario).flatMap(({ controller: { name }, target, strategy, stages, hasGate }) => {
+    const monitoring = scenario.nodes.find(({ model }) => model === MONITORING);
+    if (monitoring === undefined) return [];
+    const path = `nodes.${name}.params`;
+    return {
+      group: name,
+      role: 'setting',
+      against: ['errors', 'latency'],
+      subject: `the way in which ${name} checks a release`,
+      label: `release to ${target.name} in stages, with a gate on errors and mean latency`,
+      set: {
+        [`${path}.gate`]: GATE,
+        ...(strategy !== 'config' && strategy !== 'canary' && { [`${path}.strategy`]: 'canary' }),
+        ...(stages.length === 0 && { [`${path}.stages`]: '[5%, 25%]' }),
+        ...(!hasGate && { [`${path}.monitoring`]: monitoring.name, [`${path}.gateInterval`]: '1min' }),
+      },
+    };
+  });

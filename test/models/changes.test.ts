@@ -1,0 +1,50 @@
+/** The changes that the built-in models declare refer to values and resources that exist. */
+import { expect, test } from 'vitest';
+import { builtinModels } from '../../models/index.js';
+import { type AnyModel, change, type ParamSpec, withChanges } from '../../src/model/index.js';
+import { models } from '../support/small-scenario.js';
+
+/** Models create their meters during a run, so they do not list them. */
+const METERS = [
+  'compaction',
+  'connection slots',
+  'disk',
+  'outbox',
+  'per-key limit',
+  'prefetch slots',
+  'rate limit',
+  'replication',
+];
+
+const specsOf = (model: AnyModel) => Object.entries<ParamSpec>(model.params);
+
+function unknownNames(model: AnyModel): readonly unknown[] {
+  const limited = Object.fromEntries(
+    specsOf(model).map(([name, { kind }]) => [name, kind === 'count' ? 1 : []]),
+  );
+  const resources = [...Object.keys(model.resources?.(limited) ?? {}), ...METERS];
+  return specsOf(model).flatMap(([, spec]) =>
+    (spec.changes ?? []).flatMap(({ resource, to, from = [], with: others = {} }) => {
+      const values = typeof to === 'object' ? [to.value, ...from] : from;
+      return [
+        ...(resource === undefined || resources.includes(resource) ? [] : [resource]),
+        ...values.filter((value) => spec.kind === 'choice' && !spec.options.includes(value as string)),
+        ...Object.keys(others).filter((name) => !(name in model.params)),
+      ];
+    }),
+  );
+}
+
+test.each(builtinModels)('$name declares changes with known names', (model) => {
+  expect(specsOf(model).some(([, { changes }]) => changes !== undefined)).toBe(true);
+  expect(unknownNames(model)).toEqual([]);
+});
+
+test('a misspelt resource, option or parameter is found', () => {
+  const service = models.get('service')!;
+  const params = withChanges(service.params, {
+    threads: change.limit('workers'),
+    discipline: change.to('filo', 'latency', { with: { core: 1 } }),
+  });
+  expect(unknownNames({ ...service, params })).toEqual(['workers', 'filo', 'core']);
+});
