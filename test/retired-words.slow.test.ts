@@ -10,7 +10,7 @@ const RETIRED: Readonly<Record<string, string>> = {
   'judg(e|es|ed|ing|ements?)': 'check or evaluate',
   'claims?(?! (an|the|its) epoch)': 'expectation',
   INVALID: 'FAIL',
-  '(gives?|gave) first|first to give': 'bottleneck, or first to fail',
+  '(gives?|gave) first|first to give': 'bottleneck',
   'stor(y|ies)': 'timeline or counterexample',
   'habits?': 'library defaults',
   dice: 'operation seed',

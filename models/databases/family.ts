@@ -2,7 +2,7 @@
 import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
 import { burstCredits } from './plugin/credits-chart.js';
-import { amplificationNotes, creditNotes } from './plugin/engine-notes.js';
+import { amplificationNotes, creditNotes, spentCreditNotes } from './plugin/engine-notes.js';
 import { products } from './plugin/products.js';
 import { remotePrimaryCause } from './plugin/remote-primary.js';
 
@@ -12,5 +12,5 @@ export const databases = defineFamily({
   products,
   charts: [burstCredits],
   causes: [remotePrimaryCause],
-  notes: [amplificationNotes, creditNotes],
+  notes: [amplificationNotes, creditNotes, spentCreditNotes],
 });

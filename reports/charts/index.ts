@@ -2,7 +2,6 @@
 
 import type { Chart } from '../../src/analysis/results/chart.js';
 import type { CheapestResult } from '../../src/analysis/results/cheapest.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -178,12 +177,12 @@ export function chooseCharts(
  */
 function saturationCharts({ result }: ReportData, all: readonly Chart[]): readonly Chart[] {
   const { timeline = [], nodes = [] } = result.system ?? {};
-  const full = firstOf(timeline, ['full']);
+  const full = timeline.find(({ kind }) => kind === 'full');
   if (full === undefined) return [];
   const hasNoQueue = nodes
     .find(({ name }) => name === full.at)
     ?.resources.every(({ queueMax }) => queueMax === 0);
-  if (!hasNoQueue || firstOf(timeline, ['backlog']) === undefined) return [stationsOverTime];
+  if (!hasNoQueue || !timeline.some(({ kind }) => kind === 'backlog')) return [stationsOverTime];
   return result.expectations.flatMap(({ metric }) => all.filter(({ name }) => name === metric?.chart));
 }
 

@@ -68,7 +68,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       ...only('pages', outages(data)),
       ...failures(data),
       ...only('terminal', conclusions(data, overview)),
-      ...systemAtAGlance(data, drawn),
+      ...systemAtAGlance(drawn),
       ...expectations(data),
       ...informational(data),
       ...data.tables.flatMap(familyTable),

@@ -1,9 +1,9 @@
 /** The sections of a page that show a system, or several variants of it. */
 
-import { firstToFail } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import type { System, TimelineEvent } from '../../src/analysis/results/system.js';
+import { firstFew } from '../../src/kernel/text.js';
 import { settingsText, varyingParameters } from '../charts/sweep-variants.js';
 import { longestHop, type Variant } from '../charts/system/text.js';
 import { seconds } from '../charts/text.js';
@@ -11,6 +11,7 @@ import { type Block, type Drawn, left, note, only, type TimelineLine, table, tit
 import { edgeTable, nodeTable, resourceTable } from './system-tables.js';
 
 const TIMELINE_MAX = 40;
+const SATURATED_MAX = 3;
 
 /** The traced run may miss a bound that the pooled runs meet. In that case, remove the failure from its diagram. */
 function followed(name: string, { system, verdict }: Pick<Result, 'system' | 'verdict'>): Variant[] {
@@ -32,16 +33,8 @@ export const variantsOfSweep = (result: SweepResult) =>
 const picture = ({ system = [] }: Drawn, name: string): Block[] =>
   system.filter((chart) => chart.name === name);
 
-/** The findings and the graph, for the top of a run's page. */
-export function systemAtAGlance({ result: { system, seeds } }: ReportData, drawn: Drawn): Block[] {
-  if (system === undefined || system.findings.length === 0) return picture(drawn, 'system-graph');
-  const which = seeds.length > 1 ? `, one of ${seeds.length}` : '';
-  return [
-    { kind: 'heading', text: `At a glance: the run with seed ${system.seed}${which}`, id: 'glance' },
-    { kind: 'list', texts: system.findings },
-    ...picture(drawn, 'system-graph'),
-  ];
-}
+/** The graph, for the top of a run's page. */
+export const systemAtAGlance = (drawn: Drawn): Block[] => picture(drawn, 'system-graph');
 
 export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn): Block[] {
   if (system === undefined) return [];
@@ -68,12 +61,10 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
 export function systemVariants(variants: readonly Variant[], drawn: Drawn): Block[] {
   if (variants.length === 0) return [];
   const rows = variants.map(({ name, system: { timeline, paths } }) => {
-    const first = firstToFail(timeline);
     const end = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
-    const brief = first && `${seconds(first.time_s, 1)}: ${first.at} (${first.kind})`;
     return [
       name,
-      first && brief ? { text: `At ${seconds(first.time_s, 2)}: ${first.text}`, brief } : 'nothing',
+      firstFew(saturatedIn(timeline), SATURATED_MAX) || 'nothing',
       end === undefined ? '–' : end.kind === 'recovered' ? `at ${seconds(end.time_s, 1)}` : 'no',
       longestHop(paths.find(({ among }) => among === 'slowest')),
     ];
@@ -92,15 +83,15 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
       ],
     }),
   );
-  // A terminal is too narrow for all columns. It shows the first failure if there is one, and otherwise the longest hop.
-  const failed = Number(variants.some(({ system }) => firstToFail(system.timeline)));
-  return titled('First failure and latency breakdown', 'system', [
+  // A terminal is too narrow for all columns. It shows saturation if there is any, and otherwise the longest hop.
+  const saturated = Number(variants.some(({ system }) => saturatedIn(system.timeline).length > 0));
+  return titled('Saturation and latency breakdown', 'system', [
     table(
       [
         'Variant',
-        left('First to fail', failed),
-        left('Recovered', failed),
-        left('Longest hop of the slowest 1 %', 1 - failed),
+        left('Saturated', saturated),
+        left('Recovered', saturated),
+        left('Longest hop of the slowest 1 %', 1 - saturated),
       ],
       rows,
     ),
@@ -109,14 +100,17 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
   ]);
 }
 
+/** The groups and edges at which a resource was full or had a backlog. */
+const saturatedIn = (timeline: readonly TimelineEvent[]): string[] => [
+  ...new Set(timeline.filter(({ resource }) => resource !== undefined).map(({ at }) => at)),
+];
+
 export function timelineLines(timeline: readonly TimelineEvent[]): TimelineLine[] {
-  const first = firstToFail(timeline);
-  return timeline.map((event) => {
-    const { time_s, until_s, kind, text } = event;
+  return timeline.map(({ time_s, until_s, kind, text }) => {
     if (kind === 'fault' || kind === 'load') return { time_s, text, tone: 'fault' };
     const until = until_s === undefined ? '' : ` Until ${seconds(until_s, 2)}.`;
-    const tone = event === first || kind === 'not recovered' ? 'failing' : 'plain';
-    return { time_s, text: `${event === first ? 'First to fail: ' : ''}${text}${until}`, tone };
+    const tone = kind === 'not recovered' ? 'failing' : 'plain';
+    return { time_s, text: `${text}${until}`, tone };
   });
 }
 

@@ -11,7 +11,6 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
-import type { Tested } from '../sim/spans/timeline/relevance.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate } from './explain/aggregate.js';
@@ -26,7 +25,7 @@ import { diagramOf } from './explain/diagram.js';
 import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { unrepeatable } from './run/determinism/unrepeatable.js';
-import { focusOf, simulateAndFollow } from './run/follow.js';
+import { simulateAndFollow } from './run/follow.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
@@ -84,7 +83,6 @@ type Inputs = Parameters<Aggregate['result']>[0];
 /** The causes that reruns have confirmed. */
 interface Causes extends Pick<Result, 'modelCause' | 'sizeCause'> {
   readonly explained?: Explained | undefined;
-  readonly tested?: Tested | undefined;
 }
 
 /** What is kept of each run, in case the report shows that run. */
@@ -121,8 +119,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       models,
       // A traced run shows a failure or a fault, so its history may be written.
       { seed, queue, shuffleTies, ...(recording ?? { histories, watchesDisturbances: true }) },
-      // The timeline supplies the symptom if no expectation fails.
-      options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
+      options.follow,
     );
   const repeat = (seed: string): Repeated<ReturnType<typeof follow>> => {
     const { span, subject } = kept.get(seed)!;
@@ -153,16 +150,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     // If a family returns only advice, no rerun can test the cause. An example is a bound on the reaction to a fault.
     const isTestable = !modelCause || modelCause.text !== undefined;
     const explained = isTestable ? await explain(setup, run, aggregated) : undefined;
-    const tested = options.follow && again.withFocus && (await explained?.tested());
     const sizeCause = !modelCause && (await sizeCauseOf(setup, run, aggregated));
-    return { explained, tested, ...(modelCause && { modelCause }), ...(sizeCause && { sizeCause }) };
+    return { explained, ...(modelCause && { modelCause }), ...(sizeCause && { sizeCause }) };
   };
-  const present = (replayed: Replayed, { explained, tested, ...causes }: Causes): Experiment => {
+  const present = (replayed: Replayed, { explained, ...causes }: Causes): Experiment => {
     const { again, shown, journal, aggregated, why, summary, subject } = replayed;
-    const { record, traces } = again;
-    const run = { record, evaluations: summary.evaluations };
-    const system =
-      options.follow && again.withFocus?.({ ...focusOf(scenario, aggregated.expectations, run), tested });
+    const { record, traces, system } = again;
     const result = {
       ...(explained
         ? replayed.resultOf({ seed: record.seed, evaluations: explained.evaluations })
@@ -174,8 +167,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
     const { evaluations, informational } = { ...summary, ...explained };
     const flags = { shuffleTies, settings };
-    // Without a failure, the report explains an `observe` expectation, whose cause was not tested.
-    const marked = explained && result.verdict === 'fail' ? explained.record : record;
+    const marked = explained?.record ?? record;
     const detail = detailOf(scenario, marked, {
       file,
       flags,

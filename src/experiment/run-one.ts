@@ -11,7 +11,7 @@ import { diagramOf } from './explain/diagram.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
-import { focusOf, simulateAndFollow } from './run/follow.js';
+import { simulateAndFollow } from './run/follow.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { summarise } from './run/summary.js';
 import { needsPilots, pilot } from './run/warm-up.js';
@@ -22,18 +22,11 @@ export function runJob(
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
-  const { scenario, models, cases, followed, timelineFaults, simulateHere } = point;
+  const { scenario, models, cases, followed, simulateHere } = point;
   if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
   if (needsPilots(scenario)) return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
   if (simulateHere !== undefined) return evaluateRecord(scenario, models, simulateHere(seed), options);
-  if (timelineFaults === undefined)
-    return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
-  const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, 'system');
-  const system = withFocus?.({ tested: { faults: timelineFaults, isConclusive: false, without: [] } });
-  return {
-    ...evaluateRecord(scenario, models, record, options),
-    ...(system && { timeline: system.timeline }),
-  };
+  return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
 }
 
 /**
@@ -54,16 +47,15 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, withFocus } = simulateAndFollow(
+  const { record, system } = simulateAndFollow(
     scenario,
     models,
     { ...options, seed, watchesDisturbances: true },
     follow,
   );
   const run = evaluateRecord(scenario, models, record, options);
-  if (withFocus === undefined) return run;
+  if (system === undefined) return run;
   const { metrics, evaluations } = run.summary;
-  const system = withFocus(focusOf(scenario, evaluations, { record, evaluations }));
   const diagram = diagramOf(scenario, models, {
     record,
     metrics,

@@ -15,14 +15,6 @@ export interface MeterSpec {
   readonly rate?: number;
   /** Set if the group takes its work from this queue, instead of receiving requests. */
   readonly isInput?: true;
-  /** Set if all callers share the resource and hold their threads while they wait, so more nodes add no capacity. */
-  readonly isShared?: true;
-  /**
-   * Set if the resource limits the node's outgoing calls per key. Requests hold their threads while they wait for it.
-   */
-  readonly isKeyLimit?: true;
-  /** Another resource of the node, such as `cores`, that jobs use while they hold this resource. */
-  readonly precedes?: string;
   /** The number of items that a node serves together. A shorter queue is a batch that is filling, and not a backlog. */
   readonly batchSize?: number;
   /**
@@ -40,8 +32,13 @@ export interface Meter {
   completed(count?: number, key?: string | number): void;
   /** Records work that was rejected, dropped or expired. */
   rejected(count?: number): void;
-  /** Sets the current queue length at this node. Do not count work that has no consumer or is scheduled for later. */
-  queued(length: number): void;
+  /**
+   * Sets the current queue length at this node. Do not count work that has no consumer or is scheduled for later.
+   *
+   * Set `isOnCredit` if nothing waits yet, because burst credits have paid for this work. It is then no backlog, but a
+   * run still fails if it keeps growing.
+   */
+  queued(length: number, isOnCredit?: boolean): void;
   /** Sets how many units are in use at this node now. */
   inUse(units: number): void;
   /**

@@ -114,7 +114,6 @@ describe('the memo', () => {
     expect(await jobsFor(pointOf(), 3)).toBe(1);
     expect(await jobsFor(pointOf({ duration: '11s' }), 3)).toBe(3);
     expect(await jobsFor({ ...pointOf(), followed: '1' }, 3)).toBe(1);
-    expect(await jobsFor({ ...pointOf(), timelineFaults: [] }, 3)).toBe(3);
     expect(await jobsFor({ ...pointOf(), models: new Map() }, 3)).toBe(3);
   });
 

@@ -35,7 +35,7 @@ export interface State {
 }
 
 /** The utilisation is the share of the time for which the busiest lock is taken. */
-export const LOCK: MeterSpec = { name: 'lock', capacity: 1, isShared: true };
+export const LOCK: MeterSpec = { name: 'lock', capacity: 1 };
 
 export const measures = {
   wait: elapsed({

@@ -1,5 +1,6 @@
 /** Notes on the storage engine of any store. */
-import { formatDuration, windowStep } from '../../../src/analysis/toolkit.js';
+import { formatCount, formatDuration, formatRate, windowStep } from '../../../src/analysis/toolkit.js';
+import { SECOND } from '../../../src/model/index.js';
 import type { NoteWriter } from '../../../src/plugin.js';
 
 /** A credit balance counts as steady if it falls by less than this fraction per hour. */
@@ -46,16 +47,54 @@ export const creditNotes: NoteWriter = ({ duration }, { series }) =>
     explains: { group, resource: 'disk' },
     text: isEmpty
       ? `The disks of ${group} have no burst credits left after ${formatDuration(endsAt)}`
-      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}. Spent credits count as a backlog of the disk`,
+      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}`,
   }));
+
+/** Reports the credits that were spent without running out, and how fast they return. */
+export const spentCreditNotes: NoteWriter = ({ duration }, { series }) =>
+  series.flatMap((each) => {
+    const step = windowStep(duration);
+    const points = balancesOf(each, step);
+    if (points.length === 0 || creditsOf([each], step).length > 0) return [];
+    const balances = points.map(({ balance }) => balance);
+    const [most, least] = [Math.max(...balances), Math.min(...balances)];
+    if (most - least < STEADY * most) return [];
+    const [spent, all] = [most - least, most].map((credits) => formatCount(Math.round(digits(credits))));
+    const later = points.slice(balances.indexOf(least) + 1);
+    return {
+      label: 'Burst credits',
+      text: `The disks of ${each.group} spend ${spent} of their ${all} burst credits${returnText(later)}`,
+    };
+  });
+
+/** Describes the rise with which the points begin, by its median rate. */
+function returnText(points: Credits['points']): string {
+  const rates = points
+    .slice(1)
+    .map(({ at, balance }, i) => (balance - points[i]!.balance) / (at - points[i]!.at));
+  const end = rates.findIndex((rate) => rate <= 0);
+  const rising = (end < 0 ? rates : rates.slice(0, end)).sort((a, b) => a - b);
+  return rising.length === 0
+    ? ''
+    : `, which then return at ${formatRate(rising[rising.length >> 1]! * SECOND)}`;
+}
+
+const risesAtEnd = (points: Credits['points']): boolean =>
+  points.slice(-3).every(({ balance }, i, last) => i === 0 || balance > last[i - 1]!.balance);
+
+/** The mean balance in each time window. Other series have none. */
+const balancesOf = ({ key, windows = [] }: Series, step: number): Credits['points'] =>
+  key === 'burst-credits'
+    ? windows.flatMap(({ count, sum }, i) =>
+        count > 0 ? { at: (i + 0.5) * step, balance: sum / count } : [],
+      )
+    : [];
 
 /** The groups that use up their credits. */
 export const creditsOf = (series: readonly Series[], step: number): Credits[] =>
-  series.flatMap(({ group, key, windows = [] }): Credits | [] => {
-    if (key !== 'burst-credits') return [];
-    const points = windows.flatMap(({ count, sum }, i) =>
-      count > 0 ? { at: (i + 0.5) * step, balance: sum / count } : [],
-    );
+  series.flatMap((each): Credits | [] => {
+    const points = balancesOf(each, step);
+    const { group } = each;
     if (points.length < 3) return [];
     const empty = points.find(({ balance }) => balance < STEADY * STEADY * points[0]!.balance);
     if (empty !== undefined) return { group, points, endsAt: empty.at - step / 2, isEmpty: true };
@@ -66,6 +105,6 @@ export const creditsOf = (series: readonly Series[], step: number): Credits[] =>
     const isFalling = points.every(
       ({ balance }, i) => i < (points.length >> 1) + stride || balance < points[i - stride]!.balance,
     );
-    if (!isFalling || fall * HOUR < STEADY * last.balance) return [];
+    if (!isFalling || risesAtEnd(points) || fall * HOUR < STEADY * last.balance) return [];
     return { group, points, endsAt: last.at + last.balance / fall, isEmpty: false };
   });

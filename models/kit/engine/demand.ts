@@ -3,11 +3,14 @@
  * checkpoints and compactions. Each record is charged on arrival for all the I/O that it will cause.
  *
  * The backlog is the work that exceeds the sustained rates, including the work that burst credits pay for. It grows
- * only under overload, but then from the first second.
+ * only under overload, but then from the first second. While credits pay for all of it, nothing waits.
  */
 import { type Duration, type Meter, SECOND } from '../../../src/model/index.js';
 import type { WriteCost } from './types.js';
 import { type DiskSettings, OPERATION_MAX } from './volume.js';
+
+/** A disk that is this many seconds behind its burst rate makes work wait, even if it has credits. */
+const BEHIND_MAX = 1;
 
 export class Demand {
   /** The number of records that arrived and of log writes that began since the last report. */
@@ -16,6 +19,8 @@ export class Demand {
   /** The work since the last report. `seconds` is its time at the burst rate. */
   private operations = 0;
   private seconds = 0;
+  /** The seconds of work that exceed even the burst rate. */
+  private behind = 0;
   private readonly backlog = { operations: 0, seconds: 0 };
 
   constructor(
@@ -48,9 +53,10 @@ export class Demand {
     const completed = used > 0 ? backlog.operations * (used / backlog.seconds) : 0;
     backlog.operations -= completed;
     backlog.seconds -= used;
+    this.behind = Math.max(0, this.behind + this.seconds - interval);
     meter.offered(this.operations);
     meter.completed(completed);
-    meter.queued(backlog.operations);
+    meter.queued(backlog.operations, this.credits > 0 && this.behind < BEHIND_MAX);
     meter.inUse(used / interval);
     this.records = this.logWrites = this.operations = this.seconds = 0;
   }

@@ -27,7 +27,7 @@ import {
   withoutWindow,
 } from '../../../src/plugin.js';
 import { brokerTrait } from '../api.js';
-import { type DeliveryCheckOptions, evaluateDelivery, flowsOfGroup, ofKeyClass } from './check-delivery.js';
+import { type DeliveryCheckOptions, evaluateDelivery, ofKeyClass } from './check-delivery.js';
 import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
 
@@ -134,11 +134,6 @@ export const lag: ExpectationKeyword<Lag> = {
     ...(namesKey && { namesKey }),
     chart: 'backlog',
   }),
-  // With a `from GROUP` clause, no groups are listed, because the lag can also arise in a relay before the broker.
-  originsOf: (options, record) =>
-    options.source === undefined
-      ? flowsOfGroup(options, record).flatMap(({ broker, consumers }) => [broker, ...consumers])
-      : [],
   summary: 'the longest',
   isPerformance: true,
 };

@@ -37,12 +37,6 @@ export interface ResourceMetrics {
   readonly isRate: boolean;
   /** See `MeterSpec.isInput`. */
   readonly isInput?: true | undefined;
-  /** See `MeterSpec.isShared`. */
-  readonly isShared?: true | undefined;
-  /** See `MeterSpec.isKeyLimit`. */
-  readonly isKeyLimit?: true | undefined;
-  /** See `MeterSpec.precedes`. */
-  readonly precedes?: string | undefined;
   /** See `MeterSpec.keyClass`. */
   readonly keyClass?: string | undefined;
   /** See {@link StationMetrics.isHeld}. */
@@ -68,6 +62,8 @@ export interface ResourceMetrics {
   spare?: number;
   /** For a batcher in one run, the number of items needed to fill the next batch on every node. */
   readonly filling?: number;
+  /** Whether `waiting` counts only spent credits throughout one run; see `Meter.queued`. */
+  isOnCredit?: boolean;
   /** For a resource per key: `busiest` among the keys of each class. */
   busiestByClass?: ReadonlyMap<string, number>;
   /**
@@ -79,12 +75,9 @@ export interface ResourceMetrics {
 const SUMS = ['time', 'offered', 'completed', 'rejected', 'waiting', 'busy', 'busiest'] as const;
 
 export function emptyResource(
-  of: Pick<
-    ResourceMetrics,
-    'group' | 'name' | 'capacity' | 'isRate' | 'isInput' | 'isShared' | 'isKeyLimit' | 'keyClass' | 'precedes'
-  >,
+  of: Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate' | 'isInput' | 'keyClass'>,
 ): ResourceMetrics {
-  const { group, name, capacity, isRate, isInput, isShared, isKeyLimit, keyClass, precedes } = of;
+  const { group, name, capacity, isRate, isInput, keyClass } = of;
   const sums = { time: 0, offered: 0, completed: 0, rejected: 0, waiting: 0, busy: 0, busiest: 0 };
   return {
     group,
@@ -92,9 +85,6 @@ export function emptyResource(
     capacity,
     isRate,
     ...(isInput && { isInput }),
-    ...(isShared && { isShared }),
-    ...(isKeyLimit && { isKeyLimit }),
-    ...(precedes && { precedes }),
     ...(keyClass && { keyClass }),
     ...sums,
     windows: [],

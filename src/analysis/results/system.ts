@@ -1,16 +1,5 @@
 /** The analysis of one run of a system: metrics of edges and nodes, critical paths, traces and the timeline. */
-import {
-  count,
-  flag,
-  list,
-  number,
-  numberOrNull,
-  oneOf,
-  record,
-  type TypeOf,
-  text,
-  texts,
-} from './definition.js';
+import { count, flag, list, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
 import { diagram } from './diagram.js';
 
 const part = oneOf(
@@ -180,17 +169,8 @@ const event = record('An event.', {
   at: text('The affected group or edge. For a fault, the affected nodes.'),
   text: text('The event as a sentence.'),
   nodes: count('The number of saturated nodes, if there are several.').exactOptional(),
-  keyLimit: text(
-    'The limit per key for which the requests wait while they hold their threads.',
-  ).exactOptional(),
-  shared: text(
-    'The saturated resource, if all callers share it, so that more nodes add no capacity.',
-  ).exactOptional(),
-  addsNoWork: flag(
-    'Present for retries that repeat no work, because the attempts before them went to nodes that were down or unreachable.',
-  ).exactOptional(),
-  incidental: flag(
-    'Present if the event does not explain the symptom, such as a fault that is not the cause or a resource that is merely busy.',
+  resource: text(
+    'For "full" and "backlog", the name of the resource, as in the result’s resources.',
   ).exactOptional(),
 });
 
@@ -198,9 +178,6 @@ export const system = record(
   'The analysis of one run of a system, as printed by foretell run, sweep and compare. Metrics exclude the warm-up and have no confidence intervals.',
   {
     seed: text('Seed of the run.'),
-    findings: texts(
-      'Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.',
-    ),
     sampled: flag(
       'Present if the run was so long that time was broken down for only a sample of the requests. The hops of critical paths, waiting_ms, working_ms, calling_ms, network_ms, abandoned, and the timeline’s statements about working time are then estimates. Rates, failures, retries, latencies and resources always cover every request.',
     ).exactOptional(),
@@ -223,3 +200,6 @@ export type CriticalPath = TypeOf<typeof path>;
 export type SpanRow = TypeOf<typeof span>;
 export type OperationTrace = TypeOf<typeof trace>;
 export type TimelineEvent = TypeOf<typeof event>;
+
+/** The kinds of events that clients notice, the worst first. */
+export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['failed', 'degraded', 'delayed'];

@@ -147,8 +147,6 @@ function isBehind(other: Used, one: Used, all: readonly Used[], scenario: Scenar
   if (one.resource.isRate) return false;
   // The inputs of a group, such as partitions, work in parallel, so none waits for another.
   if (from === to && one.resource.isInput && other.resource.isInput) return false;
-  if (from === to && one.resource.precedes === other.resource.name) return true;
-  if (from === to && other.resource.precedes === one.resource.name) return false;
   // Within a node, a request holds each resource while it uses the later ones. A plain queue precedes all resources.
   if (from === to && one.resource.isHeld !== undefined)
     return one.resource.isHeld && other.resource.capacity < Infinity;

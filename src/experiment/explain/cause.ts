@@ -16,9 +16,7 @@ import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Followed } from '../../sim/spans/index.js';
-import type { Tested } from '../../sim/spans/timeline/relevance.js';
 import { disturbanceOf } from '../run/disturbance.js';
-import { isSystem } from '../run/is-system.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import { summarise } from '../run/summary.js';
@@ -45,23 +43,21 @@ export interface Explained {
   readonly record: RunRecord;
   /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
   readonly evaluations: readonly Evaluation[];
-  /** Returns the findings in the form that the timeline needs. The first call simulates one more run. */
-  tested(): Promise<Tested>;
 }
 
 /**
- * Returns a function that explains a run. That function returns `undefined` if the run has no symptom, or neither
+ * Returns a function that explains a run. That function returns `undefined` if the run does not fail, or has neither
  * faults nor an unreliable network that could cause it. It caches its last result.
  */
 export function createCauseFinder() {
   let last: Explained | undefined;
   return async (setup: Setup, run: ShownRun, result: Result): Promise<Explained | undefined> => {
+    if (result.verdict !== 'fail') return undefined;
     const { scenario, models } = setup;
     if (scenario.faults.length === 0 && unreliabilityOf(scenario.network).length === 0) return undefined;
-    const { record, evaluations, system } = run;
-    const timeline = isSystem(scenario, models) ? (system?.timeline ?? []) : [];
-    const isOverloaded = result.verdict === 'fail' && result.steadiness.kind === 'growing';
-    const seen = { violations: record.violations, timeline, evaluations };
+    const { record, evaluations } = run;
+    const isOverloaded = result.steadiness.kind === 'growing';
+    const seen = { violations: record.violations, evaluations };
     const findings = isOverloaded
       ? withOverload(scenario, models, seen, summaryWith([], setup, record))
       : seen;
@@ -82,19 +78,13 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
       : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
-  const isOfTimeline = symptom.kind === 'timeline';
-  const trial = (removed: Suspects, follow: boolean) =>
-    trialOf(
-      { ...setup, timelineFaults: follow ? run.record.faults : undefined },
-      { faults: withoutFaults(faults, indicesOf(removed)) },
-    );
   const expectations = expect.flatMap((each, i) =>
     !isMetric(withoutWindow(each)) && run.evaluations[i]!.verdict === 'fail' ? i : [],
   );
   /** For each set of removed faults, the expectations that still fail. */
   const failing = new Map<string, readonly number[]>();
   const { removed, alternatives, complete } = await smallestRemoval(suspects.length, async (some) => {
-    const seen = await trial(some, isOfTimeline);
+    const seen = await trialOf(setup, { faults: withoutFaults(faults, indicesOf(some)) });
     if (seen === undefined) return undefined;
     failing.set(
       some.join(),
@@ -127,17 +117,10 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
   const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
   const again = (i: number) => summaryWith([expect[i]!], setup, record).evaluations[0]!;
   const isMarked = marked.some(({ incidental }) => incidental);
-  let without: Tested['without'] | undefined;
   return {
     cause,
     record,
     evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
-    async tested() {
-      // Skip the trial if it would remove every fault: it would show only the events that began before the first fault.
-      without ??=
-        removed.length === suspects.length || !complete ? [] : ((await trial(absent, true))?.timeline ?? []);
-      return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
-    },
   };
 }
 
@@ -165,7 +148,7 @@ async function neededNetwork(
 ): Promise<readonly string[]> {
   const { network, faults } = setup.scenario;
   const conditions = unreliabilityOf(network);
-  if (conditions.length === 0 || symptom.kind === 'timeline') return [];
+  if (conditions.length === 0) return [];
   const seen = await trialOf(setup, { network: reliable(network), faults: isWithoutFaults ? [] : faults });
   return ranToEnd(seen) && !symptom.isIn(seen) ? conditions : [];
 }
@@ -185,7 +168,7 @@ function describe(
     return `Cause: a network with ${listed(network)}. On a reliable network without faults, ${symptom.absent} (seed ${seed}).`;
   if (faults.length === 0)
     return complete
-      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'timeline' ? 'the symptom' : 'this failure'} also occurs without faults.`
+      ? `No fault is the cause: with seed ${seed}, this failure also occurs without faults.`
       : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
   const [one, several] = network.length === 0 ? ['it', 'them'] : ['the fault', 'the faults'];
   const them = faults.length === 1 ? one : several;
@@ -196,8 +179,7 @@ function describe(
   const cut = complete
     ? ''
     : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
-  const lead = symptom.kind === 'timeline' ? 'The main symptom in this run is caused by' : 'Cause:';
   const on = network.length === 0 ? '' : `, on a network with ${listed(network)}`;
   const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
-  return `${lead} ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
+  return `Cause: ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
 }

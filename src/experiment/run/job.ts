@@ -4,7 +4,7 @@
  */
 
 import type { Operation } from '../../analysis/history/history.js';
-import type { System, TimelineEvent } from '../../analysis/results/system.js';
+import type { System } from '../../analysis/results/system.js';
 import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -26,8 +26,6 @@ export interface Point {
 
   /** The seed whose run gets span tracing, if the scenario is a system. */
   readonly followed?: string | undefined;
-  /** Requests the timeline of each run. These faults of another run determine the timeline's baseline period. */
-  readonly timelineFaults?: RunRecord['faults'] | undefined;
   /** Replaces `simulate` for measured runs in this thread, so that the caller can keep a run. It is not sent to workers. */
   readonly simulateHere?: ((seed: string) => RunRecord) | undefined;
 }
@@ -42,8 +40,6 @@ export interface FinishedRun {
   readonly subject?: Subject;
   /** The system view, if the run had span tracing. */
   readonly system?: System;
-  /** Set if the point has `timelineFaults` and its scenario is a system. */
-  readonly timeline?: readonly TimelineEvent[];
 }
 
 /** A run without a result, because it crashed its worker thread. */

@@ -53,9 +53,9 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   }
 }
 
-function entryFor(entries: Entry[], { scenario, models, timelineFaults }: Point): Entry {
+function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  const content = [{ ...scenario }, timelineFaults, models];
+  const content = [{ ...scenario }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0

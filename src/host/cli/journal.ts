@@ -25,8 +25,8 @@ export const journalFolder = (out: string, args: readonly string[]): string =>
 /** @param context the build digest and the run options, which are included in the hash of every run */
 export function withJournal(fleet: Executor, folder: string, context: unknown): Executor {
   const hashes = new WeakMap<Point, Promise<string>>();
-  const hashPoint = async ({ scenario, followed, timelineFaults, modelFiles }: Point) =>
-    hashOf([context, withoutKeywords({ scenario, followed, timelineFaults }), await packModules(modelFiles)]);
+  const hashPoint = async ({ scenario, followed, modelFiles }: Point) =>
+    hashOf([context, withoutKeywords({ scenario, followed }), await packModules(modelFiles)]);
   const run: Executor['run'] = async (job, isOver) => {
     const { point, seed } = job;
     if (point.cases !== undefined) return fleet.run(job, isOver); // hunts resume from their own checkpoints instead

@@ -105,11 +105,9 @@ function createThread(worker: Worker): Thread {
       if (died !== undefined) return Promise.resolve(died); // the thread exited while it was idle
       return new Promise((resolve) => {
         settle = resolve;
-        const { name, scenario, modelFiles, cases, followed, timelineFaults } = point;
+        const { name, scenario, modelFiles, cases, followed } = point;
         const plain =
-          ready === point
-            ? undefined
-            : withoutKeywords({ name, scenario, modelFiles, cases, followed, timelineFaults });
+          ready === point ? undefined : withoutKeywords({ name, scenario, modelFiles, cases, followed });
         worker.postMessage({ seed, point: plain } satisfies RunRequest);
         ready = point;
       });

@@ -13,8 +13,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Modules } from './modules.js';
 
 /** A scenario with the modules that it loads. */
-export interface SentPoint
-  extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed' | 'timelineFaults'> {
+export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
   readonly modules: Modules;
 }
 
@@ -52,7 +51,6 @@ const chunk = z.strictObject({
       scenario: plain,
       cases: plain.optional(),
       followed: z.string().optional(),
-      timelineFaults: z.array(plain).optional(),
       modules: z.strictObject({
         own: z.array(file),
         plugins: z.array(file),

@@ -132,18 +132,11 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
 /** Packs jobs into a chunk. The user's modules are read only once. */
 function createPacker(options: RunOptions): (jobs: readonly Job[]) => Promise<string> {
   const modules = new Map<string, Promise<Modules>>();
-  const pack = async ({
-    name,
-    scenario,
-    cases,
-    followed,
-    timelineFaults,
-    modelFiles,
-  }: Point): Promise<SentPoint> => {
+  const pack = async ({ name, scenario, cases, followed, modelFiles }: Point): Promise<SentPoint> => {
     const key = JSON.stringify(modelFiles);
     const packed = modules.get(key) ?? packModules(modelFiles);
     modules.set(key, packed);
-    return { ...withoutKeywords({ name, scenario, cases, followed, timelineFaults }), modules: await packed };
+    return { ...withoutKeywords({ name, scenario, cases, followed }), modules: await packed };
   };
   return async (jobs) => {
     const points = [...new Set(jobs.map(({ point }) => point))];

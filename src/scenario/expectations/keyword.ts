@@ -116,11 +116,6 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
     | 'an absence';
   /** The data that the run must record for this expectation. `orders` is the order of versions of each key. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
-  /**
-   * The node groups where the measured work starts, if known. Only these groups and the groups that they call can be
-   * named as the bottleneck of a failure.
-   */
-  originsOf?(expectation: C, record: RunRecord): readonly string[];
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */
   readonly isPerformance?: true;
   /** Set if the check stays valid when a batch sends one request for several operations. */

@@ -62,9 +62,13 @@ export function createPool<W extends object>(
   if (data.kind === 'none') return undefined;
   if (data.kind !== 'pool') return adaptivePool(data, uniform, port);
   const { size, queueLimit } = data;
-  const meter = port.meter({ name: `connections to ${port.group}`, capacity: size });
+  const meter = port.meter({ name: poolNameOf(port.group, false), capacity: size });
   return new FixedPool(size, queueLimit, meter);
 }
+
+/** The name of a caller's pool as a resource. */
+export const poolNameOf = (callee: string, isAdaptive: boolean): string =>
+  `${isAdaptive ? 'concurrency limit' : 'connections'} to ${callee}`;
 
 export type PoolMeter = Omit<Meter, 'held'>;
 
@@ -120,7 +124,7 @@ export class FixedPool<W> implements Pool<W> {
 
 /** A pool without a queue. Calls in progress continue if the limit falls. The meter reports the share of the limit in use. */
 function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => number, port: PoolPort): Pool<W> {
-  const meter = port.meter({ name: `concurrency limit to ${port.group}`, capacity: 1 });
+  const meter = port.meter({ name: poolNameOf(port.group, true), capacity: 1 });
   const adapt = createAdapt(data, uniform);
   const inFlight = new WeakMap<W, number>();
   let taken = 0;

@@ -65,8 +65,8 @@ export class Batches implements BatchObserver {
     const key = `${node.name} ${name}`;
     const known = this.gauges.get(key);
     if (known !== undefined) return known;
-    const gauge = new Gauge(node.name, `places in the ${name}`, size * concurrency, this.ledger.period);
-    gauge.precedes = 'cores';
+    const gauge = new Gauge(node.name, `places in the ${name}`, size * concurrency, this.ledger.period, name);
+    gauge.servesRequests = true;
     this.ledger.group(node).resources.push(gauge);
     return put(this.gauges, key, gauge);
   }

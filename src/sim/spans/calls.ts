@@ -2,6 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
+import { poolNameOf } from '../calls/limit.js';
 import type { CallObserver } from '../calls/observer.js';
 import type { Response } from '../calls/outgoing.js';
 import { Waiting } from '../calls/waiting.js';
@@ -136,8 +137,6 @@ export class CallSpans implements CallObserver {
     const span = spanOf(attempt);
     if (!isOpen(span)) return;
     const outcome = outcomeAtCaller(response);
-    if (response !== undefined && outcome !== 'ok')
-      span.parent!.isLost = span.isLost = isLost(span, response);
     this.readGuards(attempt.operation, span);
     this.endAttempt(span, outcome, outcome === 'ok' ? undefined : response?.error);
   }
@@ -176,11 +175,10 @@ export class CallSpans implements CallObserver {
     return span;
   }
 
-  private countStart(attempt: Span, { retrying, repeating, counts }: EdgeRecord): void {
+  private countStart(attempt: Span, { retrying, counts }: EdgeRecord): void {
     const { name, from } = attempt;
     const call = attempt.parent!;
     addValue(retrying, from, Number(name === 'retry'));
-    addValue(repeating, from, Number(name === 'retry' && !(attempt.before ?? repeatedBy(call))?.isLost));
     if (name === 'attempt' || !isMeasured(this.ledger.period, call.from)) return;
     counts[name === 'retry' ? 'retries' : 'hedges']++;
     if (call.first === attempt) counts.repeated++;
@@ -250,8 +248,8 @@ export class CallSpans implements CallObserver {
 
   private guardsOf(edge: Edge, node: Node, record: EdgeRecord): Guards | undefined {
     if (edge.pool === undefined && edge.breaker === undefined) return undefined;
-    const gauge = (all: Gauge[], name: string, size: number) => {
-      all.push(new Gauge(node.name, name, size, this.ledger.period));
+    const gauge = (all: Gauge[], name: string, size: number, resource?: string) => {
+      all.push(new Gauge(node.name, name, size, this.ledger.period, resource));
       return all.at(-1);
     };
     const key = `${node.id}:${edge.callee}`;
@@ -261,7 +259,12 @@ export class CallSpans implements CallObserver {
         node,
         pool:
           edge.pool &&
-          gauge(record.pools, edge.pool.adapt ? 'adaptive limit' : 'connections', edge.pool.size),
+          gauge(
+            record.pools,
+            edge.pool.adapt ? 'adaptive limit' : 'connections',
+            edge.pool.size,
+            poolNameOf(edge.group, edge.pool.adapt !== undefined),
+          ),
         breaker: edge.breaker && gauge(record.breakers, 'breaker', 1),
       });
     // A restart resets an adaptive limit.
@@ -277,10 +280,6 @@ function sentOver(route: Route, span: CallSpan, hop: Hop): void {
   span.place = route;
   span.hop = hop;
 }
-
-/** Whether a failed attempt never reached a running node, or was lost in a crash or a connection reset. */
-const isLost = ({ sent, last }: Span, { failure }: Response): boolean =>
-  sent && (last?.kind !== 'visit' || last.isLost || failure?.kind === 'refused' || failure?.kind === 'reset');
 
 /** Classifies a response. A timeout further downstream counts as a failure, and not as a timeout of this caller. */
 function outcomeAtCaller(response: Response | undefined): Outcome {

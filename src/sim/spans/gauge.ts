@@ -20,10 +20,8 @@ export class Gauge {
    * period.
    */
   sizes: Series | undefined = undefined;
-  /** The service times and response times of the jobs. They are recorded only if `isHeld` is defined. */
-  readonly times: { readonly service: Series; readonly response: Series } | undefined;
-  /** See `MeterSpec.precedes`. */
-  precedes: string | undefined = undefined;
+  /** Whether any job was part of a request, as opposed to background work. */
+  servesRequests = false;
   /** Whether the resource has no queue, and has rejected work. */
   blocks = false;
   /** The periods in which the node was down. */
@@ -38,12 +36,10 @@ export class Gauge {
     readonly name: string,
     public size: number,
     private readonly period: Period,
-    /** See `Resource.isHeld`. */
-    readonly isHeld?: boolean,
+    /** The name in `Result.resources`. */
+    readonly resource = name,
   ) {
     this.full = createSeries(period);
-    this.times =
-      isHeld === undefined ? undefined : { service: createSeries(period), response: createSeries(period) };
   }
 
   shift(now: Instant, waiting: number, busy: number): void {

@@ -16,7 +16,6 @@ import type { JobObserver, Observer } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { Batches } from './batches.js';
 import { CallSpans } from './calls.js';
-import { findingsOf } from './findings.js';
 import { Gauge } from './gauge.js';
 import { Jobs } from './jobs.js';
 import { Ledger } from './ledger.js';
@@ -24,7 +23,6 @@ import { type Load, loadOf } from './loads.js';
 import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
-import type { Focus } from './timeline/relevance.js';
 import { triggersOf } from './timeline/triggers.js';
 import { timelineOf } from './timeline.js';
 import { prune, traceOf } from './trace.js';
@@ -37,8 +35,6 @@ export interface Followed {
   readonly system: System;
   /** The load over time on each edge of `system`. */
   readonly loads: readonly Load[];
-  /** Rebuilds the timeline and the findings, taking verdicts and tested causes into account. */
-  withFocus(focus: Focus): System;
   /**
    * The traces to export, in `spans` mode only. The example operations of the report come first, followed by an evenly
    * spaced sample of all operations. `sampling` is the share of all operations that are in the sample.
@@ -76,10 +72,9 @@ export class Spans implements Observer {
     this.calls = new CallSpans(world, this.ledger, this.requests, this.operations);
   }
 
-  station(node: Node, resource: string, servers: number, isHeld?: boolean): JobObserver {
+  station(node: Node, resource: string, servers: number): JobObserver {
     const { ledger } = this;
-    const gauge =
-      servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period, isHeld);
+    const gauge = servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period);
     if (gauge !== undefined) ledger.group(node).resources.push(gauge);
     const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
     return new Jobs(this.world.kernel, this.requests, hops, gauge);
@@ -140,13 +135,9 @@ export class Spans implements Observer {
     };
     const awaited = new Set(seen.paths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
-    const withFocus = (focus: Focus): System => {
-      const { tested } = focus;
-      const triggers = triggersOf(scenario.clients, tested?.faults ?? faults, end, tested?.isConclusive);
-      const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
-      return { seed, findings: findingsOf({ ...seen, timeline }, meters, tested?.text), timeline, ...seen };
-    };
+    const triggers = triggersOf(scenario.clients, faults, end);
+    const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
     const loads = edges.map((edge) => loadOf(edge, { duration: scenario.duration, step: records.step }));
-    return { system: withFocus({}), loads, withFocus, traces };
+    return { system: { seed, timeline, ...seen }, loads, traces };
   }
 }

@@ -3,7 +3,6 @@ import type { Kernel } from '../../kernel/kernel.js';
 import type { JobObserver } from '../world/observer.js';
 import type { Job } from '../world/resource/job.js';
 import type { Gauge } from './gauge.js';
-import { addValue } from './series.js';
 import { type Hop, type Span, stepOf } from './span.js';
 import type { Visits } from './visits.js';
 
@@ -46,11 +45,6 @@ export class Jobs implements JobObserver {
     if (!this.isPresent(job)) return;
     const { step } = this.jobs[job.slot]!;
     this.change(job, 0, 0, undefined);
-    const times = why === undefined ? this.gauge?.times : undefined;
-    if (times !== undefined) {
-      addValue(times.service, this.kernel.now, job.served);
-      addValue(times.response, this.kernel.now, this.kernel.now - job.arrivedAt);
-    }
     if (why === 'cancelled') step?.end(step.to, why);
   }
 
@@ -64,6 +58,7 @@ export class Jobs implements JobObserver {
     this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
+    if (this.gauge !== undefined && job.visit !== undefined) this.gauge.servesRequests = true;
     this.gauge?.shift(now, waiting - job.waiting, busy - job.busy);
     job.waiting = waiting;
     job.busy = busy;

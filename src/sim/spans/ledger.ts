@@ -98,8 +98,6 @@ function edgeRecord(from: string, to: string, period: Period) {
     failing: createSeries(period),
     retrying: createSeries(period),
     holding: createSeries(period),
-    /** Like `retrying`, but without the retries of attempts that were lost; see `Span.isLost`. */
-    repeating: createSeries(period),
     /** Time series with one value per one-way or forwarded request. */
     passing: createSeries(period),
   };

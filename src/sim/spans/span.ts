@@ -37,8 +37,6 @@ export class Span<Place = unknown> {
   before: Span | undefined = undefined;
   /** For a call or an attempt, whether a request has been sent. */
   sent = false;
-  /** For a failed span, whether its request went to a node that was down or unreachable, or that crashed. */
-  isLost = false;
   /** Number of children that were dropped to save memory. */
   omitted = 0;
   /** If this attempt timed out, the time after its last child span is attributed to this hop ("no response"). */

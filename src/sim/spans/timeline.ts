@@ -2,20 +2,15 @@
 
 import { formatDuration, formatInstant, formatRatio } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { OF_CLIENTS, SATURATION_KINDS } from '../../analysis/results/first-to-fail.js';
-import type { TimelineEvent } from '../../analysis/results/system.js';
+import { OF_CLIENTS, type TimelineEvent } from '../../analysis/results/system.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
 import { type Period, type Series, WINDOWS } from './series.js';
-import { backlogsOf, joinInputs } from './timeline/backlogs.js';
-import { calleeFirst } from './timeline/callee-first.js';
+import { type Backlog, backlogsOf, joinInputs } from './timeline/backlogs.js';
 import { Detector, SHARE_MIN } from './timeline/detector.js';
-import { markHarmless } from './timeline/harmless.js';
-import { rejectionsOf } from './timeline/rejections.js';
-import { type Focus, markIncidental, nearIn } from './timeline/relevance.js';
-import { behindShared } from './timeline/shared.js';
+import { contentionOf, rejectionsOf } from './timeline/full-meters.js';
 import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './timeline/symptoms.js';
 import type { Trigger } from './timeline/triggers.js';
 
@@ -40,14 +35,13 @@ interface Records {
 }
 
 /**
- * Builds the timeline in chronological order. Simultaneous events are ordered from cause to effect: triggers, nodes,
+ * Builds the timeline in chronological order. Simultaneous events are listed in this order: triggers, nodes,
  * edges (deepest first), clients.
  */
 export function timelineOf(
   records: Records,
   triggers: readonly Trigger[],
   period: Period,
-  focus: Focus,
 ): readonly TimelineEvent[] {
   const { groups, edges, clients } = records;
   const { warmUp, duration: end } = period;
@@ -57,60 +51,36 @@ export function timelineOf(
   const { horizon, silentFrom } = trafficOf(latencies, end);
   const detector = new Detector(triggers, warmUp, horizon);
   const symptoms = groups.flatMap((group) =>
-    groupSymptoms(group, detector, queueBefore(group, records), { ...period, step: records.step }).map(
-      (symptom) => behindShared(symptom, group, records.meters, records.step),
-    ),
+    groupSymptoms(group, detector, queueBefore(group, records), { ...period, step: records.step }),
   );
-  symptoms.push(...rejections(records, period));
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
     // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
     const repeats = edge.retrying.sum === 0 && isOfClients(edge);
-    const isReported = (symptom: Symptom) =>
-      symptom.kind !== 'failing' || !repeats || failsFirst(edge, symptom, symptoms, triggers);
-    symptoms.push(...edgeSymptoms(edge, detector).filter(isReported));
+    symptoms.push(...edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats));
   }
-  symptoms.push(...backlogs(records, symptoms, triggers, period));
+  symptoms.push(...meterSymptoms(records, symptoms, triggers, period));
   symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
   // Symptoms that began in the warm-up are dated to the end of the warm-up, or to the first trigger if that is earlier.
   const start = Math.min(warmUp, triggers[0]?.from ?? Infinity);
-  const awaited = awaitedIn(records, symptoms);
-  const elsewhere = calledOnlyByOthers(records, focus.origins);
-  const marked = markIncidental(
-    symptoms.map((each) => markHarmless(each, edges)),
-    { ...period, triggers, awaited, elsewhere, start },
-    focus,
-  );
-  const events: Symptom[] = [
-    ...triggers.map((trigger) => ({
-      ...trigger,
-      incidental: !(trigger.isCause ?? isInUse(trigger, records)),
-    })),
-    ...calleeFirst(marked, edges, { start, end, near: nearIn(period) }),
-    ...unnoticed,
-  ];
-  const relevant = triggers.filter((trigger) => trigger.isCause || isInUse(trigger, records));
-  // A busy resource that no client waits for is irrelevant to recovery.
-  const lasting = marked.filter(
-    ({ kind, at, incidental }) => !(incidental && kind === 'full' && !awaited.has(at)),
-  );
-  const last = ending(lasting, relevant, triggers.length > 1, { end, silentFrom, clients });
-  return [...events, ...last]
+  const inUse = triggers.filter((trigger) => isInUse(trigger, records));
+  // Background work may keep a resource busy at any time, so recovery does not wait for it.
+  const lasting = symptoms.filter(({ kind, at }) => kind !== 'full' || records.awaited.has(at));
+  const last = ending(lasting, inUse, triggers.length > 1, { end, silentFrom, clients });
+  const events: Symptom[] = [...triggers, ...symptoms, ...unnoticed, ...last];
+  return events
     .sort((a, b) => a.from - b.from)
-    .map(({ kind, at, text, from, to, incidental, nodes, addsNoWork, shared, keyLimit }) => ({
+    .map(({ kind, at, text, from, to, nodes, resource }) => ({
       time_s: Math.max(from, start) / SECOND,
       ...(to < end && { until_s: to / SECOND }),
       kind,
       at,
       text,
       ...(nodes !== undefined && nodes > 1 && { nodes }),
-      ...(addsNoWork && { addsNoWork }),
-      ...(shared !== undefined && { shared }),
-      ...(keyLimit !== undefined && { keyLimit }),
-      ...(incidental && { incidental }),
+      ...(resource !== undefined && { resource }),
     }));
 }
 
@@ -127,36 +97,6 @@ function trafficOf(latencies: readonly Series[], end: Instant) {
     : { horizon: last, silentFrom: Infinity };
 }
 
-/**
- * Returns the groups and edges that clients wait for. A call that several requests share, as with single flight, is not
- * on their critical paths. Its callee is still included if the calls fail while the caller slows down.
- */
-function awaitedIn({ awaited, edges }: Records, symptoms: readonly Symptom[]): ReadonlySet<string> {
-  const of = (kind: Symptom['kind'], at: string) =>
-    symptoms.filter((each) => each.kind === kind && each.at === at);
-  const delaying = edges.filter(
-    ({ from, name }) =>
-      awaited.has(from) &&
-      of('slow', from).some((slow) =>
-        of('failing', name).some((each) => each.from < slow.to && each.to > slow.from),
-      ),
-  );
-  return new Set([...awaited, ...delaying.map(({ to }) => to)]);
-}
-
-/** Returns the groups and edges that are reachable from some client group, but not from the groups in `own`. */
-function calledOnlyByOthers({ clients, edges }: Records, own: Focus['origins']): ReadonlySet<string> {
-  if (own === undefined) return new Set();
-  const reachedBy = (callers: readonly string[]) => {
-    const places = new Set(callers);
-    for (const place of places)
-      for (const { from, to, name } of edges) if (from === place) places.add(to).add(name);
-    return places;
-  };
-  const onPath = reachedBy(own);
-  return new Set([...reachedBy(clients.map(({ client }) => client))].filter((at) => !onPath.has(at)));
-}
-
 /** Returns the longest unbounded queue upstream of this group. */
 const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
   greatest(
@@ -170,48 +110,34 @@ const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
     ({ waiting }) => waiting,
   );
 
-const sharedOf = ({ isShared, name }: ResourceMetrics) => isShared && { shared: name };
-
-/**
- * Returns the rejections at metered resources. Rejections by a caller's pool are left out, because they are reported as
- * symptoms of its edge.
- */
-const rejections = ({ meters, step, edges }: Records, { warmUp, duration }: Period): Symptom[] =>
-  meters
-    .filter(({ group }) => !edges.some(({ from, pools }) => from === group && pools.length > 0))
-    .flatMap((meter) =>
-      rejectionsOf(meter, step, duration).map(
-        (each): Symptom => ({ ...each, kind: 'full', at: meter.group, rejects: true, ...sharedOf(meter) }),
-      ),
-    )
-    .filter(({ to }) => to > warmUp);
-
-/** Returns the backlogs at metered resources, except at pools that are already known to be full. */
-function backlogs(
+/** Returns the episodes of metered resources. A pool is left out if its edge is already `known` to be full. */
+function meterSymptoms(
   { meters, step, edges }: Records,
   known: readonly Symptom[],
   triggers: readonly Trigger[],
   period: Period,
 ): Symptom[] {
-  const isFullPool = ({ group, capacity }: ResourceMetrics) =>
-    capacity < Infinity &&
-    edges.some(
-      ({ from, name }) => from === group && known.some(({ kind, at }) => kind === 'full' && at === name),
+  const isFullPool = ({ group, name }: ResourceMetrics) =>
+    known.some(
+      ({ at, resource }) =>
+        resource === name && edges.some((edge) => edge.name === at && edge.from === group),
     );
-  const all = meters
-    .filter((meter) => !isFullPool(meter))
-    .flatMap((meter) => backlogsOf(meter, step, period, triggers))
-    .filter(({ to }) => to > period.warmUp);
-  return joinInputs(all).map(
-    ({ resource, text, from, to }): Symptom => ({
-      kind: 'backlog',
-      at: resource.group,
-      text,
-      from,
-      to,
-      ...sharedOf(resource),
-    }),
-  );
+  const isMeasured = ({ to }: Backlog) => to > period.warmUp;
+  const symptomOf = (
+    kind: Symptom['kind'],
+    meter: ResourceMetrics,
+    { text, from, to }: Backlog,
+  ): Symptom => ({ kind, at: meter.group, resource: meter.name, text, from, to });
+  const others = meters.filter((meter) => !meter.isOnCredit && !isFullPool(meter));
+  const backlogs = others.flatMap((meter) => backlogsOf(meter, step, period, triggers)).filter(isMeasured);
+  const full = others
+    .filter((meter) => !backlogs.some(({ resource }) => resource === meter))
+    .flatMap((meter) =>
+      [...rejectionsOf(meter, step, period.duration), ...contentionOf(meter, step, period)]
+        .filter(isMeasured)
+        .map((episode) => symptomOf('full', meter, episode)),
+    );
+  return [...full, ...joinInputs(backlogs).map((each) => symptomOf('backlog', each.resource, each))];
 }
 
 /** Whether the trigger can affect requests. A fault cannot if its nodes neither send nor receive requests. */
@@ -219,16 +145,6 @@ function isInUse({ kind, at }: Trigger, { groups, edges }: Records): boolean {
   const used = [...groups.map(({ name }) => name), ...edges.map(({ from }) => from)];
   return kind !== 'fault' || at === '' || used.some((name) => ` ${at}`.includes(` ${name}/`));
 }
-
-/** Whether calls began to fail after a fault at the callee, and before anything else saturated or failed. */
-const failsFirst = (
-  { to }: EdgeRecord,
-  { from }: Symptom,
-  others: readonly Symptom[],
-  triggers: readonly Trigger[],
-) =>
-  triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
-  !others.some((other) => SATURATION_KINDS.includes(other.kind) && other.from <= from);
 
 /** Returns the last event of the timeline, which states whether the system recovered from the triggers. */
 function ending(
@@ -251,8 +167,7 @@ function ending(
   );
   if (last === undefined) return [];
   const before = triggers.filter(({ from }) => from <= last.to);
-  const causes = before.filter(({ isCause }) => isCause);
-  const trigger = greatest(causes.length > 0 && !last.incidental ? causes : before, ({ to }) => to)!;
+  const trigger = greatest(before, ({ to }) => to)!;
   const which = isOneOfSeveral ? ` that began at ${formatInstant(trigger.from)}` : '';
   const what = `${trigger.kind === 'fault' ? 'the fault' : 'the load peak'}${which}`;
   const since = (at: Instant) =>

@@ -172,10 +172,7 @@ export class Visits implements RequestObserver {
     for (const [id, wait] of this.waits) if (wait.node === node) this.endWait(id);
     for (const pending of this.pending.all())
       for (const visit of pending.visits)
-        if (visit.node === node) {
-          visit.isLost = true;
-          this.leave(pending, visit, 'failed', 'crashed');
-        }
+        if (visit.node === node) this.leave(pending, visit, 'failed', 'crashed');
   }
 
   /** Ends all open server spans when the run is over. */

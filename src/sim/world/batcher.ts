@@ -59,7 +59,7 @@ export class Batcher {
     private readonly start: Start,
   ) {
     const { name, size, concurrency } = batching;
-    this.meter = world.meters.of(node, { name, capacity: concurrency, precedes: 'cores', batchSize: size });
+    this.meter = world.meters.of(node, { name, capacity: concurrency, batchSize: size });
   }
 
   /** Adds a request. Returns a function that cancels it; a batch that has begun continues. */

@@ -87,17 +87,7 @@ class Total {
 
   constructor(
     private readonly group: MeteredNode['group'],
-    {
-      name,
-      capacity = Infinity,
-      rate,
-      isInput,
-      isShared,
-      isKeyLimit,
-      keyClass,
-      precedes,
-      batchSize,
-    }: MeterSpec,
+    { name, capacity = Infinity, rate, isInput, keyClass, batchSize }: MeterSpec,
     readonly timing: Timing,
   ) {
     this.batchSize = batchSize;
@@ -107,9 +97,6 @@ class Total {
       capacity: rate ?? capacity,
       isRate: rate !== undefined,
       isInput,
-      isShared,
-      isKeyLimit,
-      precedes,
       keyClass,
     });
     for (let i = 0; i < windowCount(timing); i++)
@@ -214,7 +201,9 @@ export class NodeMeter implements Meter {
     if (this.total.isMeasured()) this.total.metrics.rejected += count;
   }
 
-  queued(length: number): void {
+  queued(length: number, isOnCredit?: boolean): void {
+    const { metrics } = this.total;
+    if (isOnCredit !== undefined) metrics.isOnCredit = isOnCredit && metrics.isOnCredit !== false;
     if (length !== this.length) this.change(this.total.timing.clock.now, length, this.units);
   }
 

@@ -15,7 +15,7 @@ export interface Observer {
   readonly requests: RequestObserver;
   readonly batches: BatchObserver;
   /** Returns the observer of a node's resource. `servers` is 0 for a queue that the model manages itself. */
-  station(node: Node, resource: string, servers: number, isHeld?: boolean): JobObserver;
+  station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
   restarted(node: Node): void;
 }

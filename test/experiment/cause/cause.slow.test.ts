@@ -1,6 +1,5 @@
 /** The cause of a symptom is verified by rerunning with fewer faults, and the report is consistent with that cause. */
 import { describe, expect, test } from 'vitest';
-import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -44,28 +43,22 @@ describe('the cause', () => {
 
   test('of a failed expectation is the harmful fault, with and without a report', async () => {
     const rest = { faults, expect: ['availability(users) > 95%'] };
-    const [plain, { cause, system }] = [await run(rest), await run(rest, 'system')];
+    const [plain, { cause }] = [await run(rest), await run(rest, 'system')];
     expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
     expect([plain.cause, plain.system]).toEqual([cause, undefined]);
-    expect(system!.findings[0]).toContain(CAUSE[0]);
-    expect(system!.timeline).toContainEqual(expect.objectContaining({ at: 'a → extra', incidental: true }));
-    expect(firstToFail(system!.timeline)!.at).toBe('a → db');
   });
 
-  test('explains the symptom in the timeline if no expectation fails', async () => {
-    const { cause, system } = await run({ faults }, 'system');
-    expect(cause).toMatchObject({
-      faults: CAUSE,
-      symptom: expect.stringContaining('operations of users fail'),
-    });
-    expect(system!.findings[0]).toBe(cause!.text);
-    expect((await run({ faults })).cause).toEqual(cause);
+  test('is not claimed by a passing run, whose timeline is the same as that of a failing run', async () => {
+    const passing = await run({ faults, expect: ['availability(users) > 5%'] }, 'system');
+    const failing = await run({ faults, expect: ['availability(users) > 95%'] }, 'system');
+    expect([passing.verdict, passing.cause]).toEqual(['pass', undefined]);
+    expect(passing.system!.timeline).toContainEqual(expect.objectContaining({ kind: 'failed' }));
+    expect(passing.system!.timeline).toEqual(failing.system!.timeline);
   });
 
   test('is an empty set of faults if the expectation also fails without faults', async () => {
-    const { cause, system } = await run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
+    const { cause } = await run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
     expect(cause).toMatchObject({ faults: [], complete: true, runs: 1 });
-    expect(system!.findings.join()).not.toMatch(/Fault:|First sign of overload or failure/);
   });
 
   test('is found for an expectation that has nothing to check without faults', async () => {
@@ -86,7 +79,7 @@ describe('the cause', () => {
   });
 
   test('is cached between calls, and is not searched for after an interruption', async () => {
-    const experiment = experimentOf([NODES, {}, { faults }]);
+    const experiment = experimentOf([NODES, {}, { faults, expect: ['availability(users) > 95%'] }]);
     expect(
       (await experiment.concludeWithCause({ ...runnerOf(), stopped: true }, 2)).result.cause,
     ).toBeUndefined();
@@ -125,34 +118,4 @@ test('removing a fault does not change the target of an otherwise identical faul
     simulate({ ...scenario, faults: plan }, models, { seed: '1' }).record.faults.at(-1)!.nodes;
   expect(hit(withoutFaults(scenario.faults, new Set([0])))).toEqual(hit(scenario.faults));
   expect(hit(scenario.faults.slice(1))).not.toEqual(hit(scenario.faults));
-});
-
-describe('a busy resource', () => {
-  const first = async (...parts: Parameters<typeof scenarioWith>) =>
-    firstToFail((await experimentOf(parts, 'system').concludeWithCause()).result.system!.timeline);
-
-  test('is named as the bottleneck only if an expectation fails', async () => {
-    const nodes = { a: service(['call b']), b: service(['wait 99ms'], {}, { threads: 1 }) };
-    expect(await first(nodes, {}, { expect: ['availability(users) > 50%'] })).toBeUndefined();
-    expect(await first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toMatchObject({ kind: 'full', at: 'b' });
-  });
-
-  const nodes = {
-    a: service(['call db', 'publish jobs']),
-    db: service(['wait 1ms']),
-    jobs: { model: 'messaging/queue', params: { consumers: 'worker' } },
-    worker: service(['wait 99ms'], {}, { threads: 1 }),
-  };
-
-  test('is not blamed for the latency of clients that do not wait for it', async () => {
-    expect(await first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toBeUndefined();
-    const lag = await first(nodes, {}, { warmUp: '2s', expect: ['lag(worker) < 50ms'] });
-    expect(lag).toMatchObject({ at: 'worker', time_s: 2 });
-  });
-
-  test('is not blamed for what a later fault causes', async () => {
-    const faults = [{ at: '6s', for: '1s', crash: 'db' }];
-    const expectations = ['availability(users) > 99%', 'max(jobs.done) < 50ms'];
-    expect((await first(nodes, {}, { faults, expect: expectations }))!.at).toBe('a → db');
-  });
 });

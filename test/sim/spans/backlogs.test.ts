@@ -50,8 +50,8 @@ function timelineOf(work: string, faults: object[] = []) {
   };
   const parsed = parseScenario(JSON.stringify(file), { file: 'a.yaml', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const { timeline, findings } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
-  return { timeline, findings, backlogs: timeline.filter(({ kind }) => kind === 'backlog') };
+  const { timeline } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
+  return { timeline, backlogs: timeline.filter(({ kind }) => kind === 'backlog') };
 }
 
 const PAUSE = [{ at: '5s', for: '5s', pause: 'b' }];
@@ -90,12 +90,8 @@ test('an overloaded consumer is shown with the rate that is offered to the queue
   );
 });
 
-test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
-  const { timeline, findings } = timelineOf('18ms');
-  expect(timeline).toEqual([]);
-  expect(findings[0]).toBe('The busiest resource is sender at a, with 20 % utilisation.');
-  // Now the sender spends 96 % of its time waiting for the thread.
-  expect(timelineOf('48ms').findings[0]).toBe('The busiest resource is threads at b, with 48 % utilisation.');
+test('a queue that keeps up has no backlog', () => {
+  expect(timelineOf('18ms').timeline).toEqual([]);
 });
 
 test.each([

@@ -45,16 +45,3 @@ test('the saturation of one node is explained by the requests of that node', () 
     /On a\/2, requests arrive at (19|20|21)\.\d\/s and take (100|9\d\.\d) ms/,
   );
 });
-
-test.each([
-  [{ crash: 'a/1' }, true],
-  [{ outage: 'a/1' }, true],
-  [{ slow: 'a/1', by: 20 }, undefined],
-])('retries add work only if a running node received the attempt before (%o)', (fault, addsNoWork) => {
-  const { timeline } = followed(
-    { a: service(['wait 90ms'], { count: 2 }) },
-    { timeout: '200ms', attempts: 2, retry: 'any', balance: 'round-robin' },
-    { faults: [{ at: '3050ms', ...fault }] },
-  );
-  expect(timeline.find(({ kind }) => kind === 'retries')!.addsNoWork).toBe(addsNoWork);
-});

@@ -51,7 +51,7 @@ function largestError(estimate: System, truth: System): number {
 
 const exactPartsOf = (system: System) =>
   JSON.parse(JSON.stringify(system), (key, value) =>
-    [...PARTS, 'hops', 'text', 'findings'].includes(key)
+    [...PARTS, 'hops', 'text'].includes(key)
       ? undefined
       : typeof value === 'number'
         ? Number(value.toPrecision(10))

@@ -1,6 +1,5 @@
-/** The timeline names the first resource to saturate and whether it recovered. It is empty if nothing happened. */
+/** The timeline lists what was saturated and whether the system recovered. It is empty if nothing happened. */
 import { expect, test } from 'vitest';
-import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import type { System } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { effort } from '../../support/effort.js';
@@ -9,20 +8,21 @@ import { edgeTo, followed, service, station, users } from './followed.js';
 
 const shipped = (name: string, settings: Settings = {}) =>
   simulateAndFollow(scenarioOf(`services/${name}.yaml`, settings), models, { seed: '1' }, 'system').system!;
+const firstFull = (timeline: System['timeline']) => timeline.find(({ kind }) => kind === 'full');
 const kinds = ({ timeline }: System) => timeline.map(({ kind }) => kind);
 
 test('a slow dependency exhausts the threads of its caller, unless a bulkhead fills first', () => {
-  expect(firstToFail(shipped('slow-dependency').timeline)!.text).toMatch(
+  expect(firstFull(shipped('slow-dependency').timeline)!.text).toMatch(
     /^The threads of site are exhausted.*calling reviews/,
   );
   const { timeline } = shipped('slow-dependency', { protection: 'bulkhead' });
-  expect(firstToFail(timeline)).toMatchObject({ kind: 'full', at: 'site → reviews' });
+  expect(firstFull(timeline)).toMatchObject({ kind: 'full', at: 'site → reviews' });
   expect(timeline.filter(({ text }) => /search|threads/.test(text))).toEqual([]);
 });
 
 test('a pool runs out while all cores are mostly idle', () => {
   const { timeline, nodes, paths } = shipped('empty-pool');
-  expect(firstToFail(timeline)).toMatchObject({ kind: 'full', at: 'api → db' });
+  expect(firstFull(timeline)).toMatchObject({ kind: 'full', at: 'api → db' });
   expect(paths[1]!.hops[0]!.part).toBe('pool');
   for (const { resources } of nodes) expect(resources[0]!.utilisation).toBeLessThan(0.2);
 });
@@ -73,7 +73,7 @@ test('one overloaded node of four is named, although their mean is low', () => {
     { balance: 'pinned', timeout: '1min' },
   );
   expect(nodes[0]!.resources[0]!.utilisation).toBeLessThan(0.3);
-  expect(firstToFail(timeline)!.text).toContain('are exhausted on a/1:');
+  expect(firstFull(timeline)!.text).toContain('are exhausted on a/1:');
 });
 
 test('a fault without consequences has no symptoms in nine of ten runs', () => {
@@ -102,7 +102,7 @@ test('the estimated pool size is not capped by the thread limit of the caller', 
   expect(
     Number(
       /the usual rate of \S+, the mean number of connections needed is (\d+(?:\.\d+)?)/.exec(
-        firstToFail(timeline)!.text,
+        firstFull(timeline)!.text,
       )![1],
     ),
   ).toBeCloseTo(5, 0);
@@ -132,16 +132,15 @@ test.each([
 );
 
 test.each([
-  ['a', 'users → a'],
-  ['b', 'a → b'],
-])('after a crash of %s, the calls to it fail first', (crash, at) => {
+  ['a', []],
+  ['b', ['a → b']],
+])('after a crash of %s, the failures of clients are not repeated for their edge', (crash, edges) => {
   const { timeline } = followed(
     { a: service(['call b']), b: service(['wait 1ms']) },
     {},
     { faults: [{ at: '4s', for: '2s', crash }] },
   );
-  expect(firstToFail(timeline)).toMatchObject({ kind: 'failing', at });
-  expect(timeline.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
+  expect(timeline.filter(({ kind }) => kind === 'failing').map(({ at }) => at)).toEqual(edges);
 });
 
 test('a system has recovered if its last operation succeeded and no more arrive', () => {
@@ -157,19 +156,6 @@ test('a system has recovered if its last operation succeeded and no more arrive'
   expect(ended).toMatchObject({ kind: 'recovered', text: expect.stringContaining('no traffic') });
   expect(ended.time_s).toBeCloseTo(8.2, 0);
   expect(last({ until: '6s' }, {}).kind).toBe('not recovered');
-});
-
-test('a fault in an unused group is not named as the cause, even if causes are not verified by reruns', () => {
-  const nodes = {
-    a: service(['call b'], { calls: { b: { timeout: '1s' } } }),
-    b: service(['wait 1ms']),
-    spare: service(['wait 1ms']),
-  };
-  const faults = [
-    { at: '4s', for: '3s', pause: 'b' },
-    { at: '4500ms', for: '1s', crash: 'spare' },
-  ];
-  expect(followed(nodes, {}, { faults }).findings[0]).toContain('pause b');
 });
 
 test('a call in progress at the end is not a failure, but one that is stuck is', () => {

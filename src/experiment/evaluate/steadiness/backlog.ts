@@ -30,6 +30,8 @@ export interface BacklogSums
   readonly lengths: number[];
   /** For a rate limiter, the number of requests admitted above its rate because its token bucket started full. */
   beyondRate: number;
+  /** Whether the queue stands for spent credits, which are returning at the end of the period in every run. */
+  isRepaying: boolean;
 }
 
 /** The index range of the time windows that lie entirely within the period; the end is exclusive. */
@@ -51,6 +53,7 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
     if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
     const lengths = queueLengthsOf(resource, step);
     addWindows(sums.lengths, lengths);
+    sums.isRepaying &&= resource.isOnCredit === true && fallsAtEnd(lengths.slice(...windowsIn(period, step)));
     addLengths(sums.series, lengths, ...windowsIn(period, step), (period.disturbedAt ?? Infinity) / step);
     if (resource.isInput) addLengths(sums.together, totals.get(resource.group)!, ...windowsIn(period, step));
   }
@@ -81,6 +84,9 @@ export function plainBacklog({ group, name, keyClass, series, period, time, ...w
   };
 }
 
+const fallsAtEnd = (lengths: readonly number[]): boolean =>
+  lengths.slice(-3).every((length, i, last) => i === 0 || length <= last[i - 1]!);
+
 function addWindows(totals: number[], lengths: readonly number[]): void {
   for (const [i, length] of lengths.entries()) totals[i] = (totals[i] ?? 0) + length;
 }
@@ -88,5 +94,5 @@ function addWindows(totals: number[], lengths: readonly number[]): void {
 function createBacklog({ group, name, keyClass }: ResourceMetrics, period: Period, queues = 1): BacklogSums {
   const counts = { time: 0, offered: 0, completed: 0, rejected: 0, beyondRate: 0 };
   const [series, together] = [emptySeries(queues), emptySeries()];
-  return { group, name, keyClass, period, series, together, lengths: [], ...counts };
+  return { group, name, keyClass, period, series, together, lengths: [], isRepaying: true, ...counts };
 }

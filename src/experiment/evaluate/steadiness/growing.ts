@@ -129,7 +129,7 @@ function growingAtEnd(observed: Observed): readonly BacklogSums[] {
   const { finals, calm, scenario } = observed;
   const suspects = finals
     .flatMap(({ backlogs }) => [...backlogs.values()])
-    .filter((sums) => !isIgnored(observed, sums))
+    .filter((sums) => !sums.isRepaying && !isIgnored(observed, sums))
     .filter((sums) => measuredTrend(sums) !== 'none' && exceedsClosedLoop(observed, sums));
   const whenCalm = ({ group, name }: BacklogSums) =>
     calm.backlogs.get(stationKey(group, name))?.series ?? emptySeries();

@@ -41,7 +41,7 @@ export async function sizeCauseOf(
     (each, i) =>
       result.expectations[i]!.verdict === 'fail' &&
       OF_SERVICE.includes(boundedBy(each)?.unit) &&
-      symptoms[i]!.isIn({ evaluations, violations: [], timeline: [] }),
+      symptoms[i]!.isIn({ evaluations, violations: [] }),
   );
   if (changing.length === 0 || index < 0 || record.stopped !== undefined) return undefined;
   const symptom = symptoms[index]!;

@@ -28,7 +28,7 @@ export async function modelCauseOf(
   if (expectation.kind !== 'recovers' && boundedBy(expectation) === undefined) return undefined;
   if (record.stopped !== undefined || record.violations.length > 0) return undefined;
   const symptom = ofExpectation(expectation, index, evaluations[index]!);
-  const isShown = symptom.isIn({ evaluations, violations: [], timeline: [] });
+  const isShown = symptom.isIn({ evaluations, violations: [] });
   const prevents = async (nodes: readonly NodeGroup[]) => {
     const trial = isShown ? await trialOf(setup, { nodes }) : undefined;
     return ranToEnd(trial) && !symptom.isIn(trial);

@@ -18,15 +18,15 @@ export interface Trial extends Findings {
   readonly summary: RunSummary;
 }
 
-/** Returns `undefined` if the run is lost or interrupted. The timeline is empty unless `timelineFaults` is set. */
+/** Returns `undefined` if the run is lost or interrupted. */
 export async function trialOf(
   { seed, runner, isOverloaded, ...original }: Setup,
   changes: Partial<Scenario>,
 ): Promise<Trial | undefined> {
   const scenario = { ...original.scenario, ...changes };
   const collect = () =>
-    collectFinished(({ summary, timeline = [] }): Trial => {
-      const trial = { summary, timeline, evaluations: summary.evaluations, violations: summary.violations };
+    collectFinished(({ summary }): Trial => {
+      const trial = { summary, evaluations: summary.evaluations, violations: summary.violations };
       return isOverloaded ? withOverload(scenario, original.models, trial, summary) : trial;
     });
   const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };

@@ -38,7 +38,6 @@ export class KeyPools<W> {
     const meter = port.meter({
       name: `limit per key to ${port.group}`,
       capacity: limit.size,
-      isKeyLimit: true,
     });
     this.queueTimeout = limit.queueTimeout;
     this.meter = meter;

@@ -1,6 +1,6 @@
 /** Backlogs at the resources that models report with `ctx.meter`, such as the queue of a broker. */
-import { formatCount, formatInstant, formatRate, formatRatio } from '../../../analysis/format.js';
-import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
+import { formatCount, formatInstant, formatRate } from '../../../analysis/format.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { fallsBehind, LEVELS_MIN } from '../../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
@@ -68,17 +68,13 @@ export function backlogsOf(
     : triggered.some(({ to }) => to === Infinity)
       ? triggered
       : [...ended, ...standing];
-  // The rates are sums over all keys, so they do not show that the backlog may belong to a single key.
-  const busiest = resource.isShared
-    ? ` The busiest ${resource.name} is in use for ${formatRatio(utilisationOf(resource) ?? 0, 2)} of the run.`
-    : '';
   return all.map(({ from, to, peak }) => {
     const left =
       to === Infinity ? ` and ${formatCount(Math.round(lengths.at(-1)!))} left at the end of the run` : '';
     const size = `up to ${formatCount(Math.round(peak))} items waiting${left}`;
     return {
       ...{ resource, peak, from, to },
-      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}${busiest}`,
+      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}`,
     };
   });
 }

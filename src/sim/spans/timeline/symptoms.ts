@@ -1,4 +1,4 @@
-/** Describes the symptoms of node groups, edges and clients. Each text states the symptom, then its cause. */
+/** Describes the symptoms of node groups, edges and clients. */
 
 import {
   formatCount,
@@ -17,26 +17,12 @@ import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
 import { type Period, ratio, type Series } from '../series.js';
 import { nameOf, ratesOf } from './backlogs.js';
-import { type Detector, SHARE_MIN } from './detector.js';
+import type { Detector } from './detector.js';
 import { type Episode, summaryOf } from './episodes.js';
-import { awaitedBy, isConsequence, whySaturated } from './held.js';
 
 export interface Symptom
-  extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'incidental' | 'addsNoWork' | 'shared' | 'keyLimit'>,
-    Pick<Episode, 'from' | 'to'> {
-  /** The text to use instead if the resource is busy but causes no failure. */
-  readonly mildText?: string;
-  /** The longest queue at any saturated node. */
-  readonly queueMax?: number;
-  /** Whether the resource has a short queue and makes no request fail. */
-  readonly isHarmless?: true;
-  /** Whether the resource rejects work at once, instead of delaying it. */
-  readonly rejects?: true;
-  /** The number of saturated nodes. */
-  readonly nodes?: number;
-  /** The share of a client's operations that fail. */
-  readonly failedShare?: number;
-}
+  extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'resource' | 'nodes'>,
+    Pick<Episode, 'from' | 'to'> {}
 
 /** A resource that is full for less than this share of an episode is saturated only intermittently. */
 const MOSTLY = 0.5;
@@ -66,12 +52,10 @@ export function groupSymptoms(
     queue && ` They come from ${nameOf(queue)}. ${ratesOf(queue, step, period, episode)}`;
   const { name, working, resources } = group;
   const why = (episode: Episode, nodes: number, gauge: Gauge) => {
+    if (!gauge.servesRequests) return inFront(episode) ?? '';
     // If only some nodes are saturated, the group's averages do not explain the saturation.
     const isLocal = nodes < resources.filter((each) => each.name === gauge.name).length;
-    return (
-      whySaturated(gauge, resources, episode) ??
-      whyBusy(group, isLocal ? gauge.node : undefined, episode, detector, inFront(episode))
-    );
+    return whyBusy(group, isLocal ? gauge.node : undefined, episode, detector, inFront(episode));
   };
   return [
     ...symptomsOf(
@@ -81,15 +65,13 @@ export function groupSymptoms(
       (episode) => `${name} slows down. Its work per request takes ${longer(working, episode, detector)}.`,
     ),
     ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
-      filled(name, gauges, detector, why, resources).filter(
-        (symptom) => !isConsequence(symptom, gauges[0]!, resources, detector),
-      ),
+      filled(name, gauges, detector, why),
     ),
   ];
 }
 
 export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
-  const { name, failing, retrying, repeating, pools, breakers } = edge;
+  const { name, failing, retrying, pools, breakers } = edge;
   const open = detector.merged(breakers.flatMap(({ full }) => detector.above(full, 0, 0)));
   const closed = breakers.length > 0 && open.length === 0 ? ' The breaker never opens.' : '';
   return [
@@ -100,12 +82,12 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
       detector.frequent(failing),
       (episode) => share(failing, episode, `the attempts on ${name} fail`) + closed,
     ),
-    ...detector.frequent(retrying).map((episode): Symptom => {
-      const { from, to } = episode;
-      const text = `${percent(summaryOf(retrying, episode).mean)} of the attempts on ${name} are retries.`;
-      const addsNoWork = summaryOf(repeating, episode).mean < SHARE_MIN;
-      return { kind: 'retries', at: name, text, from, to, ...(addsNoWork && { addsNoWork }) };
-    }),
+    ...symptomsOf(
+      'retries',
+      name,
+      detector.frequent(retrying),
+      (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts on ${name} are retries.`,
+    ),
     ...symptomsOf('breaker', name, open, (episode) => {
       const shares = breakers.map(({ full }) => summaryOf(full, episode).mean).filter((mean) => mean > 0);
       const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length} breakers)` : '';
@@ -136,14 +118,7 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
         .map(({ episode }): Symptom => {
           const text = share(failing, episode, `the ${subject} fail`) + others(operation, episode);
           const { from, to } = episode;
-          return {
-            kind: 'failed',
-            at: client,
-            text,
-            from,
-            to,
-            failedShare: summaryOf(failing, episode).mean,
-          };
+          return { kind: 'failed', at: client, text, from, to };
         }),
       ...symptomsOf('degraded', client, detector.frequent(degraded), (episode) =>
         share(degraded, episode, `the ${subject} receive a fallback response`),
@@ -156,29 +131,21 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   });
 }
 
-/**
- * Describes each period in which a resource was saturated on any node, using the metrics of the busiest node.
- * If its holders wait for another saturated resource among `resources`, the text names that one as the cause.
- */
+/** Describes each period in which a resource was saturated on any node, using the metrics of the busiest node. */
 function filled(
   at: string,
   gauges: readonly Gauge[],
   detector: Detector,
   why: (episode: Episode, nodes: number, busiest: Gauge) => string,
-  resources: readonly Gauge[] = [],
 ) {
   const each = gauges.map((gauge) => ({ gauge, episodes: detector.full(gauge) }));
   const fullIn = (episode: Episode) =>
     each.filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from));
-  const text = (episode: Episode, state: string) => {
-    const ranked = fullIn(episode)
+  const text = (episode: Episode) => {
+    const hit = fullIn(episode)
       .map(({ gauge }) => ({ gauge, ...summaryOf(gauge.full, episode) }))
       .sort((a, b) => b.mean - a.mean);
-    const { gauge: held, peak, peakWindow } = ranked[0]!;
-    const awaited = ranked.map(({ gauge }) => awaitedBy(gauge, resources, episode, detector));
-    const gauge = awaited[0]!;
-    const hit = gauge === held ? ranked : awaited.filter(({ name }) => name === gauge.name);
-    const { mean: overall, weight } = summaryOf(gauge.full, episode);
+    const { gauge, peak, peakWindow, mean: overall, weight } = hit[0]!;
     const start = episode.first * gauge.full.width;
     const down = gauge.downtime(start, start + weight);
     const mean = down > 0 ? ratio(overall * weight, weight - down) : overall;
@@ -207,13 +174,12 @@ function filled(
     const often = mean < MOSTLY ? ' intermittently' : '';
     const isPlural = gauge.name.endsWith('s');
     const what =
-      gauge.isHeld === false && !isPlural
+      gauge.size === 1 && !isPlural
         ? `The ${gauge.name} of ${at} is saturated${often}${where}: it is busy`
         : gauge.size === 0
           ? `Requests queue at ${at}${where}`
-          : `The ${gauge.name} of ${at} ${isPlural ? 'are' : 'is'} ${state}${often}${where}: ${all} in use`;
-    const result = gauge === held ? '' : `. As a result, the ${held.name} are ${state} too`;
-    return `${what} ${percent(mean)} of the time${down > 0 ? ' that the node is up' : ''}${result}${queue}.${why(growing, hit.length, held)}`;
+          : `The ${gauge.name} of ${at} ${isPlural ? 'are' : 'is'} exhausted${often}${where}: ${all} in use`;
+    return `${what} ${percent(mean)} of the time${down > 0 ? ' that the node is up' : ''}${queue}.${why(growing, hit.length, gauge)}`;
   };
   return detector.merged(each.flatMap(({ episodes }) => episodes)).map((episode): Symptom => {
     const { from, to } = episode;
@@ -222,11 +188,9 @@ function filled(
       at,
       from,
       to,
-      text: text(episode, 'exhausted'),
-      mildText: text(episode, 'busy'),
+      text: text(episode),
       nodes: fullIn(episode).length,
-      ...(fullIn(episode).some(({ gauge }) => gauge.blocks) && { rejects: true }),
-      queueMax: Math.max(...fullIn(episode).map(({ gauge }) => summaryOf(gauge.full, episode).peak)),
+      resource: gauges[0]!.resource,
     };
   });
 }

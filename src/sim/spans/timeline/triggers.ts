@@ -14,8 +14,6 @@ export interface Trigger {
   readonly from: Instant;
   /** The end of the trigger. If the trigger is still active when the run ends, this is the end of the run or later. */
   readonly to: Instant;
-  /** Whether this fault caused the failure. Set only if reruns with fewer faults have tested that. */
-  readonly isCause?: boolean;
 }
 
 /** Returns the triggers of a run in chronological order. */
@@ -23,18 +21,16 @@ export function triggersOf(
   clients: readonly ClientGroup[],
   faults: readonly FaultRecord[],
   end: Instant,
-  isTested = false,
 ): readonly Trigger[] {
   const injected = faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
     .map(
-      ({ text, nodes, from, to, incidental }): Trigger => ({
+      ({ text, nodes, from, to }): Trigger => ({
         kind: 'fault',
         at: nodes.join(', '),
         text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It affected ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
         from,
         to,
-        ...(isTested && { isCause: !incidental }),
       }),
     );
   const joining = clients

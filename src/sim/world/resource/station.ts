@@ -80,7 +80,7 @@ export class Station implements NodeResource, JobOwner {
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline);
     this.orbit = new Orbit(port, node);
-    this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers, spec.isHeld);
+    this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     watch.join(spec.servers, spec.isHeld, spec.queueLimit);
   }
 
