@@ -124,7 +124,7 @@ const FORMATS: Readonly<Record<string, (value: number, digits?: number) => strin
 const formatAmount = (value: number, digits?: number): string =>
   Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
 
-export const formatterOf = ({ unit }: MetricResult) => FORMATS[unit] ?? formatAmount;
+export const formatterOf = ({ unit }: Pick<MetricResult, 'unit'>) => FORMATS[unit] ?? formatAmount;
 
 const BOUND_DIGITS = 6;
 

@@ -58,7 +58,6 @@ export { readWithin } from './scenario/expectations/within.js';
 export { defineDataset, defineFamily, defineKeyword, type FamilyDefinition } from './scenario/family.js';
 export { stepsOf } from './scenario/node-group.js';
 export type {
-  CauseFinder,
   Dataset,
   DatasetRun,
   Family,

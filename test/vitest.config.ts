@@ -13,6 +13,8 @@ const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 export default defineConfig({
   test: {
     root: new URL('..', import.meta.url).pathname,
+    // The search for a remedy takes dozens of runs, so commands make it only where it is the subject of the test.
+    env: { FORETELL_NO_ADVICE: '1' },
     testTimeout: HANGS_MS,
     hookTimeout: HANGS_MS,
     // Simulations make short-lived objects, so a larger young generation saves collections.

@@ -6,6 +6,7 @@ import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
+import { isBottleneck } from '../advice-text.js';
 import { aborts } from './aborts.js';
 import { autoscaling, comparedAutoscaling, isDrawnIn } from './autoscaling.js';
 import { expectation } from './bounds.js';
@@ -164,31 +165,21 @@ export function chooseCharts(
     .slice(0, 1);
   const cause =
     !isExplained && lead.length > 0
-      ? [...(isResized(data) ? [autoscaling] : []), ...saturationCharts(data, ordered)]
+      ? [...(isResized(data) ? [autoscaling] : []), ...(showsSaturation(data) ? [stationsOverTime] : [])]
       : [];
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
   const always = [...(isProof ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
 }
 
-/**
- * Chooses the charts that follow the first chart if a resource saturated. If work waits in a backlog upstream, the
- * resource's own queue is empty, so the charts of the other bounds show the effect instead.
- */
-function saturationCharts({ result }: ReportData, all: readonly Chart[]): readonly Chart[] {
-  const { timeline = [], nodes = [] } = result.system ?? {};
-  const full = timeline.find(({ kind }) => kind === 'full');
-  if (full === undefined) return [];
-  const hasNoQueue = nodes
-    .find(({ name }) => name === full.at)
-    ?.resources.every(({ queueMax }) => queueMax === 0);
-  if (!hasNoQueue || !timeline.some(({ kind }) => kind === 'backlog')) return [stationsOverTime];
-  return result.expectations.flatMap(({ metric }) => all.filter(({ name }) => name === metric?.chart));
+/** Whether a resource is the confirmed cause or, if no cause is known, was saturated. */
+function showsSaturation({ result: { diagnosis, system } }: ReportData): boolean {
+  const [cause] = diagnosis?.causes ?? [];
+  return cause ? isBottleneck(cause) : system?.timeline.some(({ kind }) => kind === 'full') === true;
 }
 
-/** Whether the desired size of a group changed, or the group may have been too small. */
-const isResized = ({ result, sizeCourse }: ReportData): boolean =>
-  result.sizeCause !== undefined ||
+/** Whether the desired size of a group changed. */
+const isResized = ({ sizeCourse }: ReportData): boolean =>
   sizeCourse?.groups.some(({ desired }) => new Set(desired).size > 1) === true;
 
 /** The charts that are specific to the failed expectation, if that expectation has no metric. */
@@ -221,10 +212,9 @@ function proofsOf(
     if (kind !== 'growing') return chosen;
     return [...chosen, ...all.filter(({ leads }) => leads?.(data, undefined)), stationsOverTime];
   }
-  const isShortage = result.sizeCause !== undefined && result.sizeCause.kind !== 'other';
   const leading = all.filter(({ applies, leads }) => applies(data) && leads?.(data, bound!));
-  if (!isShortage && leading.length > 0) return leading;
-  if (isShortage || (isResized(data) && isDrawnIn(data, text))) return [autoscaling];
+  if (leading.length > 0) return leading;
+  if (isResized(data) && isDrawnIn(data, text)) return [autoscaling];
   const own = all.filter(({ name }) => name === metric.chart);
   const others = [latencyPercentiles, latencyOverTime, throughput, stationsOverTime];
   return [...own, ...others, expectation].filter(

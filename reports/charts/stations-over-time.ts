@@ -3,6 +3,7 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { isBottleneck } from '../advice-text.js';
 import { highest } from './axes.js';
 import { notDrawn, runFrame } from './frame.js';
 import { counted, number, quantity, seconds, short, shortNames } from './text.js';
@@ -47,11 +48,11 @@ const meanUtilisation = (rows: readonly Window[]): number =>
 const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= WAITING_MIN;
 
 /**
- * The windows of each resource worth drawing. Resources with a bound come first, then the others by queue length and by
+ * The windows of each resource worth drawing. Bounded resources and bottlenecks come first, then the others by queue length and by
  * utilisation.
  */
 function stationsOf(data: ReportData): (readonly Window[])[] {
-  const bounded = boundsOfStations(data).map(({ series }) => series.of);
+  const bounded = [...boundsOfStations(data).map(({ series }) => series.of), ...bottlenecksOf(data)];
   const rank = (rows: readonly Window[]) => (bounded.indexOf(rows[0]!.station) + 1 || bounded.length + 1) - 1;
   const queue = (rows: readonly Window[]) => (hasQueue(rows) ? peak(rows, 'waiting') : 0);
   return [...groupedBy(data.stationsOverTime, ({ station }) => station).values()]
@@ -61,9 +62,23 @@ function stationsOf(data: ReportData): (readonly Window[])[] {
     .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a));
 }
 
-/** Describes the resource with the longest queue, or the busiest one if no queue builds up. */
+/** The stations that a change has confirmed as the bottleneck. The first station of a group has the group's name. */
+function bottlenecksOf({ result, stationsOverTime: rows }: ReportData): string[] {
+  const names = [...new Set(rows.map(({ station }) => station))];
+  const [cause = []] = result.diagnosis?.causes ?? [];
+  return (isBottleneck(cause) ? cause : []).flatMap(({ group, resource, callee }) => {
+    const own = names.filter((name) => callee === undefined && name.split(' ')[0] === group);
+    return (
+      own.find((name) => name === `${group} ${resource}`) ??
+      own.slice(0, resource === undefined ? undefined : 1)
+    );
+  });
+}
+
+/** Describes the bottleneck, or else the resource with the longest queue, or the busiest one if no queue builds up. */
 function finding(data: ReportData): string {
-  const stations = stationsOf(data);
+  const confirmed = stationsOf(data).filter((rows) => bottlenecksOf(data).includes(rows[0]!.station));
+  const stations = confirmed.length > 0 ? confirmed : stationsOf(data);
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
   const score = (rows: readonly Window[]) =>
     queued.length > 0 ? peak(rows, 'waiting') : meanUtilisation(rows);

@@ -5,6 +5,7 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult, SizingResult } from '../../src/analysis/results/sweep.js';
 import { worst } from '../../src/analysis/verdict.js';
+import { sizeText } from '../charts/autoscaling.js';
 import {
   comparedName,
   comparisonFinding,
@@ -48,7 +49,6 @@ import {
 } from './overview.js';
 import { type Drawn, left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
-import { sizesText } from './size-findings.js';
 
 const METRICS_MAX = 6;
 /** The number of tested values that are shown on each side of the answer. */
@@ -99,7 +99,9 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
       remark('Designs', `A: ${a.name}; B: ${b.name}`),
       ...comparedCostRemarks(rows),
       ...reasons,
-      ...[a, b].flatMap((side, i) => ifAny('Size', side.sizes && `${'AB'[i]}: ${sizesText(side)}`)),
+      ...[a, b].flatMap((side, i) =>
+        ifAny('Size', side.sizes && `${'AB'[i]}: ${side.sizes?.map(sizeText).join('; ')}`),
+      ),
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
       ...familyFindings(result).filter(({ text }) => contrasts.every((each) => each.text !== text)),

@@ -64,8 +64,8 @@ const check = (each: Check): string =>
   `<li><b class="sign ${each.verdict}" role="img" aria-label="${each.verdict}">${SIGNS[each.verdict]}</b>` +
   `<code>${brief(checkText(each))}</code><span>${brief(each.observed)}</span></li>`;
 
-const remark = ({ label, text, isCommand }: Remark): string =>
-  `${label === '' ? '' : `<dt>${escapeHtml(label)}</dt>`}<dd>${isCommand ? `<code>${escapeHtml(text)}</code>` : brief(text)}</dd>`;
+const remark = ({ label, text, isCommand, options }: Remark): string =>
+  `${label === '' ? '' : `<dt>${escapeHtml(label)}</dt>`}<dd>${isCommand ? `<code>${escapeHtml(text)}</code>` : brief(text)}${options ? `<br><code>${escapeHtml(options)}</code>` : ''}</dd>`;
 
 function fitted(title: string, overview: Overview): Overview {
   let shown: Overview = { ...overview, findings: overview.findings.slice(0, FINDINGS_MAX) };
@@ -94,7 +94,7 @@ function heightOf(title: string, { question, answer, warnings, checks, findings,
       16,
     ) +
     height(
-      [...findings, ...steps].map(({ text }) => text),
+      [...findings, ...steps].flatMap(({ text, options }) => (options ? [text, options] : text)),
       54,
       21,
       10,

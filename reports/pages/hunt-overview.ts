@@ -6,6 +6,7 @@ import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.j
 import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
 import { huntReasonText } from '../reason-text.js';
+import { adviceRemarks } from './advice.js';
 import {
   howOften,
   NEEDS_NOTHING,
@@ -57,7 +58,10 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
       ),
     ],
     chain: first?.minimal?.chain,
-    steps: first?.minimal ? [command('Replay', first.minimal.replay)] : [],
+    steps: [
+      ...adviceRemarks(result).slice(0, 1),
+      ...(first?.minimal ? [command('Replay', first.minimal.replay)] : []),
+    ],
     basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
     ...{ rerun, files, charts },
   };

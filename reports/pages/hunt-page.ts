@@ -5,6 +5,7 @@ import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/anal
 import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
 import { huntReasonText } from '../reason-text.js';
+import { adviceBlocks } from './advice.js';
 import { chainBlocks } from './chain.js';
 import { huntOverview } from './hunt-overview.js';
 import {
@@ -64,6 +65,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
       },
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
       ...(more > 0 ? [note(`${formatCount(more, 'more failure')} listed in result.json.`)] : []),
+      ...adviceBlocks(result),
       ...titled('Past failures', 'past', [
         ...(past === undefined ? [] : [paragraph(`${past}.`)]),
         ...only('pages', regressionBlocks(result)),

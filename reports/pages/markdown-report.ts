@@ -25,7 +25,11 @@ export function writeMarkdown({ title, overview }: ResultPage, assumptions: read
     labelled(verdict === undefined ? 'Answer' : `Answer (${verdict.toUpperCase()})`, answer),
     ...warnings.map((text) => `> ${labelled('Warning', text)}`),
     writeBlocks([...checkTable(checks), ...(numbers ? capped(numbers.table, ROWS_MAX) : [])]),
-    remarks.map(({ label, text }) => `- ${labelled(label, text)}`).join('\n'),
+    remarks
+      .map(
+        ({ label, text, options }) => `- ${labelled(label, text)}${options ? ` ${inlineCode(options)}` : ''}`,
+      )
+      .join('\n'),
     writeBlocks(chainBlocks(overview.chain)),
     writeBlocks(pictures.slice(0, PICTURES_MAX)),
     assumptions.length === 0 ? '' : '### Assumptions',

@@ -66,6 +66,8 @@ export interface Remark {
   readonly text: string;
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
+  /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */
+  readonly options?: string;
   /** The maximum number of lines on a terminal, if it is lower than usual. */
   readonly linesMax?: number;
 }
@@ -111,4 +113,6 @@ export const basisOf = ({
 
 /** Blanks each label that repeats the label before it. */
 export const distinctLabels = (remarks: readonly Remark[]): Remark[] =>
-  remarks.map((each, i) => (each.label === remarks[i - 1]?.label ? { ...each, label: '' } : each));
+  remarks.map((each, i) =>
+    each.label === remarks[i - 1]?.label && !each.options ? { ...each, label: '' } : each,
+  );

@@ -1,21 +1,23 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery. */
 
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
-import { firstOf, OF_CLIENTS } from '../../src/analysis/results/first-to-fail.js';
+import type { Factor } from '../../src/analysis/results/advice.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { firstFew } from '../../src/kernel/text.js';
+import { isBottleneck, placeOfFactor } from '../advice-text.js';
+import { sizeText } from '../charts/autoscaling.js';
 import { isViolation } from '../charts/expectation.js';
 import { seconds } from '../charts/text.js';
+import { causeRemarks } from './advice.js';
 import { costRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import { type Remark, remark } from './overview.js';
-import { followsFailures, saturationOf } from './run-saturation.js';
 import { sensitivityRemarks } from './sensitivity.js';
-import { shortageOf, sizesText } from './size-findings.js';
 import { clientNames } from './stations.js';
 
 const FAULTS_MAX = 3;
+const PLACES_MAX = 3;
 const MEASURES_MAX = 2;
 /** A resource is named only if it is at least this busy. */
 const BUSY_MIN = 0.1;
@@ -23,14 +25,15 @@ const BUSY_MIN = 0.1;
 /** @param evidence further details about the failure named in the answer */
 export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const { result } = data;
-  const { verdict, cause, modelCause, faults, yearly } = result;
+  const { verdict, cause, faults, yearly } = result;
   const timeline = result.system?.timeline ?? [];
-  const saturated = busyConsumersOf(result) ?? saturationOf(timeline);
-  const impact = OF_CLIENTS.map((kind) => firstOf(timeline, [kind])).find((event) => event !== undefined);
+  const firstOf = (kind: TimelineEvent['kind']) => timeline.find((event) => event.kind === kind);
+  const saturations = timeline.filter(({ kind }) => kind === 'full' || kind === 'backlog');
+  const [confirmed] = result.diagnosis?.causes ?? [];
+  const impact = firstOf('failed') ?? firstOf('degraded') ?? firstOf('delayed');
   const recovery = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
   const isFailed = verdict === 'fail';
-  const shortage = shortageOf(result);
-  const isLater = followsFailures(data);
+
   // Utilisation and latency do not explain a violation of correctness.
   const isOfLoad = !isFailed || !isViolation(data);
   const isOfLatency =
@@ -48,14 +51,21 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
       : text;
   const measured = measuresText(relevantMeasures(data));
-  const recovered = isOfLoad && !shortage && ofOneRun(recovery?.text);
+  const recovered = isOfLoad && ofOneRun(recovery?.text);
   // Findings are truncated from the end. If a delay violates no bound, list the recovery before it.
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
-  const all: readonly (readonly [string, string | false | undefined])[] = [
+  // Other busy resources would compete with a confirmed cause.
+  const showsUsage = isOfLoad && confirmed === undefined;
+  const episode =
+    confirmed && isBottleneck(confirmed) ? saturations.find((each) => isAt(each, confirmed)) : undefined;
+  const causes = [
     // If the cause is known, omit the remark that no fault caused the failure.
-    ['Cause', isFailed && !((shortage || modelCause?.text) && cause?.faults.length === 0) && cause?.text],
-    ['Cause', isOfLoad && shortage?.text],
-    ['Cause', isOfLoad && modelCause?.text],
+    ...(cause && (confirmed === undefined || cause.faults.length + cause.network.length > 0)
+      ? [remark('Cause', cause.text)]
+      : []),
+    ...causeRemarks(result, ofOneRun(episode && since(episode))),
+  ];
+  const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [
@@ -64,21 +74,19 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
         `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`,
     ],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
-    ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
-    ['Size', isOfLoad && sizesText(result)],
-    // If a fault is the cause, omit the remark that more nodes do not help.
-    ['Size', isOfLoad && !shortage && !cause?.faults.length && result.sizeCause?.text],
-    ['Bottleneck', isOfLoad && saturated && !isLater && ofOneRun(since(saturated))],
+    ['Load', isOfLoad && firstOf('load')?.text],
+    ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
+    ['Saturated', showsUsage && ofOneRun(saturatedText(saturations))],
     ['Recovery', isMinor && recovered],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
-    ['Later', isOfLoad && saturated && isLater && ofOneRun(since(saturated))],
+
     ['Recovery', !isMinor && recovered],
     ...(result.notes ?? []).map(({ label = '', text }) => [label, label !== '' && isOfLoad && text] as const),
-    ['Busiest', isOfLoad && saturated === undefined && busiestText(result)],
+    ['Busiest', showsUsage && saturations.length === 0 && busiestText(result)],
     [
       'Slowest',
-      isOfLoad &&
-        saturated === undefined &&
+      showsUsage &&
+        saturations.length === 0 &&
         impact?.kind !== 'failed' &&
         isOfLatency &&
         ofOneRun(slowestText(result)),
@@ -86,12 +94,12 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     // A family's own findings replace the plain list of measures.
     ['Measured', !isFailed && !result.notes?.some(({ label }) => label !== undefined) && measured],
   ];
-  const found = all.flatMap(([label, text]) => (text ? [remark(label, text)] : []));
+  const found = [...causes, ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : []))];
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
   // Show input uncertainty, the result of `--sensitivity` and the cost early, but never in place of the cause of a failure.
   return found.toSpliced(
-    isFailed ? 1 : 0,
+    isFailed ? Math.max(1, causes.length) : 0,
     0,
     ...(result.uncertainty
       ? [remark('Inputs', `${result.uncertainty.text} ${result.uncertainty.advice ?? ''}`.trim())]
@@ -101,22 +109,15 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   );
 }
 
-/**
- * Consumers explain a backlog only if they are busy within this time of its start. Later they may just be draining it.
- */
-const AT_ONCE_S = 1;
+const isAt = ({ at, resource }: TimelineEvent, cause: readonly Factor[]): boolean =>
+  cause.some((factor) => placeOfFactor(factor) === at && (factor.resource ?? resource) === resource);
 
-/** Finds the saturated consumers of a backlog in a passing run. They are the bottleneck although no bound fails. */
-function busyConsumersOf({ verdict, system }: Result): TimelineEvent | undefined {
-  const { timeline = [], edges = [] } = system ?? {};
-  const backlog = saturationOf(timeline);
-  if (verdict !== 'pass' || backlog?.kind !== 'backlog') return undefined;
-  return timeline.find(
-    ({ kind, at, time_s, until_s = Infinity }) =>
-      kind === 'full' &&
-      time_s <= backlog.time_s + AT_ONCE_S &&
-      until_s > backlog.time_s + AT_ONCE_S &&
-      edges.some(({ from, to }) => from === backlog.at && to === at),
+/** Describes the first saturation, and lists the other places. It does not say which of them matters. */
+function saturatedText([first, ...later]: readonly TimelineEvent[]): string | undefined {
+  const others = [...new Set(later.map(({ at }) => at))].filter((at) => at !== first?.at);
+  return (
+    first &&
+    `${since(first)}${others.length === 0 ? '' : ` Work also waits at ${firstFew(others, PLACES_MAX)}.`}`
   );
 }
 
@@ -157,7 +158,7 @@ function slowestText({ system, expectations }: Result): string | undefined {
 function relevantMeasures({ measures, result, detail, diagram }: ReportData): ReportData['measures'] {
   if (diagram?.groups.filter(({ kind }) => kind !== 'client').length === 1) return measures;
   const groups = [
-    diagram?.failure?.at,
+    ...(diagram?.failure?.cause ?? []).map(({ group }) => group),
     ...result.expectations.map(({ metric }) => metric?.row.of),
     ...detail.faults.flatMap(({ nodes }) => nodes.map((node) => node.split('/')[0])),
   ];

@@ -1,7 +1,6 @@
 /** The overview of a run: the answer, the expectations, one line per client group, the cause and the next step. */
 
 import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
@@ -9,10 +8,10 @@ import { isViolation, leadBound } from '../charts/expectation.js';
 import { caveatText } from '../expectation-reason.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
+import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, type Check, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { basisOf, type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
-import { stepsOf } from './run-advice.js';
 import { answerOf, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
 import { clientMetric, clientNames } from './stations.js';
@@ -29,6 +28,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const lost = failure?.title.endsWith(': a lost update') ? failure.explanation : '';
   const evidence = isWitnessed && `${lost} ${context}`.trim();
   const isAdvice = verdict === 'inconclusive' && rest !== '';
+  const replay = verdict === 'fail' && failure ? [command('Replay', failure.replay)] : [];
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
   // Without faults, the critical path is the best explanation of a latency.
@@ -45,7 +45,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: verdict === 'fail' && isViolation(data) ? failure?.chain : undefined,
-    steps: isAdvice ? [remark('Next', rest)] : stepsOf(data),
+    steps: isAdvice ? [remark('Next', rest)] : [...adviceRemarks(result), ...replay],
     basis: basisOf(result),
     rerun: detail.rerun,
     files,
@@ -59,7 +59,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
   const { reasons, steadiness } = result;
   // If a run fails because a resource is exhausted, a longer run would only refine the numbers.
   const isOverloaded =
-    result.verdict === 'fail' && firstOf(result.system?.timeline ?? [], ['full']) !== undefined;
+    result.verdict === 'fail' && result.system?.timeline.some(({ kind }) => kind === 'full');
   const isTooShort = steadiness.kind === 'too short' && !isOverloaded;
   const warnsOfSteadiness =
     steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');

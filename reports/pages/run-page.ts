@@ -14,9 +14,10 @@ import { number, operationText, processName, quantity, seconds, seedsText } from
 import { caveatText } from '../expectation-reason.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
+import { adviceBlocks } from './advice.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
-import { type Overview, type ResultPage, remark } from './overview.js';
+import type { Overview, ResultPage } from './overview.js';
 import {
   type Block,
   type Cell,
@@ -37,7 +38,6 @@ import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview } from './run-overview.js';
 import { sensitivityBlocks } from './sensitivity.js';
-import { shortageOf } from './size-findings.js';
 import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
@@ -68,6 +68,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       ...only('pages', outages(data)),
       ...failures(data),
       ...only('terminal', conclusions(data, overview)),
+      ...adviceBlocks(result),
       ...systemAtAGlance(drawn),
       ...expectations(data),
       ...informational(data),
@@ -100,12 +101,10 @@ export const summary = printed(composePage);
 
 /** The overview's remarks that appear in no other section. They are needed because `--verbose` omits the overview. */
 function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
-  const labels = ['Size', 'Next', ...(result.notes ?? []).map(({ label }) => label)];
-  const cause = (result.modelCause ?? shortageOf(result))?.text;
-  const texts = [
-    ...(cause === undefined ? [] : [remark('Cause', cause)]),
-    ...[...findings, ...steps].filter(({ label }) => labels.includes(label)),
-  ].map(({ label, text }) => `${label}: ${text}`);
+  const labels = ['Size', !result.diagnosis && 'Next', ...(result.notes ?? []).map(({ label }) => label)];
+  const texts = [...findings, ...steps]
+    .filter(({ label }) => labels.includes(label))
+    .map(({ label, text }) => `${label}: ${text}`);
   return titled('Findings', 'findings', texts.length === 0 ? [] : [{ kind: 'list', texts }]);
 }
 

@@ -37,6 +37,8 @@ const CUTS: readonly (readonly [list: keyof Shown, least: number])[] = [
   ['chain', 3],
   ['rows', 12],
   ['checks', 8],
+  ['findings', 2],
+  ['steps', 2],
   ['findings', 1],
   ['rows', 6],
   ['question', 0],
@@ -159,9 +161,10 @@ function checkLines(checks: readonly Check[], { width, paint }: Writing): string
 }
 
 function remarkLines(remark: Remark, margin: number, { width, paint }: Writing, isFooter = false): string[] {
-  const { label, text, isCommand } = remark;
+  const { label, text, isCommand, options } = remark;
   const max = label === WARNING ? TEXT_LINES_MAX.warning : (remark.linesMax ?? TEXT_LINES_MAX.remark);
   const lines = isCommand ? [printable(text)] : wrapped(text, width - margin, max);
+  if (options !== undefined) lines.push(printable(options));
   const tone = label === WARNING ? paint.yellow : isFooter ? paint.dim : paint.bold;
   const lead = label === '' ? ' '.repeat(margin) : `${tone(`${label}:`.padStart(margin - 1))} `;
   return lines.map((line, i) => (i === 0 ? lead : ' '.repeat(margin)) + line);

@@ -16,7 +16,14 @@ export {
   type TransactionEvidence,
 } from './check/transactions/of-run.js';
 export { csvOf } from './csv.js';
-export { formatBeside, formatCount, formatDuration, formatInstant, formatRatio } from './format.js';
+export {
+  formatBeside,
+  formatCount,
+  formatDuration,
+  formatInstant,
+  formatRate,
+  formatRatio,
+} from './format.js';
 export type { DeliveryName } from './history/counting-names.js';
 export {
   type Drop,

@@ -14,8 +14,6 @@ import type { Follow, Followed } from '../sim/spans/index.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
 import { type Aggregate, createAggregate } from './explain/aggregate.js';
-import { sizeCauseOf } from './explain/cause/group-size.js';
-import { modelCauseOf } from './explain/cause/models.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
 import { reportWithDatasets } from './explain/datasets.js';
@@ -26,6 +24,7 @@ import { createLocalRunner } from './local-runner.js';
 import { theoryOf } from './predict/theory.js';
 import { unrepeatable } from './run/determinism/unrepeatable.js';
 import { simulateAndFollow } from './run/follow.js';
+import { isSystem } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
@@ -44,6 +43,8 @@ export interface ExperimentOptions extends RunOptions {
   readonly modelFiles?: ModelFiles;
   /** Which spans to trace in the run that the report shows. */
   readonly follow?: Follow | undefined;
+  /** Whether a failed system is traced in any case, so that its advice is the same with and without a report. */
+  readonly tracesFailure?: boolean;
 }
 
 export interface Experiment {
@@ -80,11 +81,6 @@ export interface Collector {
 
 type Inputs = Parameters<Aggregate['result']>[0];
 
-/** The causes that reruns have confirmed. */
-interface Causes extends Pick<Result, 'modelCause' | 'sizeCause'> {
-  readonly explained?: Explained | undefined;
-}
-
 /** What is kept of each run, in case the report shows that run. */
 interface Kept extends Pick<FinishedRun, 'span' | 'subject'> {
   readonly summary: Pick<RunSummary, 'evaluations' | 'informational' | 'digest'>;
@@ -113,13 +109,14 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   let done = 0;
   /** Index at which the next seed is expected. */
   let next = 0;
+  let following = options.follow;
   const follow = (seed: string, recording?: Pick<SimulateOptions, 'trace' | 'journal'>) =>
     simulateAndFollow(
       scenario,
       models,
       // A traced run shows a failure or a fault, so its history may be written.
       { seed, queue, shuffleTies, ...(recording ?? { histories, watchesDisturbances: true }) },
-      options.follow,
+      following,
     );
   const repeat = (seed: string): Repeated<ReturnType<typeof follow>> => {
     const { span, subject } = kept.get(seed)!;
@@ -138,22 +135,20 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     };
     const { seed, why } = aggregate.runToShow();
     const { summary, subject } = kept.get(seed)!;
+    const aggregated = resultOf();
+    if (
+      options.tracesFailure &&
+      following === undefined &&
+      aggregated.verdict === 'fail' &&
+      isSystem(scenario, models)
+    )
+      [following, repeated] = ['system', undefined];
     if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
     if (repeated.again.record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
-    return { ...repeated, aggregated: resultOf(), resultOf, why, summary, subject };
+    return { ...repeated, aggregated, resultOf, why, summary, subject };
   };
   type Replayed = ReturnType<typeof replay>;
-  const causesOf = async ({ again, summary, aggregated }: Replayed, runner: Runner): Promise<Causes> => {
-    const setup = { name: file, scenario, models, modelFiles, seed: again.record.seed, runner };
-    const run = { ...again, evaluations: summary.evaluations };
-    const modelCause = await modelCauseOf(setup, run, aggregated);
-    // If a family returns only advice, no rerun can test the cause. An example is a bound on the reaction to a fault.
-    const isTestable = !modelCause || modelCause.text !== undefined;
-    const explained = isTestable ? await explain(setup, run, aggregated) : undefined;
-    const sizeCause = !modelCause && (await sizeCauseOf(setup, run, aggregated));
-    return { explained, ...(modelCause && { modelCause }), ...(sizeCause && { sizeCause }) };
-  };
-  const present = (replayed: Replayed, { explained, ...causes }: Causes): Experiment => {
+  const present = (replayed: Replayed, explained?: Explained): Experiment => {
     const { again, shown, journal, aggregated, why, summary, subject } = replayed;
     const { record, traces, system } = again;
     const result = {
@@ -161,7 +156,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         ? replayed.resultOf({ seed: record.seed, evaluations: explained.evaluations })
         : aggregated),
       ...(explained && { cause: explained.cause }),
-      ...causes,
+
       ...(system && { system }),
     };
     const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
@@ -186,8 +181,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       metrics,
     );
     const diagram = diagramOf(scenario, models, {
-      ...{ record, metrics, expectations: result.expectations },
-      ...{ evaluations, system, loads: again.loads, causes: result.cause?.faults },
+      record,
+      metrics,
+      expectations: result.expectations,
+      system,
+      loads: again.loads,
+      causes: result.cause?.faults,
       isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
     });
     return { result, report: { ...report, diagram }, record, traces };
@@ -221,7 +220,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
-    conclude: () => present(replay(), {}),
+    conclude: () => present(replay()),
     async concludeWithCause(
       runner = createLocalRunner(version, { queue, shuffleTies }),
       requested = undefined,
@@ -233,8 +232,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         () => replay(requested, inputs),
       );
       progress.end();
-      const causes = runner.stopped ? {} : await causesOf(replayed, runner);
-      return present(replayed, runner.stopped ? {} : causes);
+      const { again, summary, aggregated } = replayed;
+      const setup = { name: file, scenario, models, modelFiles, seed: again.record.seed, runner };
+      const explained = runner.stopped
+        ? undefined
+        : await explain(setup, { ...again, evaluations: summary.evaluations }, aggregated);
+      return present(replayed, runner.stopped ? undefined : explained);
     },
   };
 }

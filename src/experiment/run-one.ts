@@ -60,7 +60,6 @@ export function runOne(
     record,
     metrics,
     expectations: evaluations,
-    evaluations,
     system,
   });
   return { ...run, system: { ...system, diagram } };

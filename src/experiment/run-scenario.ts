@@ -1,5 +1,6 @@
 /** Runs a scenario with all its seeds, for `foretell run`, `replay`, and past failures of a hunt. */
 
+import type { ReportData } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import type { Instant } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -9,6 +10,7 @@ import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import type { Editable } from './explain/interventions/candidates.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
@@ -23,6 +25,10 @@ import { runShortened } from './run-shortened.js';
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
   readonly settings?: readonly Setting[];
   readonly sensitivity?: boolean;
+  /** Whether to search for the causes and remedies of a failure. */
+  readonly advice?: boolean;
+  /** Receives the report before that search begins. */
+  readonly onVerdict?: (report: ReportData) => void;
 }
 
 /** The finished experiment, or `undefined` if it was interrupted too early for any result. */
@@ -79,10 +85,30 @@ export async function runScenario(
       result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
       detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
     }
-    return { ...concluded, result, report: { ...concluded.report, result, detail }, scenario };
+    const report = await advise(
+      { ...concluded.report, result, detail },
+      { source, settings },
+      request,
+      runner,
+    );
+    return { ...concluded, result: report.result, report, scenario };
   }
   if (runner.stopped) return runShortened(scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
+}
+
+async function advise(
+  report: ReportData,
+  design: Editable,
+  request: ScenarioRequest,
+  runner: Runner,
+): Promise<ReportData> {
+  if (!request.advice || runner.stopped || report.result.verdict !== 'fail') return report;
+  const { isRepairable, withAdvice } = await import('./explain/interventions/advise.js');
+  if (!isRepairable(report.result)) return report;
+  request.onVerdict?.(report);
+  const { shortHuntOf } = await import('./hunt/remedies.js');
+  return withAdvice(report, design, runner, shortHuntOf(design, runner));
 }
 
 /** Whether the stopping rule decides the number of runs. */
@@ -136,6 +162,7 @@ function collectRuns(
     settings: settings.map(settingText),
     version,
     follow,
+    tracesFailure: request.advice === true,
   };
   const experiment = createExperiment(scenario, models, options);
   const precision = request.untilCi

@@ -41,7 +41,7 @@ export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnKeyword>
 
 const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
   ...{ models: [], steps: [], expectations: [], faults: [], keywords: [], preparations: [] },
-  ...{ observers: [], predictions: [], explanations: [], notes: [], causes: [], products: [] },
+  ...{ observers: [], predictions: [], explanations: [], notes: [], products: [] },
   ...{ charts: [], sweepCharts: [], proposals: [] },
 };
 

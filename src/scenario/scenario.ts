@@ -8,7 +8,6 @@ import type { ZodType } from 'zod';
 import type { Explainer } from '../analysis/check/explainer.js';
 import type { Metrics } from '../analysis/metrics/metrics.js';
 import type { Recording } from '../analysis/observed.js';
-import type { ModelCause } from '../analysis/results/cause.js';
 import type { Chart } from '../analysis/results/chart.js';
 import type { DataTable } from '../analysis/results/data-table.js';
 import type { FamilyNote } from '../analysis/results/notes.js';
@@ -79,7 +78,7 @@ export interface Family extends OwnKeyword {
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];
   readonly notes: readonly NoteWriter[];
-  readonly causes: readonly CauseFinder[];
+
   readonly proposals: readonly Proposer[];
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
@@ -91,19 +90,6 @@ export type Proposer = (scenario: Scenario) => readonly Proposal[];
 
 /** Writes a family's notes on the runs of a scenario. All commands show the warnings among them. */
 export type NoteWriter = (scenario: Scenario, found: RunFindings) => readonly FamilyNote[];
-
-/** Explains why a bound failed, or returns `undefined` if the family's models have no part in the failure. */
-export type CauseFinder = (failed: FailedBound) => ModelCause | undefined;
-
-export interface FailedBound extends DatasetRun {
-  /** The expectation that the report is about. */
-  readonly expectation: Expectation;
-  /**
-   * Repeats the run with the given node groups and the same seed. Returns true if that makes the failed bound hold.
-   * The finder is called again after each such run, and only its last result counts, so it must be a pure function.
-   */
-  isPreventedBy(nodes: readonly NodeGroup[]): boolean;
-}
 
 /** The merged data of all runs of a scenario. */
 export interface RunFindings {

@@ -120,7 +120,7 @@ function isAbout(
   if (metric?.chart === 'dashboard') return false;
   if (groups.some(({ by }) => by === metric?.row.of)) return true;
   return verdict === 'fail'
-    ? data.result.modelCause?.text !== undefined
+    ? groups.some(({ by }) => data.result.diagnosis?.causes.flat().some(({ group }) => group === by))
     : level.metrics.some(({ expectation }) => expectation === text);
 }
 

@@ -1,4 +1,6 @@
 /** Writes the texts of the system diagram, for the whole run or for one moment. */
+
+import type { Factor } from '../../../src/analysis/results/advice.js';
 import type {
   Diagram,
   DiagramEdge,
@@ -6,6 +8,7 @@ import type {
   DiagramGroup,
 } from '../../../src/analysis/results/diagram.js';
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { isBottleneck, placeOfFactor } from '../../advice-text.js';
 import { number, percent, seconds } from '../text.js';
 import { textWidth } from '../theme.js';
 
@@ -99,11 +102,14 @@ export function faultLine(group: DiagramGroup, fault: DiagramFault): string {
   return `${part}${HAPPENED[fault.kind] ?? `${fault.kind} fault`} at ${seconds(fault.from_s, 1)}`;
 }
 
-/** Describes the event at the group that caused an expectation to fail, if the timeline contains one. */
-export function causeLine({ failure }: Diagram, { name }: DiagramGroup): string | undefined {
-  if (failure?.at !== name) return undefined;
-  if (failure.evidence === 'full') return `saturated at ${seconds(failure.time_s, 1)}`;
-  return failure.evidence === 'backlog' ? 'backlog grows' : undefined;
+/** The part of the confirmed cause that lies at a group or an edge. */
+export const factorAt = ({ failure }: Diagram, name: string): Factor | undefined =>
+  failure?.cause?.find((factor) => placeOfFactor(factor) === name);
+
+/** Marks the group that is the confirmed cause of a failure. */
+export function causeLine(diagram: Diagram, { name }: DiagramGroup): string | undefined {
+  const factor = factorAt(diagram, name);
+  return factor && (isBottleneck([factor]) ? 'bottleneck' : 'cause');
 }
 
 /** At most three digits: `0.25`, `41.2`, `980`, `12.5k`, `1.2M`. */

@@ -2,6 +2,7 @@
  * Turns the data of the system diagram into a scene: shapes and texts at positions in pixels. The report's chart and the
  * browser page both draw this scene.
  */
+
 import { edgeName } from '../../../src/analysis/format.js';
 import type {
   Diagram,
@@ -16,6 +17,7 @@ import { KINDS, type Kind } from './kinds.js';
 import {
   causeLine,
   edgeLines,
+  factorAt,
   faultLine,
   faultsOf,
   fitted,
@@ -124,7 +126,7 @@ export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
     height: layout.height,
     title: titleOf(diagram),
     nodes: groups.map((group, i) => nodeOf(diagram, group, layout.nodes[i]!, window, at_s)),
-    edges: edges.map((edge, i) => edgeOf(diagram, edge, layout.edges[i]!, window, at_s)),
+    edges: edges.map((edge, i) => edgeOf(diagram, edge, layout.edges[i]!, window)),
     links: layout.edges.slice(edges.length).map(arrowOf),
     frames: framedRegions(diagram).map((name, i) => frameOf(diagram, name, layout.frames[i]!, at_s)),
   };
@@ -200,9 +202,6 @@ function graphOf(diagram: Diagram) {
   };
 }
 
-const isBlamed = ({ failure }: Diagram, name: string, at_s = Infinity) =>
-  failure?.at === name && at_s >= failure.time_s;
-
 const textAt = (
   x: number,
   y: number,
@@ -229,7 +228,7 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   const fault = cause ?? active[0];
   const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
   const share = wholePercent(busiest?.utilisation ?? 0);
-  const blamed = isBlamed(diagram, name, at_s);
+  const blamed = factorAt(diagram, name) !== undefined;
   const why = blamed ? causeLine(diagram, group) : undefined;
   const texts = [
     textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, 'bold'), 'ink', {
@@ -272,16 +271,17 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   };
 }
 
-function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Window, at_s?: number): SceneEdge {
+function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Window): SceneEdge {
   const { from, to, isOneWay } = edge;
   const { label } = route;
   const name = edgeName(edge);
   const lines = edgeLines(edge, window);
-  const state = isBlamed(diagram, name, at_s)
-    ? 'cause'
-    : lines.some(({ tone }) => tone === 'fault')
-      ? 'fault'
-      : 'normal';
+  const state =
+    factorAt(diagram, name) !== undefined
+      ? 'cause'
+      : lines.some(({ tone }) => tone === 'fault')
+        ? 'fault'
+        : 'normal';
   const rate = window === undefined ? edge.rate_per_s : (edge.rates_per_s[window] ?? 0);
   const most = Math.max(rate, ...diagram.edges.map(({ rate_per_s }) => rate_per_s));
   return {

@@ -1,7 +1,8 @@
 /** States the finding of the system diagram in one sentence. */
-import { edgeName } from '../../../src/analysis/format.js';
+
 import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagram.js';
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
+import { isBottleneck } from '../../advice-text.js';
 import { faultText } from '../fault-text.js';
 import { counted, listed, number, percent, seconds } from '../text.js';
 import { loadOf, time, wholePercent } from './labels.js';
@@ -14,10 +15,13 @@ export function titleOf(diagram: Diagram): string {
   const { failure, groups, edges, faults } = diagram;
   if (failure !== undefined) {
     const causes = faults.filter(({ isCause }) => isCause);
-    const reasons = [causes.length > 0 && happened(causes), evidenceOf(diagram, failure)].filter(Boolean);
+    const reasons = [
+      causes.length > 0 && happened(causes),
+      failure.cause &&
+        `the ${isBottleneck(failure.cause) ? 'bottleneck' : 'cause'} is ${listed(failure.cause.map(({ subject }) => subject))}`,
+    ].filter(Boolean);
     const what = failure.expectation ? `${failure.expectation} fails` : 'The system is overloaded';
-    if (reasons.length > 0) return `${what}: ${reasons.join(', and ')}`;
-    return `${what}${failure.at === undefined ? '' : ` at ${failure.at}`}`;
+    return reasons.length > 0 ? `${what}: ${reasons.join(', and ')}` : what;
   }
   const entries = edges.filter(({ from }) =>
     groups.some(({ name, kind }) => name === from && kind === 'client'),
@@ -67,27 +71,4 @@ function effectOf({ groups }: Diagram, failed: number): string {
     (each) => each !== longest && each.name === longest.name && each.peak >= QUEUE_MIN,
   );
   return `no request fails, but the ${isOnly ? '' : 'longest '}queue at ${longest.name} grows to about ${number(Number(longest.peak.toPrecision(2)))}`;
-}
-
-function evidenceOf(
-  { edges }: Diagram,
-  { at, evidence, time_s }: NonNullable<Diagram['failure']>,
-): string | false {
-  const edge = edges.find((each) => edgeName(each) === at);
-  const calls = edge && `calls from ${edge.from} to ${edge.to}`;
-  const when = seconds(time_s, 1);
-  switch (evidence) {
-    case 'full':
-      return calls ? `${calls} exhaust their pool at ${when}` : `${at} saturates at ${when}`;
-    case 'backlog':
-      return `a backlog grows at ${at}`;
-    case 'failing':
-      return `${calls ?? `calls to ${at}`} fail`;
-    case 'breaker':
-      return `the circuit breaker for ${calls ?? at} opens at ${when}`;
-    case 'tail':
-      return `the slowest requests spend the most time ${calls ? `in ${calls}` : `at ${at}`}`;
-    case 'subject':
-      return false;
-  }
 }

@@ -32,15 +32,4 @@ export const cause = record(
   },
 );
 
-export const modelCause = record(
-  'A model family’s explanation of the failed bound. Absent if no family is involved in the failure.',
-  {
-    text: text(
-      'The cause, and the experiment that confirms it. Absent if no experiment can confirm a cause, in which case the faults are not tested either.',
-    ).exactOptional(),
-    next: text('The suggested remedy.'),
-  },
-);
-
-export type ModelCause = TypeOf<typeof modelCause>;
 export type Cause = TypeOf<typeof cause>;

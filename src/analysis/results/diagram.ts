@@ -1,4 +1,6 @@
 /** The data of the system diagram: the groups of one run, the calls between them, and their load over time. */
+
+import { factor } from './advice.js';
 import {
   count,
   flag,
@@ -18,10 +20,6 @@ const resource = record('A resource that queues or rejects work.', {
   name: text('Name of the resource.'),
   utilisation: numberOrNull('Utilisation, from 0 to 1. Null for a queue without servers.'),
   queue: number('Mean queue length, summed over the nodes.'),
-  isHeld: flag('Whether a request holds it during other work or calls, as with a thread.').exactOptional(),
-  setting: number(
-    'The value of the group’s parameter of the same name, which sets the size.',
-  ).exactOptional(),
   utilisations: windows('Utilisation'),
   queues: windows('Mean queue length'),
 });
@@ -40,11 +38,6 @@ const link = record('A relation without requests, as between an autoscaler and i
 
 const group = record('A client group or a node group.', {
   name: text('Name of the group.'),
-  isBroadcast: flag('Whether a `call every` step sends requests to all nodes of the group.').exactOptional(),
-  sharing: oneOf(
-    'What decides which node serves a request. "sticky" means that the only callers are sticky clients, and that they do not outnumber the nodes. Absent for a client group.',
-    ['caller', 'sticky', 'key', 'protocol'],
-  ).exactOptional(),
   kind: oneOf('The kind of component.', [
     'client',
     'balancer',
@@ -71,7 +64,6 @@ const edge = record('The requests from one group to another.', {
   isOneWay: flag('Whether all requests are forwarded, or sent without waiting for a response.'),
   rate_per_s: number('Rate of requests, excluding retries.'),
   retries_per_s: number('Rate of retries.'),
-  hasBudget: flag('Whether the caller has a retry budget.').exactOptional(),
   failed: number('Share of the calls that failed, from 0 to 1.'),
   p50_ms: numberOrNull('The median latency, if it was measured.'),
   p99_ms: numberOrNull('The 99th percentile of the latency, if it was measured.'),
@@ -89,18 +81,11 @@ const fault = record('A fault that had an effect.', {
   isCause: flag('Whether reruns without the fault showed that it caused the failure.'),
 });
 
-const failure = record('The first expectation that failed, and the evidence for the cause.', {
+const failure = record('The first expectation that failed.', {
   expectation: text(
     'The expectation as written in the scenario. Absent if the run fails only because a backlog grows.',
   ).exactOptional(),
-  at: text(
-    'The group or edge that saturated or failed first, or else the one that the evidence points to. Absent if there is no evidence.',
-  ).exactOptional(),
-  evidence: oneOf(
-    'What happened there. "tail" means that slow operations spend most time there, and "subject" that the expectation can be about no other group. The others are kinds of timeline events.',
-    ['full', 'backlog', 'failing', 'breaker', 'tail', 'subject'],
-  ),
-  time_s: number('When it began, or 0 if it applies to the whole run.'),
+  cause: list('The most direct cause that a change has confirmed, if any.', factor).exactOptional(),
 });
 
 export const diagram = record('The data of the system diagram.', {

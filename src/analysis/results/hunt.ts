@@ -5,6 +5,7 @@
  */
 
 import * as z from 'zod';
+import { adviceFields } from './advice.js';
 import { indirect } from './cause.js';
 import { chain } from './chain.js';
 import {
@@ -120,6 +121,7 @@ const activity = record(
 export const huntResult = record('Output of foretell hunt and foretell merge.', {
   kind: z.literal('hunt'),
   ...source,
+  ...adviceFields,
   file: text('The scenario file.'),
   source: text('Digest of the scenario and all options. It is the same for all shards of a hunt.'),
   shard: record('A shard.', { index: count('Number of the shard, from 1.'), of: count('Number of shards.') })

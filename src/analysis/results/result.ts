@@ -4,8 +4,9 @@
  * `Result` is what `--json` prints, and has a published schema. `ReportData` adds the data from which charts are drawn.
  */
 
+import { adviceFields } from './advice.js';
 import type { BoundSeries } from './bound-series.js';
-import { cause, modelCause } from './cause.js';
+import { cause } from './cause.js';
 import type { Chain } from './chain.js';
 import type { DataTable } from './data-table.js';
 import {
@@ -98,7 +99,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   notes: familyNotes,
-  modelCause: modelCause.exactOptional(),
+
   traffic: text(
     'The time of day and the arrival rates that were simulated. Present only if the scenario has daily traffic.',
   ).exactOptional(),
@@ -115,6 +116,7 @@ export const result = record('Output of foretell run and foretell replay.', {
     }),
   ),
   cause: cause.exactOptional(),
+  ...adviceFields,
   ...sizeFields,
   uncertainty: uncertainty.exactOptional(),
   yearly: yearly.exactOptional(),

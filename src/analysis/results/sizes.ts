@@ -1,5 +1,5 @@
 /** The parts of a result that describe groups that change size. */
-import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text, texts } from './definition.js';
+import { count, list, number, numberOrNull, record, type TypeOf, text } from './definition.js';
 
 export const groupSize = record('The number of ready nodes of one group after the warm-up, over all runs.', {
   group: text('The node group.'),
@@ -15,22 +15,6 @@ export const groupSize = record('The number of ready nodes of one group after th
     },
   ).exactOptional(),
 });
-
-export const sizeCause = record(
-  'Whether the size of a group caused a bound to fail, as found by repeating the run with groups of a fixed size. Absent if no bound on a duration, a ratio or a rate fails.',
-  {
-    kind: oneOf(
-      '"late" means that nodes became ready too late. "maximum" means that the maximum size is too small. "no machine" means that nodes waited for a machine. "scaled in" means that nodes were removed while they were needed. "oscillation" means that they were removed repeatedly. "too few" means that enough nodes were never requested. "other" means that the bound also fails with more nodes.',
-      ['late', 'maximum', 'no machine', 'scaled in', 'oscillation', 'too few', 'other'],
-    ),
-    groups: texts('The groups whose size was fixed in the deciding run.'),
-    late_s: number('How late the nodes became ready. Present only for the kind "late".').exactOptional(),
-    queue: text(
-      'A queue that feeds the group and that its autoscaler does not observe. Present only for the kind "too few".',
-    ).exactOptional(),
-    text: text('The cause, and the experiment that confirms it.'),
-  },
-);
 
 const values = (about: string) =>
   list(about, numberOrNull('The value in one window, or null if there is none.'));
@@ -65,11 +49,9 @@ export const sizeCourse = record('Load, group sizes and service level over time,
 });
 
 export type GroupSize = TypeOf<typeof groupSize>;
-export type SizeCause = TypeOf<typeof sizeCause>;
 export type SizeCourse = TypeOf<typeof sizeCourse>;
 
 /** The fields of a result. */
 export const sizeFields = {
   sizes: list('The groups that change size. Absent if there are none.', groupSize).exactOptional(),
-  sizeCause: sizeCause.exactOptional(),
 };

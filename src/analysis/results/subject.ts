@@ -54,7 +54,7 @@ const tightestFirst = (expectations: readonly ExpectationResult[]): ExpectationR
     .sort((a, b) => usedShare(b.metric!) - usedShare(a.metric!));
 
 /** For a share such as availability, this is the part of the error budget that is used. */
-function usedShare({ value, bound, better, unit }: MetricResult): number {
+export function usedShare({ value, bound, better, unit }: MetricResult): number {
   if (currencyOf(unit) !== undefined) return -1;
   const [used, allowed] =
     better === 'lower' ? [value!, bound] : unit === 'ratio' ? [1 - value!, 1 - bound] : [bound, value!];

@@ -38,7 +38,6 @@ import type { LostRun } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import { resourceResults } from './resources.js';
-import { stickyWarnings } from './sticky-clients.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
@@ -107,14 +106,9 @@ export function createAggregate(
     const ofMeasures = tableRows(measured(), runs.length);
     const costs = costRows(scenario, runs);
     const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
-    const missesBound = expectations.some(
-      ({ verdict, metric }) => verdict === 'fail' && metric !== undefined,
-    );
-    const sticky = missesBound ? stickyWarnings(scenario).map((text) => ({ text })) : [];
     const ofFamilies = families.notes([...ofMeasures, ...rows]);
     const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
     const notes = [
-      ...sticky,
       ...ofFamilies.filter((note) => note !== onBacklog),
       ...warnings.map((text) => ({ text: `${text}.` })),
     ];

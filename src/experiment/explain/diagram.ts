@@ -1,4 +1,5 @@
 /** Collects the data of the system diagram from one run. */
+
 import { quantileOf } from '../../analysis/metrics/histogram.js';
 import {
   type Metrics,
@@ -10,26 +11,28 @@ import {
 } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Diagram, DiagramEdge } from '../../analysis/results/diagram.js';
-import type { EdgeMetrics } from '../../analysis/results/system.js';
+import type { EdgeMetrics, System } from '../../analysis/results/system.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import { type DeploymentRecord, isIdle } from '../../analysis/run-record.js';
-import { greatest, sumOf } from '../../kernel/collect.js';
+import type { Verdict } from '../../analysis/verdict.js';
+import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
-import { stepsIn } from '../../scenario/batches.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Load } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
-import { isCallEvery } from '../../sim/steps/call-every.js';
-import { allSteps } from '../../sim/steps/parts.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../run/simulate.js';
 import { busiestOf } from './bottleneck.js';
-import { blame, type Evidence } from './diagram/blame.js';
-import { hasBudget, limitOf, sharingOf } from './diagram/capacity.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
 
-interface Run extends Evidence {
+interface Run {
+  readonly record: RunRecord;
+  /** The verdicts of the scenario's expectations, in order. They may cover more runs than this one. */
+  readonly expectations: readonly { readonly verdict: Verdict }[];
+  /** The result of span tracing, if the run was traced. */
+  readonly system: System | undefined;
   readonly metrics: Metrics;
   /** Whether the experiment fails and a backlog grows without bound. */
   readonly isOverloaded?: boolean;
@@ -58,13 +61,8 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const resources = (name: string) =>
     used
       .filter(({ group }) => group === name)
-      .map((each) => ({
-        ...resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics),
-        ...limitOf(each, scenario, metrics, edges),
-      }));
-  const backlog = run.isOverloaded ? greatest(used, ({ waiting }) => waiting) : undefined;
-  const failure: Diagram['failure'] =
-    blame(scenario, run, edges) ?? (backlog && { at: backlog.group, evidence: 'backlog', time_s: 0 });
+      .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics));
+  const failure = failureOf(scenario, run);
   const busiest = busiestOf(scenario, used);
   const faults = record.faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
@@ -73,9 +71,6 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
       isCause: causes.includes(text),
     }));
   const links = linksOf(scenario, models, edges);
-  const broadcast = scenario.nodes
-    .flatMap((group) => [...allSteps(stepsIn(group))].filter(isCallEvery))
-    .map(({ group }) => group);
   return {
     step_s: metrics.step / SECOND,
     groups: [
@@ -85,10 +80,9 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
         count: 1,
         ...placesOf(scenario, group, faults),
       })),
-      ...scenario.nodes.map(({ name, model, count, params, placement }, i) => ({
+      ...scenario.nodes.map(({ name, model, count, params, placement }) => ({
         name,
-        sharing: sharingOf(scenario, scenario.nodes[i]!, models.get(model)!, edges),
-        ...(broadcast.includes(name) && { isBroadcast: true }),
+
         kind: roleOf(models.get(model)!) ?? kindOf(models.get(model)!, params),
         ...sizeOf(
           record.deployments?.find(({ group }) => group === name),
@@ -97,18 +91,21 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
         ...placesOf(scenario, { name, count, placement }, faults),
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
-    edges: edges
-      .map((edge) => (hasBudget(scenario, edge) ? { ...edge, hasBudget: true } : edge))
-      .map((edge) =>
-        failure?.at === `${edge.from} → ${edge.to}`
-          ? edge
-          : (recordsEdge(edge, scenario, used, metrics) ?? edge),
-      ),
+    edges: edges.map((edge) => recordsEdge(edge, scenario, used, metrics) ?? edge),
     ...(links.length > 0 && { links }),
     faults,
     ...(busiest && { busiest: busiest.group }),
     ...(failure && { failure }),
   };
+}
+
+/** What failed. Only the search for a remedy adds a cause. */
+function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }: Run): Diagram['failure'] {
+  const [violation] = record.violations;
+  const failed = expect.find((_, i) => expectations[i]!.verdict === 'fail');
+  const expectation = failed?.text ?? (violation && `invariant(${violation.group}.${violation.rule})`);
+  if (expectation !== undefined) return { expectation };
+  return isOverloaded ? {} : undefined;
 }
 
 const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>

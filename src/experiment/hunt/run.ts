@@ -131,7 +131,7 @@ export async function runHunt(
 }
 
 /** The input for generating scenarios: the file's `hunt` mapping, overridden by the command's options. */
-async function casesOf(
+export async function casesOf(
   source: ScenarioFile,
   { scenario, hunting, models }: LoadedScenario,
   { faults, progress, asIs, settings }: HuntRequest,

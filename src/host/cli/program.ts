@@ -3,6 +3,7 @@
  *
  * Commands are loaded on demand, so that `--version` and `--help` are fast.
  */
+
 import { Command, Option } from 'commander';
 import { TIME_UNITS } from '../../analysis/history/times.js';
 import { version } from '../files/version.js';
@@ -24,6 +25,7 @@ import {
   history,
   JOBS_MAX,
   junit,
+  noAdvice,
   precisionOption,
   runs,
   searches,
@@ -59,6 +61,7 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
   )
   .addOption(untilCi())
   .addOption(sensitivity())
+  .addOption(noAdvice())
   .addOption(history())
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
   .option('--open', 'also write the interactive page of foretell open, and open the report')
@@ -140,6 +143,7 @@ common(program.command('hunt'))
     'also check liveness: end the faults on a majority of the nodes, then require a successful operation in every interval of this length',
     nanoseconds('--progress'),
   )
+  .addOption(noAdvice())
   .option('--require', 'fail if a coverage condition declared by a model is never reached')
   .option(
     '--shard <i/n>',

@@ -100,11 +100,15 @@ export function print<R extends object>(result: R, text: Text<R>, json = false):
     send({ answer: { summary, overview, cutShort: wasCutShort() } });
     return;
   }
-  const color = process.stdout.isTTY === true && process.env.NO_COLOR === undefined;
   process.stdout.write(
-    json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, { width: 80, color })),
+    json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, terminalOptions())),
   );
 }
+
+export const terminalOptions = (): TerminalOptions => ({
+  width: 80,
+  color: process.stdout.isTTY === true && process.env.NO_COLOR === undefined,
+});
 
 /** Adds the report's files, if requested. */
 export async function withReport(

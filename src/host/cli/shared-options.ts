@@ -160,3 +160,10 @@ export const estimates = (command: Command): Command =>
       bytes('--record-size'),
     )
     .option('--json', 'print the result as one JSON object');
+
+export function noAdvice(): Option {
+  return new Option(
+    '--no-advice',
+    'after a failure, do not simulate changes to find its cause and remedies',
+  ).env('FORETELL_NO_ADVICE');
+}

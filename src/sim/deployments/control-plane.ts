@@ -27,8 +27,7 @@ export class Control implements ControlPlane, DeploymentPort {
   deploy(groups: readonly Deployed[]): void {
     const { deployments, world } = this;
     for (const each of groups) {
-      const Kind = each.lifecycle.isFixed ? FixedDeployment : GroupDeployment;
-      deployments.set(each.name, new Kind(this, world.groups.get(each.name)!, each));
+      deployments.set(each.name, new GroupDeployment(this, world.groups.get(each.name)!, each));
       if (each.versions.length > 0) this.measureVersions(each);
     }
     for (const { name, lifecycle } of groups) {
@@ -214,13 +213,4 @@ export class Control implements ControlPlane, DeploymentPort {
     measures.taps ??= new Map();
     pushTo(measures.taps, `${group}.${measure}`, (value: number) => isAlive() && listener(value));
   }
-}
-
-/** Ignores all requests to change its size, but still replaces the instances that it loses. */
-class FixedDeployment extends GroupDeployment {
-  override scale(): void {
-    super.scale(this.desired);
-  }
-
-  override remove(): void {}
 }

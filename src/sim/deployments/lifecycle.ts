@@ -19,8 +19,6 @@ export interface Lifecycle {
   readonly discovery: Duration;
   readonly preStop: Duration;
   readonly gracePeriod: Duration;
-  /** Set by experiments, never by a file. The group then keeps its initial size. */
-  readonly isFixed?: true;
 }
 
 const DEFAULTS = {

@@ -75,10 +75,7 @@ export async function smallestRemoval(
 }
 
 /** Like `Array.find`, but waits for each test before it starts the next. */
-export async function findInTurn<T>(
-  all: readonly T[],
-  test: (each: T) => Promise<unknown>,
-): Promise<T | undefined> {
+async function findInTurn<T>(all: readonly T[], test: (each: T) => Promise<unknown>): Promise<T | undefined> {
   for (const each of all) if (await test(each)) return each;
   return undefined;
 }

@@ -29,7 +29,6 @@ import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { roundUp } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
-import { stickyWarnings } from '../../explain/sticky-clients.js';
 import type { RunSummary } from '../../run/summary.js';
 import { fingerprintOf } from '../../run/summary.js';
 import type { Collector } from '../../run/variants.js';
@@ -143,7 +142,6 @@ function evaluationOf(
   const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);
   const needsSample =
     verdict === 'inconclusive' && !isInvalid && longer === undefined && isSteady(steadiness);
-  const missesBound = isGrowing || bounds.some((each) => each.verdict === 'fail');
   return {
     verdict: longer === undefined ? verdict : 'inconclusive',
     reasons:
@@ -162,7 +160,7 @@ function evaluationOf(
     ),
     metrics: merged,
     ...busiest(scenario, merged, isGrowing),
-    warnings: [...(missesBound ? stickyWarnings(scenario) : []), ...warningsIn(families.notes())],
+    warnings: warningsIn(families.notes()),
     longer,
     longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };

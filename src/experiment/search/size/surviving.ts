@@ -1,8 +1,9 @@
 /** Explains why no value meets the SLO while the faults of `--surviving` are active. */
+
 import { listed } from '../../../kernel/text.js';
+import { modelOf } from '../../../scenario/model-of.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { sharesLoadByCaller } from '../../explain/sticky-clients.js';
 import type { SizeEvaluation } from './evaluate.js';
 import type { Tried } from './outcome.js';
 
@@ -49,4 +50,11 @@ function lossesIn(scenario: Scenario, downNodes: readonly string[]): ReadonlyMap
 function hasFailures({ metrics }: SizeEvaluation): boolean {
   const windows = goodputOf(metrics, []);
   return totalOf(windows, 'succeeded') < totalOf(windows, 'offered');
+}
+
+/** Whether the caller's choice decides which node does the work. In a store or a queue, the protocol decides. */
+function sharesLoadByCaller(scenario: Scenario, group: NodeGroup): boolean {
+  const model = modelOf(scenario, group);
+  if (model === undefined) return false;
+  return model.kind !== 'store' && model.kind !== 'queue' && model.selectors?.leader === undefined;
 }

@@ -3,9 +3,11 @@
  *
  * Saved regression cases run first.
  */
+
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
+import { adviseHunt } from '../../../experiment/hunt/remedies.js';
 import { type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
 import { hasChecks } from '../../../experiment/hunt/tracker.js';
 import type { Runner } from '../../../experiment/run/runs.js';
@@ -28,6 +30,7 @@ export interface HuntOptions
     Omit<RunnerOptions, 'for'> {
   readonly runs?: number;
   readonly corpus?: string;
+  readonly advice?: boolean;
   readonly set?: readonly string[];
 }
 
@@ -66,7 +69,9 @@ async function huntFile(
   const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;
   const wanted = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
   const { name, minimals, contents } = await reportFailures(hunted, { home, name: wanted }, options, runner);
-  const result = hunted.result(minimals, hashOf([source.sources(), ...parts]));
+  const found = hunted.result(minimals, hashOf([source.sources(), ...parts]));
+  const needsAdvice = options.advice && found.failures.length > 0 && shard === undefined;
+  const result = { ...found, ...(needsAdvice && (await adviseHunt(source, request, found, runner))) };
   const assumptions = assumptionsOf(
     loaded,
     'Each run draws its own faults, and may vary the load and the parameters',

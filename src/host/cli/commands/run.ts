@@ -2,16 +2,19 @@
 
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import { summary } from '../../../../reports/pages/run-page.js';
+import type { TerminalOptions } from '../../../../reports/pages/terminal.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
+import { isConfined } from '../../files/confinement.js';
+import { pasteable } from '../../files/pasteable.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { browse, pageOf, wayToPage } from '../page.js';
-import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
+import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug, terminalOptions } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -49,7 +52,17 @@ export async function runFile(
       runner.report(`${file}: --history omits the client group ${name}, because it has history: false`);
   const page = options.open ? await pageOf(source, options) : undefined;
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
-  const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);
+  const textOf = (report: ReportData, terminal: TerminalOptions) =>
+    `${first ? '' : '\n'}${summary(report, terminal)}`;
+  let isHeadWritten = false;
+  const onVerdict = (report: ReportData) => {
+    isHeadWritten = !options.json && !isConfined();
+    if (isHeadWritten)
+      process.stdout.write(
+        splitAtHead(textOf(report, { ...terminalOptions(), verbose: options.verbose === true })).head,
+      );
+  };
+  const ran = await runScenario(source, loaded, { ...options, settings, follow, onVerdict }, runner);
   if (ran === undefined) return undefined;
   const { seeds, digest } = ran.result;
   const result = await keepAndPrint(
@@ -62,9 +75,18 @@ export async function runFile(
       });
       return page === undefined ? contents : contents.set('page.html', page);
     },
-    (written, terminal) => `${first ? '' : '\n'}${summary({ ...ran.report, result: written }, terminal)}`,
+    (written, terminal) => {
+      const text = textOf({ ...ran.report, result: written }, terminal);
+      return isHeadWritten ? splitAtHead(text).rest : text;
+    },
     options,
   );
   if (options.open && first && process.stdout.isTTY) await browse(result.files.report ?? result.files.page!);
   return { ...ran.report, result };
+}
+
+/** The first paragraph of the output holds the verdict, which does not wait for the search for a remedy. */
+function splitAtHead(text: string): { readonly head: string; readonly rest: string } {
+  const end = text.indexOf('\n\n') + 1;
+  return { head: pasteable(text.slice(0, end)), rest: text.slice(end) };
 }

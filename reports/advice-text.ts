@@ -1,0 +1,57 @@
+/** Puts confirmed causes and remedies into words. Every command, chart and page takes these sentences from here. */
+
+import { currencyOf, formatMoney } from '../src/analysis/cost.js';
+import { edgeName, formatCount } from '../src/analysis/format.js';
+import type { Factor, Remedy } from '../src/analysis/results/advice.js';
+import { formatRatio } from '../src/kernel/format.js';
+import { listed, quoted } from '../src/kernel/text.js';
+import { capital } from './charts/text.js';
+import { formatterOf } from './expectation-reason.js';
+
+/** Whether a cause is the size of resources. */
+export const isBottleneck = (cause: readonly Factor[]): boolean =>
+  cause.every(({ role }) => role === 'limit' || role === 'hardware');
+
+/** Names the parts of a cause with their values, as in `the cores of api (1) and the cores of db (2)`. */
+export const causeText = (cause: readonly Factor[]): string =>
+  listed(cause.map(({ subject, value }) => (value === undefined ? subject : `${subject} (${value})`)));
+
+/** The options that apply a change. */
+export const setOptions = ({ set }: Pick<Remedy, 'set'>): string =>
+  Object.entries(set)
+    .map(([path, value]) => `--set ${quoted(`${path}=${value}`)}`)
+    .join(' ');
+
+/** States a change, its effect and its price. */
+export function remedyText(remedy: Remedy): string {
+  const { label, metric, cost, success, givesUp, huntRuns, verdict } = remedy;
+  const effects = [
+    metric && metricChangeText(metric),
+    huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
+    !metric && huntRuns === undefined && verdict === 'pass' && 'the scenario passes',
+    success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
+    cost && cost.unit !== metric?.unit && costChangeText(cost),
+  ].filter((text) => typeof text === 'string');
+  const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
+  return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
+}
+
+function metricChangeText({ name, unit, before, after }: NonNullable<Remedy['metric']>): string | false {
+  if (after === null) return false;
+  const format = formatterOf({ unit });
+  if (before === null) return `${name} becomes ${format(after)}`;
+  return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
+}
+
+/** Costs that depend on the traffic differ by about this share between seeds. */
+const COST_NOISE = 0.005;
+
+export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>): string {
+  const difference = Math.abs(after - before);
+  if (difference <= COST_NOISE * before) return 'same cost at the file’s prices';
+  return `${formatMoney(difference, currencyOf(unit)!)}/month ${after > before ? 'more' : 'less'}`;
+}
+
+/** The group or the edge to which a factor belongs, as the timeline and the diagram name it. */
+export const placeOfFactor = ({ group = '', callee }: Factor): string =>
+  callee === undefined ? group : edgeName({ from: group, to: callee });

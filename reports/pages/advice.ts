@@ -1,0 +1,67 @@
+/** The lines of an overview that state the confirmed cause and the remedies. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import type { Advised, Diagnosis } from '../../src/analysis/results/advice.js';
+import { firstFew, listed } from '../../src/kernel/text.js';
+import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
+import { type Remark, remark } from './overview.js';
+import type { Block } from './page.js';
+import { note, only, paragraph, titled } from './page.js';
+
+const TRIED_MAX = 4;
+
+const SHORTFALLS: Readonly<Record<NonNullable<Diagnosis['closest']>['shortfall'], string>> = {
+  misses: 'That is not enough.',
+  harms: 'However, another expectation then fails, or fewer operations succeed.',
+  unconfirmed: 'However, other seeds did not confirm a pass.',
+  hunt: 'However, a hunt with random faults still finds a violation.',
+};
+
+/** @param evidence what was observed at the cause, as a sentence */
+export function causeRemarks({ diagnosis }: Partial<Advised>, evidence = ''): Remark[] {
+  const [first, second] = diagnosis?.causes ?? [];
+  if (first === undefined) return [];
+  const given = second === undefined ? '' : `, given ${causeText(second)}`;
+  return [
+    remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${causeText(first)}${given}. ${evidence}`.trim()),
+  ];
+}
+
+export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {
+  if (diagnosis === undefined) return [];
+  if (advice.length > 0)
+    return advice.map((each, i) => {
+      const label = i === 0 ? 'Next' : 'Or';
+      const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
+      return { ...remark(label, remedyText(each) + open), options: setOptions(each) };
+    });
+  const { closest, tried, runs, complete } = diagnosis;
+  const ended = complete
+    ? `No remedy was found in ${formatCount(runs, 'run')}.`
+    : 'The search for a remedy was interrupted.';
+  if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
+  return [
+    remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`),
+    ...(closest ? [remark('Closest', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`)] : []),
+  ];
+}
+
+/** The complete result of the search. */
+export function adviceBlocks(advised: Partial<Advised>): Block[] {
+  const { advice = [], diagnosis } = advised;
+  if (diagnosis === undefined || diagnosis.tried.length === 0) return [];
+  const lines = [...causeRemarks(advised), ...adviceRemarks(advised)].flatMap(
+    ({ label, text, options }): Block[] => [
+      paragraph(`${label}: ${text}`),
+      ...(options === undefined ? [] : [{ kind: 'code', text: options } as const]),
+    ],
+  );
+  const confirmed =
+    advice.length === 0 ? '' : ' Each remedy was confirmed on seeds that the search did not use.';
+  return titled('Search for a remedy', 'remedies', [
+    ...only('terminal', lines),
+    note(
+      `In ${formatCount(diagnosis.runs, 'run')}, the search changed ${listed(diagnosis.tried)}.${confirmed}`,
+    ),
+  ]);
+}

@@ -1,0 +1,90 @@
+/** What simulated changes have shown about a failure: its causes, and the remedies that make the scenario pass. */
+import { z } from 'zod';
+import {
+  count,
+  flag,
+  list,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  type TypeOf,
+  text,
+  texts,
+  verdict,
+} from './definition.js';
+
+export const factor = record('A part of the scenario that an experiment has changed.', {
+  subject: text('What was changed, such as "the cores of db".'),
+  value: text('Its value in the scenario.').exactOptional(),
+  role: oneOf(
+    'What kind of thing it is. "limit" and "hardware" are the size of a resource, which is then a bottleneck.',
+    ['setting', 'limit', 'hardware', 'work', 'environment'],
+  ),
+  group: text('The group that it belongs to.').exactOptional(),
+  callee: text('For a call policy, the group that is called.').exactOptional(),
+  resource: text('The resource whose size it sets.').exactOptional(),
+});
+
+const beforeAndAfter = {
+  before: number('The value without the change.'),
+  after: number('The value with the change.'),
+};
+
+export const remedy = record('A change to the scenario, and its simulated effect.', {
+  set: z.record(z.string(), z.string()).describe('The new values by path, as for --set.'),
+  label: text('The change in words.'),
+  verdict: verdict.describe(
+    'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before.',
+  ),
+  metric: record('The metric of the first failed expectation that has one.', {
+    name: text('The expectation without its bound.'),
+    unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
+    before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
+    after: numberOrNull('The value with the change.'),
+  }).exactOptional(),
+  cost: record('The cost of the system, if the scenario has prices.', {
+    unit: text('The unit, such as $/month.'),
+    ...beforeAndAfter,
+  }).exactOptional(),
+  success: record(
+    'The share of successful operations. Present only if it falls, which only the repair of a safety property may cause.',
+    beforeAndAfter,
+  ).exactOptional(),
+  givesUp: texts('What the design loses, such as durability.'),
+  seeds: texts('The seeds of the runs behind these values. For a remedy, the search did not use them.'),
+  huntRuns: count('For a safety property, the length of the hunt that found no violation.').exactOptional(),
+});
+
+export const diagnosis = record('What the search for a remedy has found and tried.', {
+  causes: list(
+    'The confirmed causes, the most direct first. Empty if no change removed the failure.',
+    list('Parts that remove the failure when they are changed together.', factor),
+  ),
+  closest: record('If there is no remedy, the change that helped most.', {
+    ...remedy.shape,
+    shortfall: oneOf(
+      'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, or fewer operations succeed. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
+      ['misses', 'harms', 'unconfirmed', 'hunt'],
+    ),
+  }).exactOptional(),
+  tried: texts('The parts of the scenario that were changed, in the order of their first trial.'),
+  runs: count('The number of runs of the whole search, including confirmations.'),
+  runsToFirst: count('The number of runs until a change first passed.').exactOptional(),
+  complete: flag('False if the search was interrupted.'),
+});
+
+/** The fields of a result. They are absent if nothing failed that a change could repair, or if the search is off. */
+export const adviceFields = {
+  advice: list('The confirmed remedies, best first. Absent if there was no search.', remedy).exactOptional(),
+  diagnosis: diagnosis.exactOptional(),
+};
+
+export type Factor = TypeOf<typeof factor>;
+export type Remedy = TypeOf<typeof remedy>;
+export type Diagnosis = TypeOf<typeof diagnosis>;
+
+export interface Advised {
+  readonly advice: readonly Remedy[];
+  readonly diagnosis: Diagnosis;
+}

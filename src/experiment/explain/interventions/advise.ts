@@ -1,0 +1,218 @@
+/** Explains a failed experiment, and finds the changes that make it pass. */
+
+import { currencyOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import type { ReportData, Result } from '../../../analysis/results/result.js';
+import { isCorrectness } from '../../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
+import type { Evaluator } from '../../evaluate/evaluator.js';
+import { isSystem } from '../../run/is-system.js';
+import type { Runner } from '../../run/runs.js';
+import type { Bench } from './bench.js';
+import { createBench } from './bench.js';
+import type { Editable } from './candidates.js';
+import { candidatesOf } from './candidates.js';
+import type { Observation } from './observation.js';
+import type { Clues } from './priority.js';
+import { type Confirmation, type Effect, searchRemedies, type Trials } from './remedies.js';
+import { failsMore, losesTooMany, scorerOf } from './score.js';
+import type { Screen } from './search.js';
+
+/** Hunts for violations in the changed scenario. Returns the number of runs, and whether all of them passed. */
+export type ShortHunt = (
+  changes: readonly Setting[],
+) => Promise<{ readonly runs: number; readonly passes: boolean }>;
+
+/** The budget counts simulated work, so that it is the same on every machine. */
+const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
+/** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
+const SCREEN_SEEDS_MAX = 8;
+/** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `usual`. */
+const CONFIRMATION_RUNS = { min: 3, usual: 6, max: 24 };
+
+/** Whether the design failed. A fault without effect, an exception or an empty check is a mistake in the scenario instead. */
+export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'reasons'>): boolean {
+  const isMistake = (reason: Reason) =>
+    reason.kind === 'idle fault' || (reason.kind === 'violation' && reason.rule === 'no-exception');
+  const isEmpty = (reason: Reason) => reason.kind === 'expectation' && reason.expectation.checked === 0;
+  return verdict === 'fail' && !reasons.some(isMistake) && !reasons.every(isEmpty);
+}
+
+/** Adds causes and remedies to the report of a repairable failure. */
+export async function withAdvice(
+  report: ReportData,
+  design: Editable,
+  runner: Runner,
+  hunt: ShortHunt,
+): Promise<ReportData> {
+  const { result, detail, diagram } = report;
+  const bench = createBench(design, 'searching for a remedy', runner);
+  const clues = cluesOf(bench.load([])!, report);
+  const screen = await screenOf(bench, clues, [...new Set([detail.seed, ...result.seeds])]);
+  if (screen === undefined) return report;
+  const advised = await searchRemedies(
+    candidatesOf(design),
+    clues,
+    trialsOf({ bench, clues, screen, result, runner, hunt }),
+  );
+  const [cause] = advised.diagnosis.causes;
+  return {
+    ...report,
+    result: { ...result, ...advised },
+    ...(diagram && cause && { diagram: { ...diagram, failure: { ...diagram.failure, cause } } }),
+  };
+}
+
+export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }: ReportData): Clues {
+  const { expectations, reasons, cause, system } = result;
+  const failed = [...expectations.keys()].filter((i) => expectations[i]!.verdict === 'fail');
+  const needed = [...(cause?.faults ?? []), ...(cause?.alternatives ?? [])];
+  // A repeated fault has another text in the cause than in the run.
+  const named = detail.faults.filter(({ text }) => needed.includes(text));
+  const hit = (named.length > 0 ? named : detail.faults).flatMap(({ nodes }) =>
+    nodes.map((node) => node.split('/')[0]!),
+  );
+  return {
+    scenario,
+    failed,
+    isOfSafety:
+      reasons.some(({ kind }) => kind === 'violation') || failed.some((i) => isSafety(scenario.expect[i]!)),
+    faulted: needed.length > 0 ? hit : undefined,
+    // Other scenarios are traced only on request, which must not change the advice.
+    system: isSystem(scenario, models) ? system : undefined,
+  };
+}
+
+/** Compares variants on the fewest of these seeds that show the failure. Returns `undefined` if it is interrupted. */
+export async function screenOf(
+  bench: Bench,
+  { failed, isOfSafety }: Clues,
+  all: readonly string[],
+): Promise<Screen | undefined> {
+  for (let count = 1; ; count *= 2) {
+    const seeds = all.slice(0, count);
+    const [observed] = await bench.observe([[]], seeds);
+    if (observed === undefined) return undefined;
+    const score = scorerOf(observed, failed, isOfSafety);
+    const isShown =
+      !score(observed).isMet && failed.every((i) => observed.expectations[i]!.metric?.missing !== 'too few');
+    if (isShown || count >= Math.min(SCREEN_SEEDS_MAX, all.length))
+      return {
+        base: score(observed),
+        accepts: (changes) => bench.load(changes) !== undefined,
+        score: async (variants) => (await bench.observe(variants, seeds)).map((each) => each && score(each)),
+      };
+  }
+}
+
+interface Setup {
+  readonly bench: Bench;
+  readonly clues: Clues;
+  readonly screen: Screen;
+  readonly result: Result;
+  readonly runner: Runner;
+  readonly hunt: ShortHunt;
+}
+
+function trialsOf(setup: Setup): Trials {
+  const { bench, clues, screen, result, runner, hunt } = setup;
+  const { events, seeds } = screen.base.observation;
+  const { runsMin, runsMax } = SEARCH_BUDGET;
+  const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, SEARCH_BUDGET.events / events));
+  const cost = result.rows.find(({ of, unit }) => of === WHOLE_SYSTEM && currencyOf(unit) !== undefined);
+  const before = {
+    ...screen.base.observation,
+    expectations: result.expectations,
+    cost: cost && { unit: cost.unit, value: cost.value! },
+  };
+  let huntRuns = 0;
+  return {
+    ...screen,
+    effectOf: (after) => effectOf(before, after, clues),
+    async confirm(changes): Promise<Confirmation | undefined> {
+      const after = await observeFresh(changes, setup);
+      if (after === undefined) return undefined;
+      const [effect, shortfall] = [effectOf(before, after, clues), await shortfallOf(after, setup)];
+      if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall };
+      const { runs, passes } = await hunt(changes);
+      huntRuns += runs;
+      if (runner.stopped) return undefined;
+      return passes ? { effect: { ...effect, huntRuns: runs } } : { effect, shortfall: 'hunt' };
+    },
+    runs: () => bench.runs + huntRuns,
+    spent: () => bench.runs / budget,
+    isStopped: () => runner.stopped,
+  };
+}
+
+/** Runs a change as `foretell run` would, but often enough that the failure would have recurred several times. */
+async function observeFresh(
+  changes: readonly Setting[],
+  { bench, clues, result }: Setup,
+): Promise<Observation | undefined> {
+  const { min, usual, max } = CONFIRMATION_RUNS;
+  const failing = result.reasons.map((reason) =>
+    reason.kind === 'expectation'
+      ? reason.expectation.seeds
+      : reason.kind === 'violation'
+        ? reason.seeds
+        : [],
+  );
+  const failures = Math.min(...failing.map(({ length }) => length || result.seeds.length));
+  const least = Math.ceil((min * result.seeds.length) / failures);
+  const wanted = (evaluator: Evaluator) => {
+    const { length } = evaluator.runs;
+    if (length < min) return min;
+    const results = evaluator.expectations();
+    if (results.some(({ verdict }) => verdict === 'fail')) return length;
+    const isClose = results.some(({ reason }) => reason?.kind === 'close' || reason?.kind === 'too short');
+    return Math.max(
+      least,
+      isClose && length >= usual ? length : Math.min(evaluator.wanted, clues.scenario.runs ?? max),
+    );
+  };
+  return (await bench.observe([changes], bench.freshSeeds(max), wanted))[0];
+}
+
+async function shortfallOf(
+  after: Observation,
+  { bench, clues, screen, result }: Setup,
+): Promise<Confirmation['shortfall']> {
+  const { expectations, reasons, verdict, seeds } = after;
+  if (
+    reasons.some(({ kind }) => kind !== 'expectation') ||
+    clues.failed.some((i) => expectations[i]!.verdict !== 'pass')
+  )
+    return 'unconfirmed';
+  if (verdict === 'fail') return 'harms';
+  if (expectations.some((each, i) => each.verdict !== 'pass' && result.expectations[i]!.verdict === 'pass'))
+    return 'unconfirmed';
+  if (!losesTooMany(screen.base.observation, after, clues.isOfSafety)) return undefined;
+  // The new seeds may simply be harder.
+  const [before] = await bench.observe([[]], seeds);
+  return before && !losesTooMany(before, after, clues.isOfSafety) ? undefined : 'harms';
+}
+
+export function effectOf(
+  before: Observation,
+  after: Observation,
+  { failed, isOfSafety }: Pick<Clues, 'failed' | 'isOfSafety'>,
+): Effect {
+  const index = failed.find((i) => before.expectations[i]!.metric !== undefined) ?? -1;
+  const [old, now] = [before, after].map(({ expectations }) => expectations[index]?.metric);
+  return {
+    verdict: after.verdict,
+    ...(old && now && { metric: { name: old.name, unit: old.unit, before: old.value, after: now.value } }),
+    ...(before.cost &&
+      after.cost && { cost: { unit: before.cost.unit, before: before.cost.value, after: after.cost.value } }),
+    ...(isOfSafety &&
+      failsMore(before, after) && { success: { before: 1 - before.failed, after: 1 - after.failed } }),
+    seeds: after.seeds,
+  };
+}
+
+/** A recovery or an outage that takes too long is no violation of safety, although hunts check it. */
+export const isSafety = (expectation: Expectation): boolean =>
+  isCorrectness(expectation) && expectation.kind !== 'recovers' && expectation.kind !== 'progress';

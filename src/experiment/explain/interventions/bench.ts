@@ -1,0 +1,106 @@
+/** Runs changed scenarios for a search, and counts what that costs. */
+
+import { numbersFrom, put } from '../../../kernel/collect.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
+import { ifMistake } from '../../../scenario/source.js';
+import type { Evaluator } from '../../evaluate/evaluator.js';
+import { createEvaluator } from '../../evaluate/evaluator.js';
+import { theoryOf } from '../../predict/theory.js';
+import type { Point } from '../../run/job.js';
+import type { Progress, Runner } from '../../run/runs.js';
+import { seedAt } from '../../run/seeds.js';
+import { runVariants } from '../../run/variants.js';
+import type { Editable } from './candidates.js';
+import type { Observation } from './observation.js';
+import { observationOf } from './observation.js';
+
+export interface Bench {
+  /** The scenario with these changes, or `undefined` if the parser rejects them. */
+  load(changes: readonly Setting[]): LoadedScenario | undefined;
+  /**
+   * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
+   *
+   * @param wanted returns the number of runs that a variant needs; by default it uses all seeds
+   */
+  observe(
+    variants: readonly (readonly Setting[])[],
+    seeds: readonly string[],
+    wanted?: (evaluator: Evaluator) => number,
+  ): Promise<readonly (Observation | undefined)[]>;
+  /** Seeds that no earlier call has returned, and that an ordinary experiment does not reach. */
+  freshSeeds(count: number): readonly string[];
+  /** The number of runs of changed scenarios so far. */
+  readonly runs: number;
+}
+
+/** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
+const EVENTS = { factor: 10, extra: 200_000 };
+
+/** `label` starts the progress line. */
+export function createBench({ source, settings }: Editable, label: string, runner: Runner): Bench {
+  const loaded = new Map<string, LoadedScenario | undefined>();
+  let [runs, batches, eventsMax] = [0, 0, Infinity];
+  const load: Bench['load'] = (changes) => {
+    const key = JSON.stringify(changes);
+    try {
+      return loaded.has(key)
+        ? loaded.get(key)
+        : put(loaded, key, source.loadAgain([...settings, ...changes]));
+    } catch (error) {
+      return put(loaded, key, ifMistake(undefined)(error));
+    }
+  };
+  const pointOf = (changes: readonly Setting[], index: number) => {
+    const { scenario, models, modelFiles } = load(changes)!;
+    const maxEvents = changes.length === 0 ? scenario.maxEvents : Math.min(scenario.maxEvents, eventsMax);
+    return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
+  };
+  const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
+  const progress: Progress = {
+    update: (_, before, clocks) => line.update(runs, before, clocks),
+    end: line.end,
+  };
+  const observe: Bench['observe'] = async (variants, seeds, wanted) => {
+    const observations = variants.map((): Observation | undefined => undefined);
+    const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
+    const plan = { variants: variants.map(pointOf), seeds, collect, isPart: true, progress };
+    for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
+      const isChanged = variants[variant.index]!.length > 0;
+      runs += Number(isChanged);
+      if (!isComplete || collector.evaluator.runs.length === 0) continue;
+      const observation = observationOf(variant.scenario, collector.evaluator);
+      observations[variant.index] = observation;
+      if (!isChanged) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
+    }
+    return observations;
+  };
+  return {
+    load,
+    // Some mistakes in a variant show only when it runs. They must not cost the user the verdict.
+    observe: (variants, ...rest) =>
+      observe(variants, ...rest).catch(ifMistake(variants.map(() => undefined))),
+    freshSeeds(count) {
+      batches += 1;
+      return numbersFrom(0, count).map((i) => seedAt(`confirm-${batches}`, i));
+    },
+    get runs() {
+      return runs;
+    },
+  };
+}
+
+function collectorOf(
+  { scenario, models }: Point,
+  runsMax: number,
+  wanted?: (evaluator: Evaluator) => number,
+) {
+  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, runsMax });
+  return {
+    evaluator,
+    add: evaluator.add,
+    get wanted() {
+      return wanted?.(evaluator);
+    },
+  };
+}

@@ -1,0 +1,112 @@
+/** The changes that the keys common to all models declare: node counts, call policies, life cycles and disks. */
+
+import { type Change, change } from '../../../model/change.js';
+import type { ParamSpec } from '../../../model/params.js';
+import type { Policy } from '../../../model/policy.js';
+
+export type Changes = Readonly<Record<string, readonly Change[]>>;
+
+export const MORE_NODES: Change = { role: 'hardware', to: 'more', against: ['overload', 'faults'] };
+
+const OFF = { from: ['none'] };
+const BACKOFF = 'full-jitter(100ms, 2s)';
+const BLIND_BALANCERS = ['random', 'round-robin', 'weighted'];
+const FIXED_BALANCERS = ['sticky', 'pinned', 'in-order', 'pick-first'];
+
+/** The changes to the policy for calls to a group. */
+export function policyChanges(callee: string, policy: Policy, isClient: boolean, isCache: boolean): Changes {
+  const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
+  const retries = policy.attempts > 1;
+  const ifRetrying = (...changes: Change[]) => (retries ? changes : []);
+  const repeated = { givesUp: 'at-most-once execution, so the operation must be idempotent' };
+  return {
+    timeout: [
+      change.more('errors', longer),
+      change.less(['faults', 'latency'], retries ? {} : { ...repeated, with: { attempts: 3 } }),
+    ],
+    deadline: [change.more('errors', longer)],
+    attempts: [
+      change.more(['errors', 'faults'], retries ? {} : repeated),
+      change.less(['overload', 'safety'], { givesUp: 'some tolerance of transient errors' }),
+    ],
+    retry: ifRetrying(
+      change.to('safe', 'safety', { from: ['any'], givesUp: 'the retry of writes that time out' }),
+    ),
+    backoff: ifRetrying(
+      change.to(BACKOFF, ['overload', 'faults'], OFF),
+      change.more('faults'),
+      change.less('latency'),
+    ),
+    budget: ifRetrying(change.to('share(10%)', 'overload', OFF), change.more('errors')),
+    breaker: [change.to('share(50%, last=20, open=5s)', 'faults', OFF)],
+    hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
+    limit: [change.limit(`connections to ${callee}`)],
+    keyLimit: [change.more('overload'), change.less('overload')],
+    balance: [
+      change.to('round-robin', 'overload', { from: FIXED_BALANCERS }),
+      change.to('least-connections', ['latency', 'faults'], { from: BLIND_BALANCERS }),
+      change.to('least-connections', 'overload', {
+        from: ['hash'],
+        givesUp: 'the affinity of keys to nodes',
+      }),
+      change.to('read-replicas', 'overload', {
+        from: ['primary'],
+        givesUp: 'consistency, because reads can be stale',
+      }),
+      change.to('primary', 'safety', {
+        from: ['read-replicas'],
+        givesUp: 'the read capacity of the replicas',
+      }),
+    ],
+    prefer: [
+      change.to('zone(pending=2)', 'overload', { from: ['zone'] }),
+      change.to('none', ['overload', 'faults'], {
+        givesUp: 'locality, so more traffic crosses zones or regions',
+      }),
+      change.to('zone', ['latency', 'cost'], OFF),
+    ],
+    resolve: [change.to('ttl', 'faults')],
+    eject: [change.to('share(50%, every=1s, min=5, members=2, most=50%)', 'faults', OFF)],
+    fallback: isCache
+      ? [
+          change.to('value(null)', 'faults', {
+            ...OFF,
+            givesUp: 'complete responses while the cache is down, unless the caller handles a miss',
+          }),
+        ]
+      : [],
+    idempotencyKeys: [change.to(true, 'safety')],
+  };
+}
+
+export const LIFECYCLE_CHANGES: Changes = {
+  provision: [change.work()],
+  start: [change.work()],
+  ready: [change.work()],
+  warmUp: [change.work()],
+  startCpu: [change.work('cost')],
+  warmUpCpu: [change.work('cost')],
+  discovery: [change.less('errors', { start: '1s' })],
+  preStop: [change.more('errors', { start: '5s' })],
+  gracePeriod: [change.more('errors', { start: '30s' })],
+};
+
+/** The changes of a parameter whose model declares none at all, such as a user's own model. */
+export function changesByKind(spec: ParamSpec): readonly Change[] {
+  switch (spec.kind) {
+    case 'count':
+    case 'duration':
+    case 'rate':
+      return [change.more(['overload', 'errors']), change.less(['latency', 'faults'])];
+    case 'flag':
+      return [true, false].map((value) => change.to(value, ['safety', 'faults']));
+    case 'choice':
+      return spec.options.map((value) => change.to(value, ['safety', 'faults']));
+    case 'delay':
+    case 'delays':
+    case 'steps':
+      return [change.work()];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,104 @@
+/** Reduces the runs of a variant to what a search compares: verdicts, successes, cost and the pressure on resources. */
+
+import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
+import { utilisationOf } from '../../../analysis/metrics/resource.js';
+import { wholeWindows } from '../../../analysis/metrics/windows.js';
+import type { ExpectationResult } from '../../../analysis/results/result.js';
+import { sumOf } from '../../../kernel/collect.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Evaluator } from '../../evaluate/evaluator.js';
+import type { Goodput } from '../../evaluate/goodput.js';
+import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { neverSucceeded } from '../../evaluate/never-succeeded.js';
+import { type Outcome, outcomeOf } from '../../evaluate/reasons.js';
+import { costRows } from '../../evaluate/statistics/costs.js';
+import { backlogReasons } from '../../evaluate/steadiness/result.js';
+import { relevantResources } from '../../run/key-classes.js';
+
+export interface Observation extends Outcome {
+  readonly seeds: readonly string[];
+  readonly expectations: readonly ExpectationResult[];
+  /** Whether a queue grows, or settles too slowly for runs of this length. */
+  readonly isUnsettled: boolean;
+  readonly operations: number;
+  /** The share of all client operations that did not succeed. */
+  readonly failed: number;
+  /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
+  readonly missed: number;
+  readonly cost: { readonly unit: string; readonly value: number } | undefined;
+  readonly pressures: readonly Pressure[];
+  /** The mean number of events in a run. */
+  readonly events: number;
+}
+
+/** How likely a resource is to hold work back, from 0 to 1. */
+export interface Pressure {
+  readonly group: string;
+  readonly resource: string;
+  readonly value: number;
+}
+
+export function observationOf(scenario: Scenario, evaluator: Evaluator): Observation {
+  const { runs, lost, merged } = evaluator;
+  const { steadiness } = evaluator.steadiness;
+  const expectations = evaluator.expectations();
+  const others = [...backlogReasons(steadiness, scenario), ...neverSucceeded(scenario, expectations, merged)];
+  const windows = goodputOf(merged, scenario.expect);
+  const operations = totalOf(windows, 'offered');
+  const shareWithout = (what: keyof Goodput) =>
+    operations === 0 ? 0 : 1 - totalOf(windows, what) / operations;
+  const [cost] = costRows(scenario, runs);
+  return {
+    ...outcomeOf(scenario, expectations, runs, lost, others),
+    seeds: runs.map(({ seed }) => seed),
+    expectations,
+    isUnsettled:
+      steadiness.kind === 'growing' ||
+      steadiness.kind === 'unclear' ||
+      expectations.some(({ metric }) => metric?.isRough),
+    operations,
+    failed: shareWithout('succeeded'),
+    missed: shareWithout('good'),
+    cost: cost && { unit: cost.unit, value: cost.value! },
+    pressures: pressuresOf(scenario, merged, windows),
+    events: sumOf(runs, ({ events }) => events) / runs.length,
+  };
+}
+
+/** The pressure on a resource that rejects work, or on a saturated one without a queue. */
+const PRESSURE_WITHOUT_QUEUE = 0.7;
+
+function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goodput[]): Pressure[] {
+  const resources = relevantResources(scenario, metrics).filter(({ time }) => time > 0);
+  const longestQueue = Math.max(1, ...resources.map(({ waiting, time }) => waiting / time));
+  const misses = wholeWindows(metrics, goodput).map(({ offered, good }) => offered - good);
+  return resources.map((resource) => {
+    const { group, name, waiting, time, rejected, capacity } = resource;
+    const queued = Math.sqrt(waiting / time / longestQueue);
+    const busy = capacity === Infinity ? queued : utilisationWhileBad(resource, metrics, misses);
+    const value = busy * busy * (PRESSURE_WITHOUT_QUEUE + (1 - PRESSURE_WITHOUT_QUEUE) * queued);
+    return { group, resource: name, value: Math.max(value, rejected > 0 ? PRESSURE_WITHOUT_QUEUE : 0) };
+  });
+}
+
+/** The busiest window counts for less than those in which operations missed their bounds. */
+const PEAK_WEIGHT = 0.8;
+
+function utilisationWhileBad(resource: ResourceMetrics, metrics: Metrics, misses: readonly number[]): number {
+  const overall = utilisationOf(resource) ?? 0;
+  const busy = wholeWindows(metrics, resource.windows).map((each) => each.busy / (each.capacity ?? 1) || 0);
+  const total = sumOf(busy, (each) => each);
+  if (total === 0) return overall;
+  const utilisations = busy.map((each) => Math.min(1, (overall * each * busy.length) / total));
+  const weighted = sumOf([...misses.entries()], ([i, count]) => count * (utilisations[i] ?? 0));
+  return Math.max(
+    overall,
+    weighted /
+      Math.max(
+        1,
+        sumOf(misses, (each) => each),
+      ),
+    PEAK_WEIGHT * Math.max(...utilisations),
+  );
+}

@@ -1,0 +1,124 @@
+/**
+ * Orders the candidates of a search by what the failed runs suggest.
+ *
+ * Nothing here reaches the output. A poor order costs runs, and no weight needs to be exact.
+ */
+
+import { currencyOf } from '../../../analysis/cost.js';
+import { edgeName } from '../../../analysis/format.js';
+import type { Factor } from '../../../analysis/results/advice.js';
+import type { EdgeMetrics, System } from '../../../analysis/results/system.js';
+import { cached } from '../../../kernel/cached.js';
+import { sumOf } from '../../../kernel/collect.js';
+import type { FailureKind } from '../../../model/change.js';
+import { groupsCalledBy } from '../../../scenario/called-groups.js';
+import { groupOf } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Candidate } from './candidates.js';
+import { addsCapacity } from './candidates.js';
+import type { Observation } from './observation.js';
+
+/** What is known about a failure before any change is tried. */
+export interface Clues {
+  readonly scenario: Scenario;
+  /** The indexes of the failed expectations. */
+  readonly failed: readonly number[];
+  /** Whether a safety property is violated. */
+  readonly isOfSafety: boolean;
+  /** The groups that the faults behind the failure hit. Absent if the failure needs no fault. */
+  readonly faulted?: readonly string[] | undefined;
+  readonly system?: System | undefined;
+}
+
+/** The weight of a place or a kind of failure to which nothing points. */
+const UNLIKELY = 0.1;
+/** The weight that a group passes on to the groups that call, feed or control it. */
+const NEIGHBOUR = 0.7;
+/** The weight of a default, relative to a value that the file states. */
+const DEFAULT = 0.5;
+const GIVING_UP = 0.7;
+
+/** Returns the priority of a candidate, from 0 to about 1, for a variant that has been observed. */
+export function priorityIn(clues: Clues, observation: Observation): (candidate: Candidate) => number {
+  const { pressures } = observation;
+  const kinds = kindsOf(clues, observation);
+  const pressureOf = (group?: string, resource?: string) =>
+    Math.max(
+      0,
+      ...pressures.flatMap((each) =>
+        each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
+      ),
+    );
+  const subjects = clues.failed.map((i) => groupOf(clues.scenario.expect[i]!));
+  const ownWeight = (group: string, kind: FailureKind): number => {
+    if (kind === 'safety' || kind === 'cost') return 1;
+    if (kind === 'overload') return pressureOf(group);
+    if (kind === 'faults')
+      return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
+    const traced = kind === 'errors' ? errorShare(clues, group) : timeShare(clues, group);
+    return subjects.includes(group) ? 1 : traced;
+  };
+  const placeWeight = ({ group, callee, role }: Factor, kind: FailureKind): number => {
+    if (group === undefined) return DEFAULT;
+    const near = role === 'work' || role === 'hardware' ? [] : neighboursOf(clues.scenario, callee ?? group);
+    const passedOn = near.map((each) => (callee === undefined ? NEIGHBOUR : DEFAULT) * ownWeight(each, kind));
+    return Math.max(UNLIKELY, ownWeight(callee ?? group, kind), ...passedOn);
+  };
+  return (candidate) => {
+    const { factor, against, isStated, givesUp, weight } = candidate;
+    const { group, resource, role } = factor;
+    const likely = Math.max(...against.map((kind) => kinds[kind] * placeWeight(factor, kind)));
+    // The metrics of a model fit no kind of failure, so all of its own settings are suspects.
+    const own =
+      factor.callee === undefined && subjects.includes(group ?? '') && role === 'setting' ? DEFAULT : 0;
+    const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
+    if (!addsCapacity(candidate)) return NEIGHBOUR * general;
+    return resource === undefined
+      ? Math.max(0.9 * pressureOf(group), DEFAULT * general)
+      : Math.max(pressureOf(group, resource), 0.3 * general);
+  };
+}
+
+function kindsOf(
+  { failed, isOfSafety, faulted }: Clues,
+  { expectations, failed: errors, missed }: Observation,
+): Record<FailureKind, number> {
+  const metrics = failed.flatMap((i) => expectations[i]!.metric ?? []);
+  const isOfSize = metrics.some(({ unit }) => unit === 'count' || currencyOf(unit) !== undefined);
+  const isOfTime = metrics.some(({ unit }) => unit === 'ms');
+  const ofErrors = missed === 0 ? 0 : errors / missed;
+  return {
+    latency: isOfTime ? Math.max(DEFAULT, 1 - ofErrors) : DEFAULT,
+    errors: Math.max(UNLIKELY, ofErrors),
+    overload: 1,
+    faults: faulted === undefined ? UNLIKELY : 1,
+    safety: isOfSafety ? 2 : 0,
+    cost: Number(isOfSize),
+  };
+}
+
+/** The largest share of a slow or failed operation's time that is spent at a group, or waiting for a silent one. */
+function timeShare({ system }: Clues, group: string): number {
+  if (system === undefined) return DEFAULT;
+  const places = [group, ...system.edges.filter(({ to }) => to === group).map(edgeName)];
+  const shares = system.paths.map(
+    ({ hops, mean_ms }) => sumOf(hops, (hop) => (places.includes(hop.at) ? hop.mean_ms : 0)) / mean_ms || 0,
+  );
+  return Math.max(0, ...shares);
+}
+
+/** The failed attempts on a group that it did not merely pass on, relative to those on the worst edge. */
+function errorShare({ system }: Clues, group: string): number {
+  if (system === undefined) return DEFAULT;
+  const { edges } = system;
+  const failures = (edge: EdgeMetrics) => edge.attemptsFailed * edge.attempts_per_s;
+  const own = sumOf(edges, (edge) =>
+    edge.to === group ? failures(edge) : edge.from === group ? -edge.failed * edge.rate_per_s : 0,
+  );
+  return Math.min(1, Math.max(0, own) / Math.max(...edges.map(failures)) || 0);
+}
+
+const neighboursOf = cached(({ nodes }: Scenario, name: string): readonly string[] => {
+  const group = nodes.find((each) => each.name === name);
+  return group === undefined ? [] : groupsCalledBy(group);
+});

@@ -1,0 +1,227 @@
+/** Drives a search until it has the best few remedies, confirms them, and derives the causes from what was confirmed. */
+
+import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
+import { greatest } from '../../../kernel/collect.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { Candidate } from './candidates.js';
+import { addsCapacity } from './candidates.js';
+import type { Observation } from './observation.js';
+import type { Clues } from './priority.js';
+import {
+  type Attempt,
+  createSearch,
+  extended,
+  GAIN_MIN,
+  gainOf,
+  isClear,
+  isWithin,
+  type Move,
+  type Screen,
+  type Search,
+  settingsOf,
+} from './search.js';
+
+/** The experiments behind advice. Runs and hunts each have their own. */
+export interface Trials extends Screen {
+  /** Tests changes on seeds that the search has not used. Returns `undefined` if the runs do not finish. */
+  confirm(changes: readonly Setting[]): Promise<Confirmation | undefined>;
+  /** Describes the effect of a change on the failure. */
+  effectOf(observation: Observation): Effect;
+  /** The number of runs so far. */
+  runs(): number;
+  /** The share of the budget that is spent. Beyond 1, no new variant is tried. */
+  spent(): number;
+  isStopped(): boolean;
+}
+
+export type Effect = Omit<Remedy, 'set' | 'label' | 'givesUp'>;
+type Shortfall = NonNullable<Diagnosis['closest']>['shortfall'];
+
+export interface Confirmation {
+  readonly effect: Effect;
+  /** Absent if the change is a remedy. With `hunt` and `harms`, it still removes the failure, and so proves a cause. */
+  readonly shortfall?: Shortfall | undefined;
+}
+
+interface Tested extends Confirmation {
+  readonly moves: readonly Move[];
+}
+
+const REMEDIES_MAX = 3;
+/** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
+const OVERDRAFT = { first: 2, further: 1.25 };
+/** After the first pass, the search looks for better remedies among this many likely variants. */
+const ALTERNATIVES = { afterSetting: 4, otherwise: 16, priorityMin: 0.15 };
+
+export async function searchRemedies(
+  candidates: readonly Candidate[],
+  clues: Clues,
+  trials: Trials,
+): Promise<Advised> {
+  const isOutside = ({ factor }: Candidate) => factor.role === 'environment';
+  const search = createSearch(
+    candidates.filter((each) => !isOutside(each)),
+    clues,
+    trials,
+  );
+  const tested: Tested[] = [];
+  const remedies = () => tested.filter(({ shortfall }) => shortfall === undefined).sort(betterFirst);
+  let runsToFirst: number | undefined;
+  const onPass = () => {
+    runsToFirst ??= trials.runs();
+  };
+  while (remedies().length === 0) {
+    const passed = await nextPassing(search, trials, onPass);
+    if (passed.length === 0) break;
+    for (const attempt of inOrderOfTesting(passed)) {
+      const { length } = remedies();
+      if (length === REMEDIES_MAX || trials.spent() >= (length === 0 ? OVERDRAFT.first : OVERDRAFT.further))
+        break;
+      if (!remedies().some(({ moves }) => isWithin(moves, attempt.moves)))
+        tested.push(...(await test(attempt, search, trials)));
+    }
+  }
+  const closest = remedies().length === 0 && closestOf(tested, search.attempts, trials);
+  const tried = [
+    ...new Set(
+      search.attempts.flatMap(({ moves }) => moves.map(({ candidate }) => candidate.factor.subject)),
+    ),
+  ];
+  const proofs = tested
+    .filter(provesCause)
+    .sort(betterFirst)
+    .map(({ moves }) => moves);
+  if (!proofs.some(isDirect))
+    proofs.unshift(...(await outsideCauses(candidates.filter(isOutside), clues, trials)));
+  return {
+    advice: remedies().map(remedyOf),
+    diagnosis: {
+      causes: causesIn(proofs),
+      ...(closest && { closest: { ...remedyOf(closest), shortfall: closest.shortfall! } }),
+      tried,
+      runs: trials.runs(),
+      ...(runsToFirst !== undefined && { runsToFirst }),
+      complete: !trials.isStopped(),
+    },
+  };
+}
+
+/** Advances the search until variants pass and their alternatives have been tried, or until the budget is spent. */
+async function nextPassing(search: Search, trials: Trials, onPass: () => void): Promise<readonly Attempt[]> {
+  const passed: Attempt[] = [];
+  let sinceFirst = 0;
+  while (trials.spent() < 1 && !trials.isStopped()) {
+    const hasClear = passed.some(isClear);
+    const found = await search.advance(hasClear ? ALTERNATIVES.priorityMin : 0);
+    if (found === undefined) break;
+    if (passed.length > 0) sinceFirst += found.length;
+    for (const attempt of found.filter(({ isMet }) => isMet)) {
+      // A generous change may break a bound, such as that on cost, which a smaller one keeps.
+      const fitting = attempt.isHarmful ? await search.smallest(attempt) : attempt;
+      if (fitting.isHarmful) continue;
+      onPass();
+      passed.push(await search.withoutNeedless(fitting));
+    }
+    const hasSetting = passed.some((each) => isClear(each) && rankOf(each.moves) < RANK.givesUp);
+    if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
+  }
+  return [...new Set(passed.some(isClear) ? passed.filter(isClear) : passed)];
+}
+
+/** The best variants come first. Faster code gets the last place among the remedies, because it also names a cause. */
+function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
+  const sorted = passed.toSorted((a, b) => simplerFirst(a.moves, b.moves));
+  const work = sorted.filter(({ moves }) => isOfWork(moves)).slice(0, 1);
+  return [...new Set([...sorted.slice(0, REMEDIES_MAX - 1), ...work, ...sorted])];
+}
+
+/** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
+async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
+  const { moves: least } = await search.smallest(generous);
+  const enlarged = (by: number) =>
+    least.reduce((moves, { candidate }) => extended(moves, candidate, trials, by) ?? moves, least);
+  const sizes = new Map(
+    [least, enlarged(1.3), enlarged(3)].map((moves) => [JSON.stringify(settingsOf(moves)), moves]),
+  );
+  let last: Tested[] = [];
+  for (const moves of sizes.values()) {
+    const confirmation = await trials.confirm(settingsOf(moves));
+    if (confirmation !== undefined) last = [{ ...confirmation, moves }];
+    if (confirmation?.shortfall !== 'unconfirmed' || trials.spent() >= OVERDRAFT.first) break;
+  }
+  return last;
+}
+
+const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environment: 4 };
+
+const rankOf = (moves: readonly Move[]): number =>
+  Math.max(
+    ...moves.map(({ candidate: { factor, givesUp } }) =>
+      Math.max(RANK[factor.role], givesUp ? RANK.givesUp : 0),
+    ),
+  );
+
+/** Whether the moves correct something that the design has. The lack of an optional mechanism explains less. */
+const isDirect = (moves: readonly Move[]): boolean =>
+  moves.every(
+    ({ candidate }) =>
+      candidate.isStated ||
+      candidate.factor.role !== 'setting' ||
+      (candidate.factor.value !== 'none' && !candidate.givesUp),
+  );
+
+const isOfWork = (moves: readonly Move[]): boolean =>
+  moves.every(({ candidate }) => candidate.factor.role === 'work');
+
+const simplerFirst = (a: readonly Move[], b: readonly Move[]): number =>
+  rankOf(a) - rankOf(b) || a.length - b.length || Number(isDirect(b)) - Number(isDirect(a));
+
+const betterFirst = (a: Tested, b: Tested): number =>
+  simplerFirst(a.moves, b.moves) || (a.effect.cost?.after ?? 0) - (b.effect.cost?.after ?? 0);
+
+const provesCause = ({ shortfall }: Confirmation): boolean =>
+  shortfall !== 'unconfirmed' && shortfall !== 'misses';
+
+/** The most direct cause. A setting is only wrong for some work, so that work is named too if it was confirmed. */
+function causesIn(proofs: readonly (readonly Move[])[]): Diagnosis['causes'] {
+  const first = proofs.find(isDirect) ?? proofs[0];
+  if (first === undefined) return [];
+  const work = first.every(({ candidate }) => addsCapacity(candidate)) ? undefined : proofs.find(isOfWork);
+  return [...new Set([first, work ?? first])].map((moves) => moves.map(({ candidate }) => candidate.factor));
+}
+
+/** Tests the few most likely facts about the environment. They can be a cause, but are never advice. */
+async function outsideCauses(
+  candidates: readonly Candidate[],
+  clues: Clues,
+  trials: Trials,
+): Promise<(readonly Move[])[]> {
+  const strongest = candidates.map((each) => ({ ...each, steps: each.steps.slice(-1) }));
+  const passed = (await createSearch(strongest, clues, trials).advance(ALTERNATIVES.priorityMin))?.find(
+    isClear,
+  );
+  const confirmation = passed && (await trials.confirm(settingsOf(passed.moves)));
+  return confirmation && provesCause(confirmation) ? [passed.moves] : [];
+}
+
+function closestOf(
+  tested: readonly Tested[],
+  attempts: readonly Attempt[],
+  trials: Trials,
+): Tested | undefined {
+  if (tested.length > 0) return tested.find(provesCause) ?? tested[0];
+  const helpful = attempts.filter(
+    (each) => each.isMet || (!each.isHarmful && gainOf(each, trials.base) >= GAIN_MIN),
+  );
+  const best = greatest(helpful, (each) => gainOf(each, trials.base) - GAIN_MIN * each.moves.length);
+  if (best === undefined) return undefined;
+  const shortfall = best.isHarmful ? 'harms' : best.isMet ? 'unconfirmed' : 'misses';
+  return { moves: best.moves, effect: trials.effectOf(best.observation), shortfall };
+}
+
+export const remedyOf = ({ moves, effect }: Pick<Tested, 'moves' | 'effect'>): Remedy => ({
+  set: Object.fromEntries(settingsOf(moves).map(({ path, value }) => [path, value])),
+  label: moves.map(({ candidate, step }) => candidate.steps[step]!.label).join(', and '),
+  ...effect,
+  givesUp: [...new Set(moves.flatMap(({ candidate }) => candidate.givesUp ?? []))],
+});

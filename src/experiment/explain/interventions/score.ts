@@ -1,0 +1,73 @@
+/** Scores a variant against the failure that a search is to remove. */
+
+import type { Reason } from '../../../analysis/results/reason.js';
+import type { ExpectationResult } from '../../../analysis/results/result.js';
+import { isViolated, usedShare } from '../../../analysis/results/subject.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { log, log1p } from '../../../kernel/math.js';
+import { scaleOf } from '../../evaluate/bounds/finding.js';
+import type { Observation } from './observation.js';
+
+export interface Score {
+  /** Whether the failure is gone, however narrowly. */
+  readonly isMet: boolean;
+  /** How much of their allowance the failed bounds use. At 1 or below, they hold with a clear margin. */
+  readonly tightness: number;
+  /** Whether something fails that did not fail before, or fewer operations succeed. */
+  readonly isHarmful: boolean;
+  /** How far the variant is from passing. It serves only to compare variants. */
+  readonly distance: number;
+  readonly observation: Observation;
+}
+
+/** The share of its bound that a metric may use. Rates, counts and costs hardly vary, and often have no room to spare. */
+const ALLOWANCE: Readonly<Record<string, number>> = { ms: 0.85, ratio: 0.7 };
+
+/** The use of a bound by a metric without a finite value, or by a violated property. */
+const USED_MAX = 1000;
+
+/** Scores variants that have the same seeds as `base`. `failed` has the indexes of the expectations to repair. */
+export const scorerOf =
+  (base: Observation, failed: readonly number[], isOfSafety: boolean) =>
+  (observation: Observation): Score => {
+    const { expectations, reasons, missed } = observation;
+    const used = expectations.map(usedBy);
+    const isBroken = reasons.some(breaksRun);
+    const tight = failed.map((i) => used[i]! / (ALLOWANCE[expectations[i]!.metric?.unit ?? ''] ?? 1));
+    const isWorse = (share: number, i: number) =>
+      !failed.includes(i) && share > Math.max(1, usedBy(base.expectations[i]!));
+    return {
+      isMet: !isBroken && failed.every((i) => used[i]! <= 1),
+      tightness: isBroken ? USED_MAX : Math.max(0, ...tight),
+      isHarmful: used.some(isWorse) || losesTooMany(base, observation, isOfSafety),
+      distance:
+        sumOf([...tight, ...used], (each) => log(Math.max(1, each))) / 2 +
+        log1p(100 * missed) +
+        Number(isBroken),
+      observation,
+    };
+  };
+
+/** Whether a reason prevents a pass whatever the expectations say. */
+const breaksRun = ({ kind }: Reason): boolean =>
+  kind !== 'expectation' && kind !== 'unclear backlog' && kind !== 'warm-up';
+
+/** The share of its bound that an expectation uses, by its value alone. It is above 1 if the expectation is violated. */
+export function usedBy({ verdict, metric }: ExpectationResult): number {
+  if (metric === undefined || metric.value === null) return verdict === 'pass' ? 0 : USED_MAX;
+  const { value, bound } = metric;
+  // A bound of 0 or 100 % has no allowance, so the distance from it is used instead.
+  const share =
+    scaleOf(metric) === 0 ? Number(isViolated(metric)) * (2 + Math.abs(value - bound)) : usedShare(metric);
+  return Math.min(USED_MAX, verdict === 'fail' && share <= 1 ? 2 : share);
+}
+
+/** Whether more operations fail than chance explains. Failures come in bursts, so their count varies more than a Poisson count. */
+export function failsMore(before: Observation, after: Observation): boolean {
+  const operations = Math.max(1, Math.min(before.operations, after.operations));
+  return after.failed > before.failed + (1 + 3 * Math.sqrt(before.failed * operations)) / operations;
+}
+
+/** A safe system may have to refuse operations that an unsafe one accepts wrongly, but it must still do its work. */
+export const losesTooMany = (before: Observation, after: Observation, isOfSafety: boolean): boolean =>
+  isOfSafety ? 1 - after.failed < (1 - before.failed) / 2 : failsMore(before, after);

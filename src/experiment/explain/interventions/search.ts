@@ -1,0 +1,254 @@
+/**
+ * A best-first search for changes that remove a failure.
+ *
+ * Each candidate is first tried at a generous size. A variant that helps, or that relieves a saturated resource, becomes
+ * a starting point for further changes. A variant that passes is then shrunk as a counterexample is: changes that it does
+ * not need are taken back, and the others are bisected to their smallest round size. The order of trials depends only
+ * on their results, and not on the number of threads.
+ */
+
+import { greatest, put } from '../../../kernel/collect.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { Candidate } from './candidates.js';
+import { addsCapacity } from './candidates.js';
+import type { Clues } from './priority.js';
+import { priorityIn } from './priority.js';
+import type { Score } from './score.js';
+
+/** A candidate at one of its sizes. */
+export interface Move {
+  readonly candidate: Candidate;
+  readonly step: number;
+}
+
+/** Changes that were simulated together. */
+export interface Attempt extends Score {
+  readonly moves: readonly Move[];
+}
+
+/** The experiment by which a search compares variants. */
+export interface Screen {
+  /** The score of the unchanged scenario. */
+  readonly base: Score;
+  accepts(changes: readonly Setting[]): boolean;
+  /** A variant has no score if its runs were lost or interrupted. */
+  score(variants: readonly (readonly Setting[])[]): Promise<readonly (Score | undefined)[]>;
+}
+
+export interface Search {
+  /** All variants so far, in order. */
+  readonly attempts: readonly Attempt[];
+  /** Tries the next few variants that have at least this priority. Returns `undefined` if there are none. */
+  advance(priorityMin?: number): Promise<readonly Attempt[] | undefined>;
+  /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
+  attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
+  /** Takes back the moves that a variant does not need. */
+  withoutNeedless(passed: Attempt): Promise<Attempt>;
+  /** Makes each move as small as it can be. */
+  smallest(passed: Attempt): Promise<Attempt>;
+}
+
+const MOVES_MAX = 3;
+/** The number of variants that run side by side. */
+const BATCH = 4;
+/** The factor by which a number is first changed, and then changed further. */
+const GENEROUS = 4;
+/** A variant helps if it covers this share of the distance to a pass. */
+export const GAIN_MIN = 0.1;
+/** Relieving a resource with this priority is progress even if the queue only moves to the next tier. */
+const PRESSED = 0.55;
+/** Each trial lowers the priority of further trials from the same variant, and at the same place. */
+const DECAY = { variant: 0.96, place: 0.88 };
+
+/** A variant from which the search may go on. */
+interface Start {
+  readonly moves: readonly Move[];
+  weight: number;
+  readonly open: { readonly candidate: Candidate; priority: number }[];
+}
+
+export const settingsOf = (moves: readonly Move[]): readonly Setting[] =>
+  moves.flatMap(({ candidate, step }) => candidate.steps[step]!.settings);
+
+export const gainOf = ({ distance }: Score, base: Score): number => 1 - distance / base.distance || 0;
+
+/** Whether a variant passes with a clear margin. */
+export const isClear = ({ isMet, isHarmful, tightness }: Score): boolean =>
+  isMet && !isHarmful && tightness <= 1;
+
+const keyOf = (moves: readonly Move[]): string =>
+  settingsOf(moves)
+    .map(({ path, value }) => `${path}=${value}`)
+    .sort()
+    .join('\n');
+
+export function createSearch(candidates: readonly Candidate[], clues: Clues, screen: Screen): Search {
+  const known = new Map<string, Attempt | undefined>();
+  const attempts: Attempt[] = [];
+  const root = { ...screen.base, moves: [] };
+  const starts = [startAt(root, 1, candidates, clues)];
+  const run = async (variants: readonly (readonly Move[])[]) => {
+    const scores = await screen.score(variants.map(settingsOf));
+    const found = variants.map((moves, i) => put(known, keyOf(moves), scores[i] && { ...scores[i], moves }));
+    attempts.push(...found.filter((each) => each !== undefined));
+    return found;
+  };
+  const attempt: Search['attempt'] = async (moves) => {
+    if (known.has(keyOf(moves)) || !screen.accepts(settingsOf(moves))) return known.get(keyOf(moves));
+    return (await run([moves]))[0];
+  };
+  /** A variant that contains a smaller passing one has nothing to add. */
+  const isRedundant = (moves: readonly Move[]) =>
+    known.has(keyOf(moves)) || attempts.some((each) => isClear(each) && isWithin(each.moves, moves));
+  return {
+    attempts,
+    attempt,
+    async advance(priorityMin = 0) {
+      const batch = [];
+      while (batch.length < BATCH) {
+        const next = takeNext(starts, priorityMin);
+        if (next === undefined) break;
+        const moves = extended(next.start.moves, next.candidate, screen);
+        if (moves === undefined || isRedundant(moves)) continue;
+        known.set(keyOf(moves), undefined);
+        decay(next.start, next.candidate);
+        batch.push({ ...next, moves });
+      }
+      if (batch.length === 0) return undefined;
+      const found = await run(batch.map(({ moves }) => moves));
+      for (const [i, { start, candidate }] of batch.entries()) {
+        const parent = known.get(keyOf(start.moves)) ?? root;
+        if (found[i] !== undefined)
+          starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
+      }
+      return found.filter((each) => each !== undefined);
+    },
+    withoutNeedless: (passed) => withoutNeedless(passed, attempt),
+    smallest: (passed) => smallest(passed, attempt),
+  };
+}
+
+const pathOf = ({ steps }: Candidate): string => steps[0]!.settings[0]!.path;
+
+/** Whether the whole changes every value that the part changes. */
+export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean =>
+  part.every((move) =>
+    whole.some(
+      ({ candidate }) =>
+        pathOf(candidate) === pathOf(move.candidate) && candidate.givesUp === move.candidate.givesUp,
+    ),
+  );
+
+function startAt(
+  { moves, observation }: Attempt,
+  weight: number,
+  candidates: readonly Candidate[],
+  clues: Clues,
+): Start {
+  const priorityOf = priorityIn(clues, observation);
+  const isOpen = (candidate: Candidate) =>
+    moves.some((move) => move.candidate === candidate) ||
+    (moves.length < MOVES_MAX && moves.every((move) => pathOf(move.candidate) !== pathOf(candidate)));
+  return {
+    moves,
+    weight,
+    open: candidates.filter(isOpen).map((candidate) => ({ candidate, priority: priorityOf(candidate) })),
+  };
+}
+
+/** Decides how the search goes on from a variant in which `last` was added to `parent`. */
+function startsAfter(
+  found: Attempt,
+  parent: Attempt,
+  last: Candidate,
+  candidates: readonly Candidate[],
+  clues: Clues,
+): Start[] {
+  if (isClear(found)) return [];
+  const gain = gainOf(found, parent);
+  const isRelief = addsCapacity(last) && priorityIn(clues, parent.observation)(last) >= PRESSED;
+  // A violation is no measure of progress, so guarantees are combined blindly.
+  const isGuarantee = ({ against }: Candidate) => clues.isOfSafety && against.includes('safety');
+  const ofWork = last.factor.role === 'work' ? 0.5 : 1;
+  return [
+    ...(gain >= GAIN_MIN || found.isMet
+      ? [startAt(found, ofWork * (0.6 + Math.max(0, gain)), candidates, clues)]
+      : []),
+    ...(isRelief ? [startAt(found, 0.9, candidates.filter(addsCapacity), clues)] : []),
+    ...(isGuarantee(last)
+      ? [startAt(found, 0.3 / found.moves.length, candidates.filter(isGuarantee), clues)]
+      : []),
+    // A threshold, such as a timeout, may have no effect until it is much larger.
+    startAt(found, 0.4, [last], clues),
+  ];
+}
+
+function takeNext(starts: readonly Start[], priorityMin: number) {
+  const all = starts.flatMap((start) =>
+    start.open.map((entry) => ({ start, entry, priority: start.weight * entry.priority })),
+  );
+  const best = greatest(all, ({ priority }) => priority);
+  if (best === undefined || best.priority <= priorityMin) return undefined;
+  best.start.open.splice(best.start.open.indexOf(best.entry), 1);
+  return { start: best.start, candidate: best.entry.candidate };
+}
+
+function decay(start: Start, { factor: tried }: Candidate): void {
+  if (start.moves.length > 0) start.weight *= DECAY.variant;
+  for (const entry of start.open) {
+    const { group, callee, role } = entry.candidate.factor;
+    if (group === tried.group && callee === tried.callee && role === tried.role)
+      entry.priority *= DECAY.place;
+  }
+}
+
+/** Adds a candidate at the most generous size that is valid, or enlarges it if it is among the moves. */
+export function extended(
+  moves: readonly Move[],
+  candidate: Candidate,
+  screen: Pick<Screen, 'accepts'>,
+  by = GENEROUS,
+): readonly Move[] | undefined {
+  const { steps } = candidate;
+  const present = moves.find((move) => move.candidate === candidate)?.step ?? -1;
+  const wanted = by * (steps[present]?.factor ?? 1);
+  const others = moves.filter((move) => move.candidate !== candidate);
+  for (
+    let step = steps.findLastIndex(({ factor }, i) => factor <= wanted || i === present + 1);
+    step > present;
+    step--
+  )
+    if (screen.accepts(settingsOf([...others, { candidate, step }]))) return [...others, { candidate, step }];
+  return undefined;
+}
+
+/** Whether a smaller variant passes as well as the generous one, or with a clear margin. */
+function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is Attempt {
+  if (smaller === undefined || !smaller.isMet || (smaller.isHarmful && !generous.isHarmful)) return false;
+  if (smaller.observation.isUnsettled && !generous.observation.isUnsettled) return false;
+  return smaller.tightness <= Math.max(1, 1.02 * generous.tightness);
+}
+
+async function withoutNeedless(passed: Attempt, attempt: Search['attempt']): Promise<Attempt> {
+  let best = passed;
+  for (const move of passed.moves) {
+    const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
+    const smaller = rest.length === 0 ? undefined : await attempt(rest);
+    if (suffices(smaller, passed)) best = smaller;
+  }
+  return best;
+}
+
+async function smallest(passed: Attempt, attempt: Search['attempt']): Promise<Attempt> {
+  let best = passed;
+  for (const { candidate, step } of passed.moves)
+    for (let [tooSmall, enough] = [-1, step]; enough - tooSmall > 1; ) {
+      const middle = (tooSmall + enough) >> 1;
+      const smaller = await attempt(
+        best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),
+      );
+      if (suffices(smaller, passed)) [best, enough] = [smaller, middle];
+      else tooSmall = middle;
+    }
+  return best;
+}
