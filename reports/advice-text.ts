@@ -3,6 +3,7 @@
 import { currencyOf, formatMoney } from '../src/analysis/cost.js';
 import { edgeName, formatCount } from '../src/analysis/format.js';
 import type { Factor, Remedy } from '../src/analysis/results/advice.js';
+import type { NoValue } from '../src/analysis/results/result.js';
 import { formatRatio } from '../src/kernel/format.js';
 import { listed, quoted } from '../src/kernel/text.js';
 import { capital } from './charts/text.js';
@@ -36,10 +37,23 @@ export function remedyText(remedy: Remedy): string {
   return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
 }
 
-function metricChangeText({ name, unit, before, after }: NonNullable<Remedy['metric']>): string | false {
+const INSTEAD: Partial<Record<NoValue, string>> = {
+  growing: ' instead of growing without bound',
+  timeout: ' instead of a timeout',
+  failed: ' instead of a failure',
+  'not finished': ' instead of never finishing',
+};
+
+function metricChangeText({
+  name,
+  unit,
+  before,
+  missing,
+  after,
+}: NonNullable<Remedy['metric']>): string | false {
   if (after === null) return false;
   const format = formatterOf({ unit });
-  if (before === null) return `${name} becomes ${format(after)}`;
+  if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
   return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
 }
 

@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../src/analysis/format.js';
 import type { Advised, Diagnosis } from '../../src/analysis/results/advice.js';
+import type { Result } from '../../src/analysis/results/result.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
 import { type Remark, remark } from './overview.js';
@@ -18,32 +19,38 @@ const SHORTFALLS: Readonly<Record<NonNullable<Diagnosis['closest']>['shortfall']
 };
 
 /** @param evidence what was observed at the cause, as a sentence */
-export function causeRemarks({ diagnosis }: Partial<Advised>, evidence = ''): Remark[] {
+export function causeRemarks(
+  { diagnosis, cause }: Pick<Result, 'diagnosis' | 'cause'>,
+  evidence = '',
+): Remark[] {
   const [first, second] = diagnosis?.causes ?? [];
   if (first === undefined) return [];
-  const given = second === undefined ? '' : `, given ${causeText(second)}`;
+  const lead = !isBottleneck(first) && cause?.faults.length ? 'The weak point is ' : '';
+  const given = second === undefined ? '' : `, together with ${causeText(second)}`;
   return [
-    remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${causeText(first)}${given}. ${evidence}`.trim()),
+    remark(
+      isBottleneck(first) ? 'Bottleneck' : 'Cause',
+      `${lead}${causeText(first)}${given}. ${evidence}`.trim(),
+    ),
   ];
 }
 
 export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {
   if (diagnosis === undefined) return [];
-  if (advice.length > 0)
-    return advice.map((each, i) => {
-      const label = i === 0 ? 'Next' : 'Or';
-      const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
-      return { ...remark(label, remedyText(each) + open), options: setOptions(each) };
-    });
   const { closest, tried, runs, complete } = diagnosis;
+  const partial = closest
+    ? [remark('Partial', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`)]
+    : [];
+  const remedies = advice.map((each, i) => {
+    const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
+    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open), options: setOptions(each) };
+  });
+  if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete
     ? `No remedy was found in ${formatCount(runs, 'run')}.`
     : 'The search for a remedy was interrupted.';
   if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
-  return [
-    remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`),
-    ...(closest ? [remark('Closest', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`)] : []),
-  ];
+  return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];
 }
 
 /** The complete result of the search. */

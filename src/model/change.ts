@@ -11,11 +11,12 @@
  * - `latency`: a duration is too long, such as a percentile, a lag or a recovery time.
  * - `errors`: operations fail or time out.
  * - `overload`: a resource is saturated, or a backlog grows.
+ * - `imbalance`: some nodes of a group are saturated, while others have spare capacity.
  * - `faults`: the failure needs a fault.
  * - `safety`: a property such as linearizability or at-least-once delivery is violated. Hunts try only these changes.
  * - `cost`: the system costs too much, or has too many nodes.
  */
-export type FailureKind = 'latency' | 'errors' | 'overload' | 'faults' | 'safety' | 'cost';
+export type FailureKind = 'latency' | 'errors' | 'overload' | 'imbalance' | 'faults' | 'safety' | 'cost';
 
 /**
  * What a change alters. `limit` and `hardware` are the size of a resource, and only hardware has to be bought.

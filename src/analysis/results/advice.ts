@@ -1,4 +1,5 @@
 /** What simulated changes have shown about a failure: its causes, and the remedies that make the scenario pass. */
+
 import { z } from 'zod';
 import {
   count,
@@ -13,6 +14,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { circumstances } from './statistic.js';
 
 export const factor = record('A part of the scenario that an experiment has changed.', {
   subject: text('What was changed, such as "the cores of db".'),
@@ -41,6 +43,7 @@ export const remedy = record('A change to the scenario, and its simulated effect
     name: text('The expectation without its bound.'),
     unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
     before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
+    missing: circumstances.missing,
     after: numberOrNull('The value with the change.'),
   }).exactOptional(),
   cost: record('The cost of the system, if the scenario has prices.', {
@@ -61,13 +64,16 @@ export const diagnosis = record('What the search for a remedy has found and trie
     'The confirmed causes, the most direct first. Empty if no change removed the failure.',
     list('Parts that remove the failure when they are changed together.', factor),
   ),
-  closest: record('If there is no remedy, the change that helped most.', {
-    ...remedy.shape,
-    shortfall: oneOf(
-      'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, or fewer operations succeed. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
-      ['misses', 'harms', 'unconfirmed', 'hunt'],
-    ),
-  }).exactOptional(),
+  closest: record(
+    'The change that helped most, if there is no remedy. Beside remedies, a change that repairs these runs but not a hunt.',
+    {
+      ...remedy.shape,
+      shortfall: oneOf(
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, or fewer operations succeed. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
+        ['misses', 'harms', 'unconfirmed', 'hunt'],
+      ),
+    },
+  ).exactOptional(),
   tried: texts('The parts of the scenario that were changed, in the order of their first trial.'),
   runs: count('The number of runs of the whole search, including confirmations.'),
   runsToFirst: count('The number of runs until a change first passed.').exactOptional(),

@@ -23,6 +23,8 @@ import { casesOf } from './run.js';
 
 /** The length of a confirming hunt. It is `factor` times the number of runs that the failure took to find. */
 const HUNT_RUNS = { screen: 20, min: 50, factor: 5, max: 1000 };
+/** After an ordinary run, a hunt with large cases ends early. */
+const SHORT_HUNT = { events: 5_000_000, runsMin: 10 };
 const VARIANTS_MAX = 12;
 
 /** Runs cases until one fails. A hunt that checks nothing does not pass. */
@@ -31,6 +33,7 @@ async function huntSeeds(
   cases: Cases,
   seeds: readonly string[],
   runner: Runner,
+  eventsMax = Infinity,
 ): ReturnType<ShortHunt> {
   const point = { ...source.loadAgain(settings), name: source.file, cases };
   const jobs = seeds.map((seed) => ({ point, seed }));
@@ -41,14 +44,16 @@ async function huntSeeds(
     atMost: true,
     isPart: true,
   };
-  let [runs, checked] = [0, 0];
+  let [runs, checked, events] = [0, 0, 0];
   for await (const { outcome } of runAll('case', work, runner)) {
     runs += 1;
     if (outcome.kind === 'lost' || outcome.isHung || outcome.failures.length > 0)
       return { runs, passes: false };
     if (outcome.unknown === undefined && outcome.expectations.some((each) => each.checked > 0)) checked += 1;
+    events += outcome.events;
+    if (events > eventsMax && runs >= SHORT_HUNT.runsMin) break;
   }
-  return { runs, passes: runs === seeds.length && 2 * checked >= runs };
+  return { runs, passes: !runner.stopped && 2 * checked >= runs };
 }
 
 const seedsFrom = (first: string, count: number): string[] =>
@@ -62,7 +67,7 @@ export const shortHuntOf =
     // The file's faults have been tested, and together with random ones they could exceed what the models tolerate.
     const variant = { ...scenario, faults: [], expect: scenario.expect.filter(isSafety) };
     const cases = createCases([variant], { ...hunting, vary: [], progress: undefined }, models);
-    return huntSeeds(design, cases, seedsFrom('confirm', HUNT_RUNS.min), runner);
+    return huntSeeds(design, cases, seedsFrom('confirm', HUNT_RUNS.min), runner, SHORT_HUNT.events);
   };
 
 /** Searches for the changes with which a failed hunt passes. Returns `undefined` if it is interrupted at once. */

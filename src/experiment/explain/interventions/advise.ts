@@ -204,7 +204,16 @@ export function effectOf(
   const [old, now] = [before, after].map(({ expectations }) => expectations[index]?.metric);
   return {
     verdict: after.verdict,
-    ...(old && now && { metric: { name: old.name, unit: old.unit, before: old.value, after: now.value } }),
+    ...(old &&
+      now && {
+        metric: {
+          name: old.name,
+          unit: old.unit,
+          before: old.value,
+          ...(old.missing && { missing: old.missing }),
+          after: now.value,
+        },
+      }),
     ...(before.cost &&
       after.cost && { cost: { unit: before.cost.unit, before: before.cost.value, after: after.cost.value } }),
     ...(isOfSafety &&

@@ -189,7 +189,12 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       isDistribution: key === 'backoff',
     });
     return ofSection(
-      policyChanges(callee, policy, isClient, modelOf(callee)?.kind === 'cache'),
+      policyChanges({
+        callee: nodes.find(({ name }) => name === callee)!,
+        policy,
+        isClient,
+        isCache: modelOf(callee)?.kind === 'cache',
+      }),
       siteOf,
       stated,
     );

@@ -3,6 +3,7 @@
 import { type Change, change } from '../../../model/change.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
+import type { NodeGroup } from '../../../scenario/node-group.js';
 
 export type Changes = Readonly<Record<string, readonly Change[]>>;
 
@@ -13,8 +14,15 @@ const BACKOFF = 'full-jitter(100ms, 2s)';
 const BLIND_BALANCERS = ['random', 'round-robin', 'weighted'];
 const FIXED_BALANCERS = ['sticky', 'pinned', 'in-order', 'pick-first'];
 
-/** The changes to the policy for calls to a group. */
-export function policyChanges(callee: string, policy: Policy, isClient: boolean, isCache: boolean): Changes {
+/** The calls from one group to another. */
+interface Edge {
+  readonly callee: NodeGroup;
+  readonly policy: Policy;
+  readonly isClient: boolean;
+  readonly isCache: boolean;
+}
+
+export function policyChanges({ callee, policy, isClient, isCache }: Edge): Changes {
   const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
   const retries = policy.attempts > 1;
   const ifRetrying = (...changes: Change[]) => (retries ? changes : []);
@@ -22,7 +30,9 @@ export function policyChanges(callee: string, policy: Policy, isClient: boolean,
   return {
     timeout: [
       change.more('errors', longer),
-      change.less(['faults', 'latency'], retries ? {} : { ...repeated, with: { attempts: 3 } }),
+      retries
+        ? change.less(['faults', 'latency'])
+        : change.less('faults', { ...repeated, with: { attempts: 3 } }),
     ],
     deadline: [change.more('errors', longer)],
     attempts: [
@@ -40,33 +50,10 @@ export function policyChanges(callee: string, policy: Policy, isClient: boolean,
     budget: ifRetrying(change.to('share(10%)', 'overload', OFF), change.more('errors')),
     breaker: [change.to('share(50%, last=20, open=5s)', 'faults', OFF)],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
-    limit: [change.limit(`connections to ${callee}`)],
+    limit: [change.limit(`connections to ${callee.name}`)],
     keyLimit: [change.more('overload'), change.less('overload')],
-    balance: [
-      change.to('round-robin', 'overload', { from: FIXED_BALANCERS }),
-      change.to('least-connections', ['latency', 'faults'], { from: BLIND_BALANCERS }),
-      change.to('least-connections', 'overload', {
-        from: ['hash'],
-        givesUp: 'the affinity of keys to nodes',
-      }),
-      change.to('read-replicas', 'overload', {
-        from: ['primary'],
-        givesUp: 'consistency, because reads can be stale',
-      }),
-      change.to('primary', 'safety', {
-        from: ['read-replicas'],
-        givesUp: 'the read capacity of the replicas',
-      }),
-    ],
-    prefer: [
-      change.to('zone(pending=2)', 'overload', { from: ['zone'] }),
-      change.to('none', ['overload', 'faults'], {
-        givesUp: 'locality, so more traffic crosses zones or regions',
-      }),
-      change.to('zone', ['latency', 'cost'], OFF),
-    ],
+    ...((callee.count > 1 || callee.lifecycle) && ROUTING_CHANGES),
     resolve: [change.to('ttl', 'faults')],
-    eject: [change.to('share(50%, every=1s, min=5, members=2, most=50%)', 'faults', OFF)],
     fallback: isCache
       ? [
           change.to('value(null)', 'faults', {
@@ -78,6 +65,33 @@ export function policyChanges(callee: string, policy: Policy, isClient: boolean,
     idempotencyKeys: [change.to(true, 'safety')],
   };
 }
+
+const ROUTING_CHANGES: Changes = {
+  balance: [
+    change.to('round-robin', 'imbalance', { from: FIXED_BALANCERS }),
+    change.to('least-connections', ['latency', 'faults'], { from: BLIND_BALANCERS }),
+    change.to('least-connections', 'imbalance', {
+      from: ['hash'],
+      givesUp: 'the affinity of keys to nodes',
+    }),
+    change.to('read-replicas', 'imbalance', {
+      from: ['primary'],
+      givesUp: 'consistency, because reads can be stale',
+    }),
+    change.to('primary', 'safety', {
+      from: ['read-replicas'],
+      givesUp: 'the read capacity of the replicas',
+    }),
+  ],
+  prefer: [
+    change.to('zone(pending=2)', 'imbalance', { from: ['zone'] }),
+    change.to('none', ['imbalance', 'faults'], {
+      givesUp: 'locality, so more traffic crosses zones or regions',
+    }),
+    change.to('zone', ['latency', 'cost'], OFF),
+  ],
+  eject: [change.to('share(50%, every=1s, min=5, members=2, most=50%)', 'faults', OFF)],
+};
 
 export const LIFECYCLE_CHANGES: Changes = {
   provision: [change.work()],

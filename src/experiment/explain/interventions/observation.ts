@@ -37,6 +37,7 @@ export interface Pressure {
   readonly group: string;
   readonly resource: string;
   readonly value: number;
+  readonly isUneven: boolean;
 }
 
 export function observationOf(scenario: Scenario, evaluator: Evaluator): Observation {
@@ -56,7 +57,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     isUnsettled:
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||
-      expectations.some(({ metric }) => metric?.isRough),
+      expectations.some(({ reason }) => reason?.kind === 'too short'),
     operations,
     failed: shareWithout('succeeded'),
     missed: shareWithout('good'),
@@ -69,6 +70,9 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
 /** The pressure on a resource that rejects work, or on a saturated one without a queue. */
 const PRESSURE_WITHOUT_QUEUE = 0.7;
 
+/** The mean queue length that counts as much as a utilisation of 50 %. */
+const LONG_QUEUE = 3;
+
 function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goodput[]): Pressure[] {
   const resources = relevantResources(scenario, metrics).filter(({ time }) => time > 0);
   const longestQueue = Math.max(1, ...resources.map(({ waiting, time }) => waiting / time));
@@ -77,8 +81,22 @@ function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goo
     const { group, name, waiting, time, rejected, capacity } = resource;
     const queued = Math.sqrt(waiting / time / longestQueue);
     const busy = capacity === Infinity ? queued : utilisationWhileBad(resource, metrics, misses);
+    if (process.env.DBG)
+      console.error(
+        group,
+        name,
+        busy.toFixed(2),
+        queued.toFixed(2),
+        resource.busiestNode,
+        resource.busiest / time,
+      );
     const value = busy * busy * (PRESSURE_WITHOUT_QUEUE + (1 - PRESSURE_WITHOUT_QUEUE) * queued);
-    return { group, resource: name, value: Math.max(value, rejected > 0 ? PRESSURE_WITHOUT_QUEUE : 0) };
+    return {
+      group,
+      resource: name,
+      isUneven: resource.busiestNode !== undefined || utilisation < PEAK_WEIGHT * byQueue,
+      value: Math.max(value, rejected > 0 ? PRESSURE_WITHOUT_QUEUE : 0),
+    };
   });
 }
 

@@ -53,6 +53,8 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   const ownWeight = (group: string, kind: FailureKind): number => {
     if (kind === 'safety' || kind === 'cost') return 1;
     if (kind === 'overload') return pressureOf(group);
+    if (kind === 'imbalance')
+      return pressures.some((each) => each.group === group && each.isUneven) ? pressureOf(group) : 0;
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
     const traced = kind === 'errors' ? errorShare(clues, group) : timeShare(clues, group);
@@ -91,6 +93,7 @@ function kindsOf(
     latency: isOfTime ? Math.max(DEFAULT, 1 - ofErrors) : DEFAULT,
     errors: Math.max(UNLIKELY, ofErrors),
     overload: 1,
+    imbalance: 2,
     faults: faulted === undefined ? UNLIKELY : 1,
     safety: isOfSafety ? 2 : 0,
     cost: Number(isOfSize),

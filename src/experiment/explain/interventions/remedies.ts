@@ -81,7 +81,10 @@ export async function searchRemedies(
         tested.push(...(await test(attempt, search, trials)));
     }
   }
-  const closest = remedies().length === 0 && closestOf(tested, search.attempts, trials);
+  const closest =
+    remedies().length === 0
+      ? closestOf(tested, search.attempts, trials)
+      : tested.find(({ shortfall }) => shortfall === 'hunt');
   const tried = [
     ...new Set(
       search.attempts.flatMap(({ moves }) => moves.map(({ candidate }) => candidate.factor.subject)),
@@ -187,7 +190,9 @@ function causesIn(proofs: readonly (readonly Move[])[]): Diagnosis['causes'] {
   const first = proofs.find(isDirect) ?? proofs[0];
   if (first === undefined) return [];
   const work = first.every(({ candidate }) => addsCapacity(candidate)) ? undefined : proofs.find(isOfWork);
-  return [...new Set([first, work ?? first])].map((moves) => moves.map(({ candidate }) => candidate.factor));
+  // A setting whose change gives something up is less plainly wrong.
+  const both = rankOf(first) === RANK.givesUp ? [work ?? first, first] : [first, work ?? first];
+  return [...new Set(both)].map((moves) => moves.map(({ candidate }) => candidate.factor));
 }
 
 /** Tests the few most likely facts about the environment. They can be a cause, but are never advice. */

@@ -118,6 +118,17 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       const found = await run(batch.map(({ moves }) => moves));
       for (const [i, { start, candidate }] of batch.entries()) {
         const parent = known.get(keyOf(start.moves)) ?? root;
+        if (process.env.DBG)
+          console.error(
+            '>>',
+            keyOf(batch[i]!.moves).replaceAll('\n', ' '),
+            found[i]?.isMet,
+            found[i]?.isHarmful,
+            found[i]?.distance.toFixed(2),
+            found[i]?.observation.reasons.map((r) =>
+              r.kind == 'expectation' ? r.expectation.observed : r.kind,
+            ),
+          );
         if (found[i] !== undefined)
           starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
       }
@@ -169,17 +180,18 @@ function startsAfter(
   const isRelief = addsCapacity(last) && priorityIn(clues, parent.observation)(last) >= PRESSED;
   // A violation is no measure of progress, so guarantees are combined blindly.
   const isGuarantee = ({ against }: Candidate) => clues.isOfSafety && against.includes('safety');
+  const isNew = found.moves.length > parent.moves.length;
   const ofWork = last.factor.role === 'work' ? 0.5 : 1;
   return [
     ...(gain >= GAIN_MIN || found.isMet
-      ? [startAt(found, ofWork * (0.6 + Math.max(0, gain)), candidates, clues)]
+      ? [startAt(found, ofWork * (0.3 + Math.max(0, gain)), candidates, clues)]
       : []),
     ...(isRelief ? [startAt(found, 0.9, candidates.filter(addsCapacity), clues)] : []),
-    ...(isGuarantee(last)
+    ...(isNew && isGuarantee(last)
       ? [startAt(found, 0.3 / found.moves.length, candidates.filter(isGuarantee), clues)]
       : []),
     // A threshold, such as a timeout, may have no effect until it is much larger.
-    startAt(found, 0.4, [last], clues),
+    startAt(found, isNew ? 0.4 : 0.1, [last], clues),
   ];
 }
 
