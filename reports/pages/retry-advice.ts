@@ -1,6 +1,5 @@
 /** Advises on retries that add to an overload, and on callers that fill up because a fault makes their calls fail. */
 import { edgeName } from '../../src/analysis/format.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { sumOf } from '../../src/kernel/collect.js';
@@ -16,8 +15,7 @@ const lengthOf = ({ time_s, until_s = Infinity }: TimelineEvent) => until_s - ti
 
 /** Finds the edge whose calls fail because of the fault that is the cause, if only its callers are saturated. */
 export function edgeBrokenByFault({ result, diagram }: ReportData): { from: string; to: string } | undefined {
-  const { timeline: all = [], edges = [] } = result.system ?? {};
-  const timeline = all.filter(({ incidental }) => !incidental);
+  const { timeline = [], edges = [] } = result.system ?? {};
   const hit = (diagram?.faults ?? [])
     .flatMap(({ isCause, nodes }) => (isCause ? nodes : []))
     .map((node) => node.split('/')[0]);
@@ -33,8 +31,7 @@ export function edgeBrokenByFault({ result, diagram }: ReportData): { from: stri
     const others = saturations.filter((each) => !isOfCaller(each));
     const end = (failing.at(-1)!.until_s ?? Infinity) + OUTLASTS_S;
     const isStorm = timeline.some(
-      ({ kind, at, addsNoWork, until_s = Infinity }) =>
-        kind === 'retries' && at !== edgeName(edge) && !addsNoWork && until_s > end,
+      ({ kind, at, until_s = Infinity }) => kind === 'retries' && at !== edgeName(edge) && until_s > end,
     );
     return !isStorm && sumOf(others, lengthOf) < BRIEF * sumOf(failing, lengthOf);
   });
@@ -44,8 +41,7 @@ export function edgeBrokenByFault({ result, diagram }: ReportData): { from: stri
 export function retryAdvice(data: ReportData, full: TimelineEvent): string | undefined {
   const { system, resources } = data.result;
   const { timeline = [], edges = [] } = system ?? {};
-  const storms = timeline.filter(({ addsNoWork }) => !addsNoWork);
-  const retries = firstOf(storms, ['retries']);
+  const retries = timeline.find((event) => event.kind === 'retries');
   if (retries === undefined || areSiblings(retries.at, full.at, edges) || overloadsWithoutRetries(data, full))
     return undefined;
   const isRetrying = (edge: { from: string; to: string }) => edgeName(edge) === retries.at;

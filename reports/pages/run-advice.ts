@@ -3,14 +3,13 @@
 import { currencyOf } from '../../src/analysis/cost.js';
 import { edgeName, formatRate, formatRatio } from '../../src/analysis/format.js';
 import { AS_BUSY } from '../../src/analysis/metrics/resource.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { failedBound, isViolation } from '../charts/expectation.js';
 import { capacityAdvice, SPARE_MAX } from './capacity-advice.js';
 import { failingCallsAdvice } from './failing-calls.js';
 import { command, type Remark, remark } from './overview.js';
 import { edgeBrokenByFault, retryAdvice } from './retry-advice.js';
-import { followsFailures, saturationOf } from './run-saturation.js';
+import { followsFailures } from './run-saturation.js';
 import { shortageOf } from './size-findings.js';
 
 const HANDLE_FAULT = 'Change how the design handles the fault, and test the change with foretell compare';
@@ -38,19 +37,10 @@ function remedyOf(data: ReportData): Remark[] {
       'Find the cheapest design that meets the other bounds: run foretell size with several --vary',
     );
   if (followsFailures(data)) return next(HANDLE_FAULT);
-  const contended = saturationOf(timeline);
-  if (contended?.keyLimit !== undefined)
-    return next(
-      `Keep the requests of a busy key from holding the threads of ${contended.at}: delay them where they come from, or give the ${contended.keyLimit} a queueLimit`,
-    );
-  if (contended?.shared !== undefined)
-    return next(
-      `More nodes do not help. Hold the ${contended.shared} of ${contended.at} for a shorter time, or spread the requests over more keys`,
-    );
   const cut = edgeBrokenByFault(data);
   if (cut !== undefined)
     return next(`The fault makes the calls from ${cut.from} to ${cut.to} fail. ${HANDLE_FAULT}`);
-  const full = firstOf(timeline, ['full']);
+  const full = timeline.find((event) => event.kind === 'full');
   const retries = full && retryAdvice(data, full);
   if (retries !== undefined) return next(retries);
   const limit = result.resources?.find(
@@ -58,7 +48,7 @@ function remedyOf(data: ReportData): Remark[] {
   );
   if (limit !== undefined)
     return next(`Raise the limit on the ${limit.resource} of ${limit.group}, or make its callers use fewer`);
-  const backlog = firstOf(timeline, ['backlog']);
+  const backlog = timeline.find((event) => event.kind === 'backlog');
   const consumers = edges.filter(({ from }) => from === backlog?.at).map(({ to }) => to);
   const group = nodes.find(({ name }) => name === (full?.at ?? (consumers.length === 1 && consumers[0])));
   const broken = group && failingCallsAdvice(result, group);
@@ -93,7 +83,7 @@ function remedyOf(data: ReportData): Remark[] {
       'Add capacity or reduce the load; foretell limit finds the highest load that the design sustains',
     );
   if (result.cause?.faults.length) return next(HANDLE_FAULT);
-  if (busiest?.rejected_per_s && !busiest.isStation && firstOf(timeline, ['failed']))
+  if (busiest?.rejected_per_s && !busiest.isStation && timeline.find((event) => event.kind === 'failed'))
     return next(
       `The ${busiest.resource} of ${busiest.group} rejects ${formatRate(busiest.rejected_per_s)}. Raise that limit, or reduce the load`,
     );

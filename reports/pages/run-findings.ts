@@ -1,9 +1,8 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery. */
 
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
-import { firstOf, OF_CLIENTS } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
-import type { TimelineEvent } from '../../src/analysis/results/system.js';
+import { OF_CLIENTS, type TimelineEvent } from '../../src/analysis/results/system.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { isViolation } from '../charts/expectation.js';
 import { seconds } from '../charts/text.js';
@@ -26,7 +25,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const { verdict, cause, modelCause, faults, yearly } = result;
   const timeline = result.system?.timeline ?? [];
   const saturated = busyConsumersOf(result) ?? saturationOf(timeline);
-  const impact = OF_CLIENTS.map((kind) => firstOf(timeline, [kind])).find((event) => event !== undefined);
+  const impact = OF_CLIENTS.map((kind) => timeline.find((event) => event.kind === kind)).find(
+    (event) => event !== undefined,
+  );
   const recovery = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
   const isFailed = verdict === 'fail';
   const shortage = shortageOf(result);
@@ -64,7 +65,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
         `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`,
     ],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
-    ['Load', isOfLoad && firstOf(timeline, ['load'])?.text],
+    ['Load', isOfLoad && timeline.find((event) => event.kind === 'load')?.text],
     ['Size', isOfLoad && sizesText(result)],
     // If a fault is the cause, omit the remark that more nodes do not help.
     ['Size', isOfLoad && !shortage && !cause?.faults.length && result.sizeCause?.text],

@@ -1,7 +1,6 @@
 /** The overview of a run: the answer, the expectations, one line per client group, the cause and the next step. */
 
 import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
@@ -59,7 +58,8 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
   const { reasons, steadiness } = result;
   // If a run fails because a resource is exhausted, a longer run would only refine the numbers.
   const isOverloaded =
-    result.verdict === 'fail' && firstOf(result.system?.timeline ?? [], ['full']) !== undefined;
+    result.verdict === 'fail' &&
+    (result.system?.timeline ?? []).find((event) => event.kind === 'full') !== undefined;
   const isTooShort = steadiness.kind === 'too short' && !isOverloaded;
   const warnsOfSteadiness =
     steadiness.kind === 'growing' || (isTooShort && answered?.kind !== 'unclear backlog');

@@ -100,7 +100,15 @@ export const summary = printed(composePage);
 
 /** The overview's remarks that appear in no other section. They are needed because `--verbose` omits the overview. */
 function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
-  const labels = ['Size', 'Next', ...(result.notes ?? []).map(({ label }) => label)];
+  const labels = [
+    'Size',
+    'Bottleneck',
+    'Saturated',
+    'Impact',
+    'Recovery',
+    'Next',
+    ...(result.notes ?? []).map(({ label }) => label),
+  ];
   const cause = (result.modelCause ?? shortageOf(result))?.text;
   const texts = [
     ...(cause === undefined ? [] : [remark('Cause', cause)]),

@@ -1,7 +1,6 @@
 /** Finds the saturation that the findings and the advice of a run are about. */
 
 import type { Diagram } from '../../src/analysis/results/diagram.js';
-import { firstOf } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { sumOf } from '../../src/kernel/collect.js';
@@ -25,9 +24,7 @@ export interface Usage {
  * saturation of the threads instead.
  */
 export function saturationOf(timeline: readonly TimelineEvent[]): TimelineEvent | undefined {
-  const first = firstOf(timeline, ['full', 'backlog']);
-  const full = firstOf(timeline, ['full']);
-  return full?.keyLimit !== undefined && full.time_s < (first?.until_s ?? Infinity) ? full : first;
+  return timeline.find((event) => event.kind === 'full' || event.kind === 'backlog');
 }
 
 /** A failover both ends the errors and moves load, so a saturation can begin just before the last error. */
@@ -37,7 +34,7 @@ const MOSTLY = 0.9;
 export function followsFailures(data: ReportData): boolean {
   const timeline = data.result.system?.timeline ?? [];
   const saturated = saturationOf(timeline);
-  const failures = timeline.filter(({ kind, incidental }) => kind === 'failed' && !incidental);
+  const failures = timeline.filter(({ kind }) => kind === 'failed');
   return (
     saturated !== undefined &&
     Boolean(data.result.cause?.faults.length) &&

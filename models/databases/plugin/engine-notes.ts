@@ -1,5 +1,5 @@
 /** Notes on the storage engine of any store. */
-import { formatCount, formatDuration, formatRate, windowStep } from '../../../src/analysis/toolkit.js';
+import { formatCount, formatDuration, windowStep } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import type { NoteWriter } from '../../../src/plugin.js';
 
@@ -47,7 +47,7 @@ export const creditNotes: NoteWriter = ({ duration }, { series }) =>
     explains: { group, resource: 'disk' },
     text: isEmpty
       ? `The disks of ${group} have no burst credits left after ${formatDuration(endsAt)}`
-      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}`,
+      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}. Without credits, the disks fall behind`,
   }));
 
 /** Reports the credits that were spent without running out, and how fast they return. */
@@ -76,7 +76,7 @@ function returnText(points: Credits['points']): string {
   const rising = (end < 0 ? rates : rates.slice(0, end)).sort((a, b) => a - b);
   return rising.length === 0
     ? ''
-    : `, which then return at ${formatRate(rising[rising.length >> 1]! * SECOND)}`;
+    : `, which then return at ${digits(rising[rising.length >> 1]! * SECOND)}/s`;
 }
 
 const risesAtEnd = (points: Credits['points']): boolean =>

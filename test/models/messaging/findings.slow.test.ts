@@ -1,4 +1,4 @@
-/** The first screen of a failed lag names a cause that a rerun confirms, and no bottleneck that cannot explain it. */
+/** The first screen of a failed lag names a cause that a rerun confirms. */
 import { expect, test } from 'vitest';
 import { summary } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
@@ -41,12 +41,9 @@ async function reportOf(faults: object[], { visibilityTimeout = '6s', runs = 1 }
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
   const { report, result } =
     faults.length === 1 ? await experiment.concludeWithCause() : experiment.conclude();
-  const saturations = result.system!.timeline.filter(({ kind }) => kind === 'full');
   return {
     result,
     text: summary(report, { width: 80, color: false }).replace(/\s+/g, ' '),
-    isBlamed: (group: string) =>
-      saturations.filter(({ at }) => at === group).map(({ incidental }) => !incidental),
   };
 }
 
@@ -66,13 +63,4 @@ test('the visibility timeout is the cause if the messages of a dead consumer wai
 test('the visibility timeout is not the cause if a shorter one does not help', async () => {
   const { result } = await reportOf([{ at: '5s', for: '8s', crash: 'workers' }]);
   expect([result.verdict, result.modelCause]).toEqual(['fail', undefined]);
-});
-
-test.each([
-  ['on the path, in time', 'maps', '5s', true],
-  ['off the path', 'db', '5s', false],
-  ['after the longest wait', 'maps', '20s', false],
-])('a saturation %s', async (_, slow, at, isBottleneck) => {
-  const { isBlamed } = await reportOf([CRASH, { at, for: '3s', slow, by: 2 }]);
-  expect(isBlamed(slow)).toEqual([isBottleneck]);
 });

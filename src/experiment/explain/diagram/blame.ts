@@ -2,7 +2,6 @@
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import { edgeName } from '../../../analysis/format.js';
 import type { Diagram, DiagramEdge } from '../../../analysis/results/diagram.js';
-import { firstOf, firstToFail } from '../../../analysis/results/first-to-fail.js';
 import type { System } from '../../../analysis/results/system.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import type { Verdict } from '../../../analysis/verdict.js';
@@ -51,7 +50,17 @@ export function blame(scenario: Scenario, run: Evidence, edges: readonly Diagram
       ? value === Infinity
       : failed.kind === 'bound' && ['availability', 'errors'].includes(failed.metric.kind);
     // High latency is blamed on the saturated resource, even if some calls failed earlier.
-    const first = (isOfErrors ? undefined : firstOf(timeline, ['full', 'backlog'])) ?? firstToFail(timeline);
+    const first =
+      (isOfErrors
+        ? undefined
+        : timeline.find((event) => event.kind === 'full' || event.kind === 'backlog')) ??
+      timeline.find(
+        (event) =>
+          event.kind === 'full' ||
+          event.kind === 'backlog' ||
+          event.kind === 'failing' ||
+          event.kind === 'breaker',
+      );
     const evidence = (['full', 'backlog', 'failing', 'breaker'] as const).find(
       (kind) => kind === first?.kind,
     );
