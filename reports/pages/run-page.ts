@@ -101,7 +101,14 @@ export const summary = printed(composePage);
 
 /** The overview's remarks that appear in no other section. They are needed because `--verbose` omits the overview. */
 function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
-  const labels = ['Size', !result.diagnosis && 'Next', ...(result.notes ?? []).map(({ label }) => label)];
+  const labels = [
+    'Size',
+    'Saturated',
+    'Impact',
+    'Recovery',
+    !result.diagnosis && 'Next',
+    ...(result.notes ?? []).map(({ label }) => label),
+  ];
   const texts = [...findings, ...steps]
     .filter(({ label }) => labels.includes(label))
     .map(({ label, text }) => `${label}: ${text}`);

@@ -1,5 +1,5 @@
 /** Notes on the storage engine of any store. */
-import { formatCount, formatDuration, windowStep } from '../../../src/analysis/toolkit.js';
+import { formatCount, formatDuration, formatRate, windowStep } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import type { NoteWriter } from '../../../src/plugin.js';
 
@@ -76,7 +76,7 @@ function returnText(points: Credits['points']): string {
   const rising = (end < 0 ? rates : rates.slice(0, end)).sort((a, b) => a - b);
   return rising.length === 0
     ? ''
-    : `, which then return at ${digits(rising[rising.length >> 1]! * SECOND)}/s`;
+    : `, which then return at ${formatRate(rising[rising.length >> 1]! * SECOND)}`;
 }
 
 const risesAtEnd = (points: Credits['points']): boolean =>

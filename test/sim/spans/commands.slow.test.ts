@@ -21,7 +21,7 @@ writeFileSync(
 );
 
 test('run shows the system with its report, or with --spans', () => {
-  expect(foretell('run', 'two.yaml').stdout).toMatch(/servers of b/);
+  expect(foretell('run', 'two.yaml').stdout).toMatch(/a → b/);
   expect(read('out/two/latest/report.md')).toContain('(charts/system-graph.svg)');
   expect(read('out/two/latest/report.html')).toContain('>backlog grows<');
   const [plain, spans] = [json('run', '--no-report'), json('run', '--no-report', '--spans')];

@@ -32,7 +32,7 @@ function afterPeak(rate: number, settings: object = {}) {
 test('a peak that credits cover passes, and reports the credits spent and their rate of return', () => {
   const { note, ...rest } = afterPeak(0);
   expect(rest).toEqual({ verdict: 'pass', hasBacklog: false });
-  expect(note).toMatch(/1,[12]\d0 .* 3,000 .* 30\/s/);
+  expect(note).toMatch(/1,[12]\d0 .* 3,000 .* 30\.0\/s/);
 });
 
 test('a load that keeps spending credits does not pass', () => {
