@@ -149,7 +149,7 @@ export const params = withChanges(definitions, {
   maxSurge: change.more('latency', { start: '25%' }),
   maxUnavailable: change.to(0, ['errors', 'overload', 'latency'], { with: { maxSurge: '25%' } }),
   minReady: change.more(['latency', 'overload'], { start: '30s', givesUp: 'fast releases' }),
-  stages: change.less('errors'),
+  stages: [change.less('errors'), change.less('errors', { within: '0' })],
   bake: [
     change.more('errors', { givesUp: 'fast releases' }),
     change.less('latency', { givesUp: 'evidence for the gate' }),
