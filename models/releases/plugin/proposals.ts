@@ -3,7 +3,7 @@ import type { Proposer } from '../../../src/plugin.js';
 import { MONITORING } from '../monitoring/params.js';
 import { rolloutsOf } from './groups.js';
 
-const GATE = '[errors < baseline + 0.5%, mean < 1.2 x baseline]';
+const CONDITIONS = ['errors < baseline + 0.5%', 'mean < 1.2 x baseline'];
 
 export const soundVersions: Proposer = (scenario) =>
   rolloutsOf(scenario).flatMap(({ target, versions }) =>
@@ -18,9 +18,10 @@ export const soundVersions: Proposer = (scenario) =>
   );
 
 export const gatedCanary: Proposer = (scenario) =>
-  rolloutsOf(scenario).flatMap(({ controller: { name }, target, strategy, stages, hasGate }) => {
+  rolloutsOf(scenario).flatMap(({ controller: { name, params }, target, strategy, stages, hasGate }) => {
     const monitoring = scenario.nodes.find(({ model }) => model === MONITORING);
     if (monitoring === undefined) return [];
+    const own = hasGate ? [(params.gate as { written: string | string[] }).written].flat() : [];
     const path = `nodes.${name}.params`;
     return {
       group: name,
@@ -29,7 +30,7 @@ export const gatedCanary: Proposer = (scenario) =>
       subject: `the way in which ${name} checks a release`,
       label: `release to ${target.name} in stages, with a gate on errors and mean latency`,
       set: {
-        [`${path}.gate`]: GATE,
+        [`${path}.gate`]: `[${[...new Set([...own, ...CONDITIONS])].join(', ')}]`,
         ...(strategy !== 'config' && strategy !== 'canary' && { [`${path}.strategy`]: 'canary' }),
         ...(stages.length === 0 && { [`${path}.stages`]: '[5%, 25%]' }),
         ...(!hasGate && { [`${path}.monitoring`]: monitoring.name, [`${path}.gateInterval`]: '1min' }),

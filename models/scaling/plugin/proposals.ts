@@ -18,7 +18,7 @@ export const furtherMetrics: Proposer = (scenario) =>
       .map(([metric, target]) => ({
         group: name,
         role: 'setting',
-        against: ['overload', 'latency'],
+        against: ['overload', 'latency', 'errors'],
         subject: `the metric on which ${group} is scaled`,
         label: `also scale ${group} on ${metric}`,
         set: {
