@@ -52,7 +52,15 @@ export function runConsole(block: Block, { run }: Project, hasReports = effort(f
     .slice(1)
     .map((part) => {
       const [command, ...printed] = part.split('\n');
-      return { command: command!, ...run(cheaply(command!, hasReports)), printed: printed.join('\n') };
+      // Tests turn the search for a remedy off, unless the document shows its findings.
+      const prefix = printed.some((line) => /^ *(Bottleneck|Next|Or):/.test(line))
+        ? 'env -u FORETELL_NO_ADVICE '
+        : '';
+      return {
+        command: command!,
+        ...run(prefix + cheaply(command!, hasReports)),
+        printed: printed.join('\n'),
+      };
     });
 }
 

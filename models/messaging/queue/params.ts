@@ -263,6 +263,7 @@ export const params = withChanges(definitions, {
   backoff: [change.more(['errors', 'safety'], { start: '1s' }), change.less('latency')],
   maxDeliveries: [
     change.more(['errors', 'safety']),
+    change.to('unlimited', 'safety', { givesUp: 'the removal of messages that can never be processed' }),
     change.to('unlimited', 'safety', { with: { backoff: '1s' }, givesUp: 'the removal of poison messages' }),
     change.less('overload', { start: 10, givesUp: 'messages that keep failing' }),
   ],

@@ -124,10 +124,7 @@ const definitions = {
 };
 
 export const params = withChanges(definitions, {
-  min: [
-    change.more(['overload', 'latency', 'errors'], { start: 1 }),
-    change.less('cost', { givesUp: 'headroom' }),
-  ],
+  min: { ...change.more(['overload', 'latency', 'errors'], { start: 1 }), role: 'hardware' },
   max: [change.more(['overload', 'latency', 'errors']), change.less('cost', { givesUp: 'headroom' })],
   target: [change.less(['overload', 'latency']), change.more('cost', { givesUp: 'headroom' })],
   cooldown: change.less('overload'),

@@ -92,7 +92,7 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(billing) within 2s', /^pass/, OUTAGE],
   ['at-least-once(billing) within 500ms', /^fail.* late/, OUTAGE],
   ['at-least-once(billing) within 2s', /^inconclusive: the run ends/, PERMANENT_CRASH],
-  ['at-least-once(orders)', /^fail.*delivered too often/, SILENT],
+  ['at-least-once(orders)', /^fail.*maxDeliveries/, SILENT],
   [
     'at-least-once(orders)',
     /^pass.*\d\d more never confirmed/,

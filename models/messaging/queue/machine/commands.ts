@@ -72,7 +72,7 @@ export const DEATHS = {
   rejected: 'a consumer rejected it',
   expired: 'its TTL expired',
   overflowed: 'the queue was full',
-  exhausted: 'it was delivered too often',
+  exhausted: 'every delivery that maxDeliveries allows had failed',
   abandoned: 'it was retried for too long',
   stalled: 'it stalled too often',
 } as const;

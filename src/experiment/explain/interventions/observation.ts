@@ -80,16 +80,10 @@ function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goo
   return resources.map((resource) => {
     const { group, name, waiting, time, rejected, capacity } = resource;
     const queued = Math.sqrt(waiting / time / longestQueue);
-    const busy = capacity === Infinity ? queued : utilisationWhileBad(resource, metrics, misses);
-    if (process.env.DBG)
-      console.error(
-        group,
-        name,
-        busy.toFixed(2),
-        queued.toFixed(2),
-        resource.busiestNode,
-        resource.busiest / time,
-      );
+    const utilisation = capacity === Infinity ? queued : utilisationWhileBad(resource, metrics, misses);
+    // A long queue beside idle servers shows saturated nodes even where only the group's mean utilisation is known.
+    const byQueue = queued * (waiting / (waiting + LONG_QUEUE * time));
+    const busy = Math.max(utilisation, byQueue);
     const value = busy * busy * (PRESSURE_WITHOUT_QUEUE + (1 - PRESSURE_WITHOUT_QUEUE) * queued);
     return {
       group,

@@ -62,7 +62,10 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   };
   const placeWeight = ({ group, callee, role }: Factor, kind: FailureKind): number => {
     if (group === undefined) return DEFAULT;
-    const near = role === 'work' || role === 'hardware' ? [] : neighboursOf(clues.scenario, callee ?? group);
+    const near =
+      role === 'work' || (role === 'hardware' && pressures.some((each) => each.group === group))
+        ? []
+        : neighboursOf(clues.scenario, callee ?? group);
     const passedOn = near.map((each) => (callee === undefined ? NEIGHBOUR : DEFAULT) * ownWeight(each, kind));
     return Math.max(UNLIKELY, ownWeight(callee ?? group, kind), ...passedOn);
   };
@@ -76,7 +79,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
     if (!addsCapacity(candidate)) return NEIGHBOUR * general;
     return resource === undefined
-      ? Math.max(0.9 * pressureOf(group), DEFAULT * general)
+      ? Math.max(0.9 * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
 }
