@@ -4,11 +4,12 @@
  * The commands in scenario comments and in the gallery are slow, so only their arguments are checked. The exception is
  * `foretell theory`, which is run.
  */
+
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
-import { blocksOf, matchesPrinted, type Ran, runAll } from './support/documents.js';
+import { blocksOf, matchesPrinted, mismatches, type Ran, runAll } from './support/documents.js';
 import { foretellIn } from './support/foretell.js';
 import { projectOutside } from './support/outside.js';
 import { files, load, type Settings, urlOf } from './support/small-scenario.js';
@@ -229,4 +230,12 @@ test('the gallery has twenty pictures, and its script draws all of them', () => 
 test('the gallery has one picture for each design (run npm run gallery)', () => {
   const namesIn = (folder: string) => readdirSync(join(ROOT, folder)).map((name) => name.split('.')[0]);
   expect(namesIn('reports/gallery/designs').sort()).toEqual(namesIn('scenarios/designs').sort());
+});
+
+test('the remedy that the guide to failing designs shows makes its scenario pass', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll('docs/how-to/fix-a-failing-design.md', project);
+  project.remove();
+  expect(mismatches(ran)).toEqual([]);
+  expect(ran.map(({ code }) => code)).toEqual([1, 0]);
 });

@@ -34,6 +34,8 @@ export interface Group {
   readonly versions?: readonly string[] | undefined;
   /** Returns the parameters of a node group as its model sees them before a run, or `undefined` if they have errors. */
   readonly params?: () => Readonly<Record<string, unknown>> | undefined;
+  /** Returns the groups that a node group's parameters name, or `undefined` if they have errors. */
+  readonly named?: () => readonly string[] | undefined;
   readonly model: AnyModel | undefined;
   /** The measures that the group's steps add. They are set before expectations are parsed. */
   readonly measures?: MeasuresSpec | undefined;

@@ -191,11 +191,16 @@ function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Group
   const nodes = namesOf(groups, 'nodes');
   if (source !== undefined && !nodes.includes(source))
     return { keyword: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };
-  const models = nodes.map((each) => groups.get(each)!.model);
-  if (models.some((model) => model === undefined || brokerTrait.of(model) !== undefined)) return undefined;
+  const isBroker = ({ model }: Group) => model === undefined || brokerTrait.of(model) !== undefined;
+  const brokers = nodes.filter((each) => isBroker(groups.get(each)!));
+  const names = (from: string, to: string) => groups.get(from)!.named?.()?.includes(to) ?? true;
+  if (brokers.some((each) => each === name || names(each, name) || names(name, each))) return undefined;
   return {
     keyword: name,
     expected: SUBJECT,
-    hint: 'add a node group with a broker model, such as messaging/queue',
+    hint:
+      brokers.length === 0
+        ? 'add a node group with a broker model, such as messaging/queue'
+        : `no broker delivers to ${name} directly; use ${oneOf(brokers)}`,
   };
 }

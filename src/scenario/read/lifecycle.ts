@@ -1,10 +1,12 @@
 /** Reads the key `lifecycle` of a node group, and checks the groups that change size. */
+
 import type { Node } from '../../language/document.js';
 import { createParseContext, join, plain, quoted, readFields, type Section } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
+import { groupsNamed } from '../called-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import { resizedBy, slotsOf } from '../resized.js';
 import { reportNoEffect } from './no-effect.js';
@@ -43,7 +45,11 @@ export function completeGroups(
       const settings = paramsOf(each, plainGroups);
       return settings && visible(settings);
     };
-    if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources, params });
+    const named = () => {
+      const settings = paramsOf(each, plainGroups);
+      return settings && Object.values(settings).flatMap(groupsNamed);
+    };
+    if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources, params, named });
   }
   const written = nodes.map((each) => {
     const { model, count = 1, versions } = groups.get(each.entry.key) ?? {};

@@ -25,7 +25,10 @@ function diagramOf(names: readonly string[], pairs: readonly (readonly [number, 
       ...{ rates_per_s: [0, 12_345, 7], retryRates_per_s: [0, 45_678, 0], failures: [0, 1, 0] },
     })),
     faults: [{ text: 'crash', kind: 'crash', nodes: [`${names[1]}/1`], from_s: 1, to_s: 2, isCause: true }],
-    failure: { expectation: 'p99(users) < 1s', at: names[1] ?? '', evidence: 'full', time_s: 1.5 },
+    failure: {
+      expectation: 'p99(users) < 1s',
+      cause: [{ subject: 'the cores', role: 'hardware', group: names[1] ?? '' }],
+    },
   };
 }
 

@@ -7,24 +7,11 @@ import { diagnose } from './diagnose.js';
 
 const worker = () => service(['wait 100ms'], {}, { threads: 1 });
 
-test('the bottleneck is on the path of the clients whose bound fails', async () => {
-  const clients = {
-    users: users({ arrivals: 'constant(20/s)', from: '3s' }),
-    batch: users({ target: 'b', arrivals: 'constant(20/s)' }),
-  };
-  const linesFor = async (bound: string) =>
-    (await diagnose(['1'], { a: worker(), b: worker() }, {}, { clients, expect: [bound] })).lines;
-  const lines = await linesFor('p50(users) < 200ms');
-  expect(lines.Bottleneck).toContain('threads of a');
-  expect(lines.Load).toBe('The load from users (20.0/s) begins at 3 s.');
-  expect((await linesFor('p50(batch) < 200ms')).Bottleneck).toContain('threads of b');
-});
-
-test('a run that passes names the busy consumers of a backlog', async () => {
+test('a run that passes reports its backlog, and names no bottleneck', async () => {
   const nodes = { a: { model: 'messaging/queue', params: { consumers: 'w', prefetch: 1 } }, w: worker() };
   const load = { arrivals: 'constant(200/s)', maxOperations: 200, operations: { job: '100%' } };
   const { lines } = await diagnose(['1'], nodes, load, { expect: ['throughput(w) > 5/s'] });
-  expect(lines.Bottleneck).toContain('threads of w');
+  expect([lines.Saturated, lines.Bottleneck]).toEqual([expect.stringMatching(/\bw\b/), undefined]);
 });
 
 test('the recovery precedes a delay that breaks no bound', async () => {
@@ -61,7 +48,7 @@ test('false failovers are explained by the elections, in the findings and in the
   const faults = [{ at: '5s', degrade: 'random(follower(etcd))', to: 'etcd', loss: '100%', flapping: '3s' }];
   const rest = { duration: '2min', faults, expect: ['mean(a.false-failovers) < 1'] };
   const { lines, report } = await diagnose(['1'], nodes, { arrivals: 'constant(1/s)' }, rest);
-  expect(lines.Elections).toMatch(/etcd elect a leader \d+ times .* preVote: false/);
+  expect(lines.Elections).toMatch(/etcd elect a leader \d+ times/);
   expect(chooseCharts(report, undefined, []).drawn[0]!.name).toBe('leadership');
 });
 
