@@ -12,11 +12,20 @@
  * - `errors`: operations fail or time out.
  * - `overload`: a resource is saturated, or a backlog grows.
  * - `imbalance`: some nodes of a group are saturated, while others have spare capacity.
+ * - `retries`: many calls are retried while a resource is saturated.
  * - `faults`: the failure needs a fault.
  * - `safety`: a property such as linearizability or at-least-once delivery is violated. Hunts try only these changes.
  * - `cost`: the system costs too much, or has too many nodes.
  */
-export type FailureKind = 'latency' | 'errors' | 'overload' | 'imbalance' | 'faults' | 'safety' | 'cost';
+export type FailureKind =
+  | 'latency'
+  | 'errors'
+  | 'overload'
+  | 'imbalance'
+  | 'retries'
+  | 'faults'
+  | 'safety'
+  | 'cost';
 
 /**
  * What a change alters. `limit` and `hardware` are the size of a resource, and only hardware has to be bought.

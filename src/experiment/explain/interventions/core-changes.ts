@@ -37,18 +37,18 @@ export function policyChanges({ callee, policy, isClient, isCache }: Edge): Chan
     deadline: [change.more('errors', longer)],
     attempts: [
       change.more(['errors', 'faults'], retries ? {} : repeated),
-      change.less(['overload', 'safety'], { givesUp: 'some tolerance of transient errors' }),
+      change.less(['retries', 'safety'], { givesUp: 'some tolerance of transient errors' }),
     ],
     retry: ifRetrying(
       change.to('safe', 'safety', { from: ['any'], givesUp: 'the retry of writes that time out' }),
     ),
     backoff: ifRetrying(
-      change.to(BACKOFF, ['overload', 'faults'], OFF),
+      change.to(BACKOFF, ['retries', 'faults'], OFF),
       change.more('faults'),
       change.less('latency'),
     ),
-    budget: ifRetrying(change.to('share(10%)', 'overload', OFF), change.more('errors')),
-    breaker: [change.to('share(50%, last=20, open=5s)', 'faults', OFF)],
+    budget: ifRetrying(change.to('share(10%)', 'retries', OFF), change.more('errors')),
+    breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'], OFF)],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
     limit: [change.limit(`connections to ${callee.name}`)],
     keyLimit: [change.more('overload'), change.less('overload')],

@@ -55,6 +55,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     if (kind === 'overload') return pressureOf(group);
     if (kind === 'imbalance')
       return pressures.some((each) => each.group === group && each.isUneven) ? pressureOf(group) : 0;
+    if (kind === 'retries') return retryShare(clues, group);
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
     const traced = kind === 'errors' ? errorShare(clues, group) : timeShare(clues, group);
@@ -86,7 +87,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
 
 function kindsOf(
   { failed, isOfSafety, faulted }: Clues,
-  { expectations, failed: errors, missed }: Observation,
+  { expectations, failed: errors, missed, pressures }: Observation,
 ): Record<FailureKind, number> {
   const metrics = failed.flatMap((i) => expectations[i]!.metric ?? []);
   const isOfSize = metrics.some(({ unit }) => unit === 'count' || currencyOf(unit) !== undefined);
@@ -97,6 +98,7 @@ function kindsOf(
     errors: Math.max(UNLIKELY, ofErrors),
     overload: 1,
     imbalance: 2,
+    retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),
     faults: faulted === undefined ? UNLIKELY : 1,
     safety: isOfSafety ? 2 : 0,
     cost: Number(isOfSize),
@@ -122,6 +124,12 @@ function errorShare({ system }: Clues, group: string): number {
     edge.to === group ? failures(edge) : edge.from === group ? -edge.failed * edge.rate_per_s : 0,
   );
   return Math.min(1, Math.max(0, own) / Math.max(...edges.map(failures)) || 0);
+}
+
+/** The retries per call on the worst edge to a group. One in five counts fully, because a storm may be brief. */
+function retryShare({ system }: Clues, group: string): number {
+  const edges = system?.edges.filter(({ to }) => to === group);
+  return edges ? Math.min(1, 5 * Math.max(0, ...edges.map(({ retriesPerCall }) => retriesPerCall))) : DEFAULT;
 }
 
 const neighboursOf = cached(({ nodes }: Scenario, name: string): readonly string[] => {

@@ -51,7 +51,7 @@ const REMEDIES_MAX = 3;
 /** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
 const OVERDRAFT = { first: 2, further: 1.25 };
 /** After the first pass, the search looks for better remedies among this many likely variants. */
-const ALTERNATIVES = { afterSetting: 4, otherwise: 16, priorityMin: 0.15 };
+const ALTERNATIVES = { afterSetting: 8, otherwise: 16, priorityMin: 0.15, spentMax: 0.25 };
 
 export async function searchRemedies(
   candidates: readonly Candidate[],
@@ -127,6 +127,7 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
     }
     const hasSetting = passed.some((each) => isClear(each) && rankOf(each.moves) < RANK.givesUp);
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
+    if (hasSetting && sinceFirst > 0 && trials.spent() > ALTERNATIVES.spentMax) break;
   }
   return [...new Set(passed.some(isClear) ? passed.filter(isClear) : passed)];
 }
@@ -169,6 +170,7 @@ const isDirect = (moves: readonly Move[]): boolean =>
   moves.every(
     ({ candidate }) =>
       candidate.isStated ||
+      candidate.against.every((kind) => kind === 'retries') ||
       candidate.factor.role !== 'setting' ||
       (candidate.factor.value !== 'none' && !candidate.givesUp),
   );

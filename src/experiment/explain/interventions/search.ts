@@ -191,7 +191,7 @@ function startsAfter(
       ? [startAt(found, 0.3 / found.moves.length, candidates.filter(isGuarantee), clues)]
       : []),
     // A threshold, such as a timeout, may have no effect until it is much larger.
-    startAt(found, isNew ? 0.4 : 0.1, [last], clues),
+    startAt(found, isNew && gain >= 0 ? 0.4 : 0.1, [last], clues),
   ];
 }
 

@@ -49,8 +49,8 @@ export class Detector {
     const threshold = isHigh ? (1 + usual.mean) / 2 : 2 * usual.mean + SHARE_MIN;
     // If the baseline has failures, a short burst may be random, so more evidence is required.
     const triggered = this.triggered(series, threshold, usual.mean === 0 ? 2 : 8);
-    // The baseline itself is reported once if it is high.
-    const always = isHigh ? this.above(series, SHARE_MIN, 2) : [];
+    // The baseline itself is reported once if it is well above the noise.
+    const always = usual.mean > 10 * SHARE_MIN ? this.above(series, SHARE_MIN, 2) : [];
     return always.length === 0 ? triggered : [spanning(always), ...triggered];
   }
 
