@@ -32,7 +32,7 @@ const consumers = (handlers: number, handling: string, writing: string): System 
 const retrying = (arrivals: string): System => [
   { a: service(['compute 20ms'], {}, { cores: 1 }) },
   { arrivals, timeout: '300ms', attempts: 3 },
-  { duration: '30s', expect: ['availability(users) > 60%'] },
+  { duration: '30s', expect: ['availability(users) > 50%'] },
 ];
 
 const peak = (params: object, faults: readonly object[]): System => [

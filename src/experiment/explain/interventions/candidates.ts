@@ -3,6 +3,7 @@
 import type { Factor } from '../../../analysis/results/advice.js';
 import type { ChangeRole, Proposal } from '../../../model/change.js';
 import { type Change, change } from '../../../model/change.js';
+import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
@@ -46,7 +47,7 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
   readonly direction: 'more' | 'less' | 'other';
   /** Whether the file mentions the value. */
   readonly isStated: boolean;
-  /** For a part of a group's work, its size relative to the largest part. Otherwise 1. */
+  /** A factor on its priority. For example, a short step of a service has a low weight. */
   readonly weight: number;
 }
 
@@ -68,6 +69,7 @@ interface Site extends Pick<Factor, 'subject' | 'group' | 'callee'> {
   readonly byDefault: unknown;
   readonly isDistribution?: boolean;
   readonly weight?: number;
+  readonly factorMax?: number;
 }
 
 /** The values of a file. */
@@ -153,13 +155,22 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
 }
 
 function ofGroup(
-  { name, count, lifecycle }: NodeGroup,
+  { name, model, count, lifecycle }: NodeGroup,
   { nodes }: Scenario,
   models: Models,
   stated: Stated,
 ): Candidate[] {
   const site = { section: `nodes.${name}`, group: name, byDefault: undefined };
-  const size = { ...site, key: 'count', subject: `the node count of ${name}`, byDefault: count };
+  // Further nodes of a replicated store add less capacity than they add work.
+  const isReplicated =
+    !scalable.of(models.get(model)) && models.get(model)?.kind === 'store' && !models.get(model)?.router;
+  const size = {
+    ...site,
+    key: 'count',
+    subject: `the node count of ${name}`,
+    byDefault: count,
+    ...(isReplicated && { weight: 0.7, factorMax: 3 }),
+  };
   const disk = { ...site, key: 'disk.sync', subject: `the disk sync time of ${name}`, isDistribution: true };
   const ofLifecycle = (key: string) => ({
     ...site,
@@ -188,7 +199,7 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       byDefault: printed[key],
       isDistribution: key === 'backoff',
     });
-    return ofSection(
+    const all = ofSection(
       policyChanges({
         callee: nodes.find(({ name }) => name === callee)!,
         policy,
@@ -197,6 +208,16 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       }),
       siteOf,
       stated,
+    );
+    // A change that only curbs retries proves that they are the cause.
+    const retries = {
+      subject: `the retries of ${group} → ${callee}`,
+      value: `attempts: ${printed.attempts}`,
+    };
+    return all.map((each) =>
+      each.against.includes('retries') && !each.against.includes('faults')
+        ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
+        : each,
     );
   };
   return [
@@ -302,14 +323,18 @@ function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
   return steps.length === 0 ? opposite : [candidate, ...opposite];
 }
 
-function rungsOf({ isDistribution = false }: Site, { to, role, start }: Change, value = ''): readonly Rung[] {
+function rungsOf(
+  { isDistribution = false, factorMax }: Site,
+  { to, role, start }: Change,
+  value = '',
+): readonly Rung[] {
   if (typeof to === 'object')
     return String(to.value) === value ? [] : [{ text: String(to.value), factor: 1 }];
   if (start === undefined || numbersIn(value).some(({ number }) => number > 0))
-    return ladderOf(value, to, FACTOR_MAX[role], isDistribution);
+    return ladderOf(value, to, factorMax ?? FACTOR_MAX[role], isDistribution);
   return [
     { text: String(start), factor: 1 },
-    ...ladderOf(String(start), to, FACTOR_MAX[role], isDistribution),
+    ...ladderOf(String(start), to, factorMax ?? FACTOR_MAX[role], isDistribution),
   ];
 }
 

@@ -26,6 +26,8 @@ export interface Observation extends Outcome {
   readonly failed: number;
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
+  /** The largest share of its work that a resource has left in its queue. */
+  readonly unfinished: number;
   readonly cost: { readonly unit: string; readonly value: number } | undefined;
   readonly pressures: readonly Pressure[];
   /** The mean number of events in a run. */
@@ -61,6 +63,12 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     operations,
     failed: shareWithout('succeeded'),
     missed: shareWithout('good'),
+    unfinished: Math.max(
+      0,
+      ...relevantResources(scenario, merged).map(
+        ({ offered, completed, rejected }) => (offered - completed - rejected) / Math.max(1, offered),
+      ),
+    ),
     cost: cost && { unit: cost.unit, value: cost.value! },
     pressures: pressuresOf(scenario, merged, windows),
     events: sumOf(runs, ({ events }) => events) / runs.length,

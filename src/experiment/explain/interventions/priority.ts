@@ -58,8 +58,13 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     if (kind === 'retries') return retryShare(clues, group);
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
-    const traced = kind === 'errors' ? errorShare(clues, group) : timeShare(clues, group);
-    return subjects.includes(group) ? 1 : traced;
+    if (subjects.includes(group)) return 1;
+    if (kind === 'errors') return errorShare(clues, group);
+    // A resource may be saturated only because its work waits for this group.
+    const callers = clues.scenario.nodes.filter(({ name }) =>
+      neighboursOf(clues.scenario, name).includes(group),
+    );
+    return Math.max(timeShare(clues, group), ...callers.map(({ name }) => NEIGHBOUR * pressureOf(name)));
   };
   const placeWeight = ({ group, callee, role }: Factor, kind: FailureKind): number => {
     if (group === undefined) return DEFAULT;
@@ -80,7 +85,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
     if (!addsCapacity(candidate)) return NEIGHBOUR * general;
     return resource === undefined
-      ? Math.max(0.9 * pressureOf(group), NEIGHBOUR * general)
+      ? Math.max(0.9 * weight * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
 }

@@ -136,7 +136,9 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
 function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
   const sorted = passed.toSorted((a, b) => simplerFirst(a.moves, b.moves));
   const work = sorted.filter(({ moves }) => isOfWork(moves)).slice(0, 1);
-  return [...new Set([...sorted.slice(0, REMEDIES_MAX - 1), ...work, ...sorted])];
+  const direct = mostDirect(sorted.map(({ moves }) => moves));
+  const leading = new Set([sorted[0]!, ...sorted.filter(({ moves }) => moves === direct), ...sorted]);
+  return [...new Set([...[...leading].slice(0, REMEDIES_MAX - 1), ...work, ...sorted])];
 }
 
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
@@ -170,10 +172,17 @@ const isDirect = (moves: readonly Move[]): boolean =>
   moves.every(
     ({ candidate }) =>
       candidate.isStated ||
-      candidate.against.every((kind) => kind === 'retries') ||
       candidate.factor.role !== 'setting' ||
       (candidate.factor.value !== 'none' && !candidate.givesUp),
   );
+
+/** The best direct moves. Those at the place of the very best moves are preferred, so that cause and remedy agree. */
+function mostDirect(sorted: readonly (readonly Move[])[]): readonly Move[] | undefined {
+  const { group, callee } = sorted[0]?.[0]?.candidate.factor ?? {};
+  const isThere = ({ candidate: { factor } }: Move) => factor.group === group && factor.callee === callee;
+  const direct = sorted.filter(isDirect);
+  return direct.find((moves) => moves.some(isThere)) ?? direct[0] ?? sorted[0];
+}
 
 const isOfWork = (moves: readonly Move[]): boolean =>
   moves.every(({ candidate }) => candidate.factor.role === 'work');
@@ -189,7 +198,7 @@ const provesCause = ({ shortfall }: Confirmation): boolean =>
 
 /** The most direct cause. A setting is only wrong for some work, so that work is named too if it was confirmed. */
 function causesIn(proofs: readonly (readonly Move[])[]): Diagnosis['causes'] {
-  const first = proofs.find(isDirect) ?? proofs[0];
+  const first = mostDirect(proofs);
   if (first === undefined) return [];
   const work = first.every(({ candidate }) => addsCapacity(candidate)) ? undefined : proofs.find(isOfWork);
   // A setting whose change gives something up is less plainly wrong.

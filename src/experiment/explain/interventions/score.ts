@@ -21,7 +21,11 @@ export interface Score {
 }
 
 /** The share of its bound that a metric may use. Rates, counts and costs hardly vary, and often have no room to spare. */
-const ALLOWANCE: Readonly<Record<string, number>> = { ms: 0.85, ratio: 0.7 };
+function allowanceOf({ metric }: ExpectationResult): number {
+  // Rare failures vary more between seeds than frequent ones.
+  if (metric?.unit === 'ratio' && scaleOf(metric) < 0.05) return 0.7;
+  return metric?.unit === 'ms' || metric?.unit === 'ratio' ? 0.85 : 1;
+}
 
 /** The use of a bound by a metric without a finite value, or by a violated property. */
 const USED_MAX = 1000;
@@ -30,10 +34,10 @@ const USED_MAX = 1000;
 export const scorerOf =
   (base: Observation, failed: readonly number[], isOfSafety: boolean) =>
   (observation: Observation): Score => {
-    const { expectations, reasons, missed } = observation;
+    const { expectations, reasons, missed, unfinished } = observation;
     const used = expectations.map(usedBy);
     const isBroken = reasons.some(breaksRun);
-    const tight = failed.map((i) => used[i]! / (ALLOWANCE[expectations[i]!.metric?.unit ?? ''] ?? 1));
+    const tight = failed.map((i) => used[i]! / allowanceOf(expectations[i]!));
     const isWorse = (share: number, i: number) =>
       !failed.includes(i) && share > Math.max(1, usedBy(base.expectations[i]!));
     return {
@@ -43,7 +47,7 @@ export const scorerOf =
       distance:
         sumOf([...tight, ...used], (each) => log(Math.max(1, each))) / 2 +
         log1p(100 * missed) +
-        Number(isBroken),
+        (isBroken ? 1 + log1p(100 * unfinished) : 0),
       observation,
     };
   };

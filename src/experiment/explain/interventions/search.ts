@@ -57,8 +57,8 @@ const GENEROUS = 4;
 export const GAIN_MIN = 0.1;
 /** Relieving a resource with this priority is progress even if the queue only moves to the next tier. */
 const PRESSED = 0.55;
-/** Each trial lowers the priority of further trials from the same variant, and at the same place. */
-const DECAY = { variant: 0.96, place: 0.88 };
+/** Each trial lowers the priority of further trials from the same variant, at the same place, and of the same candidate. */
+const DECAY = { variant: 0.96, place: 0.88, candidate: 0.65 };
 
 /** A variant from which the search may go on. */
 interface Start {
@@ -85,6 +85,8 @@ const keyOf = (moves: readonly Move[]): string =>
 export function createSearch(candidates: readonly Candidate[], clues: Clues, screen: Screen): Search {
   const known = new Map<string, Attempt | undefined>();
   const attempts: Attempt[] = [];
+  /** A factor on the priority of each candidate, from its results in any variant. */
+  const credits = new Map<Candidate, number>();
   const root = { ...screen.base, moves: [] };
   const starts = [startAt(root, 1, candidates, clues)];
   const run = async (variants: readonly (readonly Move[])[]) => {
@@ -106,12 +108,13 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     async advance(priorityMin = 0) {
       const batch = [];
       while (batch.length < BATCH) {
-        const next = takeNext(starts, priorityMin);
+        const next = takeNext(starts, credits, priorityMin);
         if (next === undefined) break;
         const moves = extended(next.start.moves, next.candidate, screen);
         if (moves === undefined || isRedundant(moves)) continue;
         known.set(keyOf(moves), undefined);
         decay(next.start, next.candidate);
+        credits.set(next.candidate, DECAY.candidate * Math.min(1, credits.get(next.candidate) ?? 1));
         batch.push({ ...next, moves });
       }
       if (batch.length === 0) return undefined;
@@ -129,8 +132,9 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
               r.kind == 'expectation' ? r.expectation.observed : r.kind,
             ),
           );
-        if (found[i] !== undefined)
-          starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
+        if (found[i] === undefined) continue;
+        if (gainOf(found[i], parent) >= GAIN_MIN) credits.set(candidate, 1 + gainOf(found[i], parent));
+        starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
       }
       return found.filter((each) => each !== undefined);
     },
@@ -195,9 +199,13 @@ function startsAfter(
   ];
 }
 
-function takeNext(starts: readonly Start[], priorityMin: number) {
+function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, number>, priorityMin: number) {
   const all = starts.flatMap((start) =>
-    start.open.map((entry) => ({ start, entry, priority: start.weight * entry.priority })),
+    start.open.map((entry) => ({
+      start,
+      entry,
+      priority: start.weight * entry.priority * (credits.get(entry.candidate) ?? 1),
+    })),
   );
   const best = greatest(all, ({ priority }) => priority);
   if (best === undefined || best.priority <= priorityMin) return undefined;
