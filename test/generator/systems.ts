@@ -14,11 +14,21 @@ export interface System {
   readonly title: string;
   /** A scenario file, as data. */
   readonly scenario: Readonly<Record<string, unknown>>;
-  /** In requests per second. Every other resource saturates at twice this load or more. */
+  /** In requests per second. By default, every other resource saturates at twice this load or more. */
   readonly capacity: number;
   readonly bottleneck: NonNullable<Built['resource']>;
   /** The first node group of each part. */
   readonly groups: readonly string[];
+  /** The first node groups of the part with the bottleneck, and of the part that `Capacities.second` sizes. */
+  readonly sites: { readonly planted: string; readonly second: string };
+  /** The response time of a request that never waits, in seconds. */
+  readonly latency: number;
+}
+
+/** Other capacities for two parts, as multiples of `System.capacity`. Their values do not affect which parts are drawn. */
+export interface Capacities {
+  readonly planted?: number;
+  readonly second?: number;
 }
 
 /** The parts of each family, or `undefined` if the family has no `parts.ts`. */
@@ -35,38 +45,50 @@ const ROUND_TRIP = 0.001;
 /** The latency bound, which is several times the latency of the longest chain. */
 const BOUND = '2s';
 
-function drawsOf(seed: string) {
+export function drawsOf(seed: string) {
   const uniform = createStreams(seed).named('generator');
   const between = (least: number, most: number) => least + Math.floor(uniform() * (most - least + 1));
   return { between, oneOf: <T>(list: readonly T[]) => list[between(0, list.length - 1)]! };
 }
 
 /** Generates a system. Consecutive numbers cycle through the bottlenecks. `load` is a share of the capacity. */
-export function systemOf(number: number, load?: number, redraws = 0): System {
+export function systemOf(number: number, load?: number, capacities: Capacities = {}, redraws = 0): System {
   const { between, oneOf } = drawsOf(`system ${number}${'+'.repeat(redraws)}`);
   const planted = bottlenecks[number % bottlenecks.length]!;
   const anyOf = (place: Part['place']) => oneOf(parts.filter((part) => part.place === place));
   const chain = [...Array.from({ length: between(1, 3) }, () => anyOf('middle')), anyOf('end')];
   const at = planted.place === 'end' ? chain.length - 1 : between(0, chain.length - 2);
   chain[at] = planted;
+  const second = (at + 1 + (number % (chain.length - 1))) % chain.length;
+  const redrawn = () => systemOf(number, load, capacities, redraws + 1);
+  if (capacities.second !== undefined && chain[second]!.isUnlimited) return redrawn();
   const capacity = between(40, 120);
   const groups = chain.map((_, i) => `part${i + 1}`);
   const built: Built[] = [];
   for (let i = chain.length - 1; i >= 0; i--) {
     const part = chain[i]!;
-    const factor = i === at ? 1 : between(20, 40) / 10;
+    const drawn = i === at ? (capacities.planted ?? 1) : between(20, 40) / 10;
+    const factor = i === second ? (capacities.second ?? drawn) : drawn;
     const site = { name: groups[i]!, capacity: capacity * factor, roundTrip: ROUND_TRIP, between };
     if (part.place === 'end') built.unshift(part.build(site));
     else built.unshift(part.build(site, { group: groups[i + 1]!, latency: built[0]!.latency + ROUND_TRIP }));
   }
   if (built.some(({ hasOneKey }) => hasOneKey) && built.some(({ needsManyKeys }) => needsManyKeys))
-    return systemOf(number, load, redraws + 1);
+    return redrawn();
   const title = chain.map(({ name }, i) => (i === at ? `*${name}` : name)).join(' > ');
   const plain = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
   // A single key cannot be divided into classes.
   const classed = number % 4 === 2 && !built.some(({ hasOneKey }) => hasOneKey) ? withClasses(plain) : plain;
   const scenario = hasZones(number) ? inZones(classed) : classed;
-  return { title: `${number}: ${title}`, scenario, capacity, bottleneck: built[at]!.resource!, groups };
+  return {
+    title: `${number}: ${title}`,
+    scenario,
+    capacity,
+    bottleneck: built[at]!.resource!,
+    groups,
+    sites: { planted: groups[at]!, second: groups[second]! },
+    latency: built[0]!.latency + ROUND_TRIP,
+  };
 }
 
 function keysOf(built: readonly Built[]): string {
@@ -116,19 +138,24 @@ const inZones = (plain: ReturnType<typeof scenarioOf>) => ({
   network: { ...plain.network, zoneLatency: plain.network.latency },
 });
 
+/** Faults that the system of this number tolerates. `group` is one of its groups. */
+export function harmlessFaultsOf(number: number, group: string): object[] {
+  const spare = hasZones(number) ? 'spare-us-a' : 'spare';
+  return [
+    hasZones(number) ? { outage: `zone(us-a, ${spare})` } : { crash: spare },
+    { pause: group, for: '20ms' },
+    { degrade: 'all', latency: '0.6ms' },
+    { clock: spare, jump: '1s' },
+  ];
+}
+
 /** Generates a system at 40 % load with one harmful and two harmless faults. `harmful` is the index of the harmful one. */
 export function faultySystemOf(number: number): System & { readonly harmful: number } {
   const system = systemOf(number, 0.4);
   const { between, oneOf } = drawsOf(`faults ${number}`);
   const group = () => oneOf(system.groups);
   const stops = oneOf([{ pause: group() }, { crash: group() }, { fail: group(), share: '100%' }]);
-  const spare = hasZones(number) ? 'spare-us-a' : 'spare';
-  const harmless = [
-    hasZones(number) ? { outage: `zone(us-a, ${spare})` } : { crash: spare },
-    { pause: group(), for: '20ms' },
-    { degrade: 'all', latency: '0.6ms' },
-    { clock: spare, jump: '1s' },
-  ];
+  const harmless = harmlessFaultsOf(number, group());
   const faults: object[] = [0, 1].flatMap(() => harmless.splice(between(0, harmless.length - 1), 1));
   const harmful = between(0, 2);
   faults.splice(harmful, 0, { ...stops, for: '4s' });
