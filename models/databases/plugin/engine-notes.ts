@@ -47,7 +47,7 @@ export const creditNotes: NoteWriter = ({ duration }, { series }) =>
     explains: { group, resource: 'disk' },
     text: isEmpty
       ? `The disks of ${group} have no burst credits left after ${formatDuration(endsAt)}`
-      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}`,
+      : `At this load, the disks of ${group} use up their burst credits after ${formatDuration(endsAt)}. Without credits, the disks fall behind`,
   }));
 
 /** Reports the credits that were spent without running out, and how fast they return. */
