@@ -93,7 +93,7 @@ export const FAILURES: Readonly<Record<string, Readonly<Record<string, Overrides
     'slower hosts': { 'nodes.hosts.params.operations': '["wait lognormal(mean=900ms, sd=500ms)"]' },
   },
   'web-stack': {
-    'longer outage': { 'faults.0.for': '15s' },
+    'longer outage with one replica': { 'faults.0.for': '5s', 'nodes.postgres.count': '2' },
     'reads from the primary': { 'nodes.api.calls.postgres.balance': 'primary' },
     'no fallback': { 'nodes.api.calls.redis.fallback': 'none' },
   },
