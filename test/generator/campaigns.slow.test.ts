@@ -13,6 +13,7 @@ import { openScenario } from '../../src/host/files/scenario-file.js';
 import { effort } from '../support/effort.js';
 import { ROOT } from '../support/repository.js';
 import { runnerOf } from '../support/runner.js';
+import { capacityOf, isAbout } from './decoys.js';
 import { bottleneckOf } from './estimated.js';
 import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
 
@@ -40,25 +41,28 @@ function limitOf(system: System) {
     encoding: 'utf8',
   });
   expect(stdout, `${system.title}: ${stderr}`).not.toBe('');
-  const { load, resources } = JSON.parse(stdout) as LimitResult;
-  return { held: load?.held ?? 0, named: `${resources[0]?.group} ${resources[0]?.resource}` };
+  const { load, bottleneck = [] } = JSON.parse(stdout) as LimitResult;
+  return { held: load?.held ?? 0, factors: bottleneck };
 }
 
-test('limit is within 10 % of the capacity, names the same bottleneck as planted and estimated, and is not more than 2 % too high', () => {
+test('limit is within 10 % of the capacity, confirms the bottleneck that was planted and estimated, and is not more than 2 % too high', () => {
   const misses: string[] = [];
   const excesses: string[] = [];
   const disagreements: string[] = [];
   for (const system of searched.map((number) => systemOf(number))) {
     const { title, capacity, bottleneck } = system;
-    const { held, named } = limitOf(system);
+    const { held, factors } = limitOf(system);
+    const named = factors.map(({ subject }) => subject).join(' and ') || 'nothing';
+    const isPlanted =
+      factors.length > 0 && factors.every((factor) => isAbout(factor, capacityOf(system.sites.planted)));
     const planted = `${bottleneck.group} ${bottleneck.resource}`;
     const line = `${title}: ${held}/s by ${named}; planted: ${capacity}/s by ${planted}`;
     // A campaign takes minutes, and the test runner holds `console.log` back until a test yields.
     if (effort(false, true)) process.stdout.write(`${line}\n`);
-    if (Math.abs(held / capacity - 1) > 0.1 || named !== planted) misses.push(line);
+    if (Math.abs(held / capacity - 1) > 0.1 || !isPlanted) misses.push(line);
     if (held > 1.02 * capacity) excesses.push(line);
     const estimated = bottleneckOf(system.scenario).named;
-    if (estimated !== named) disagreements.push(`${line}; estimated: ${estimated}`);
+    if (estimated !== planted) disagreements.push(`${line}; estimated: ${estimated}`);
   }
   console.log(
     `limit: ${searched.length - misses.length} of ${searched.length} right, ${excesses.length} too high; estimate agrees on ${searched.length - disagreements.length}`,

@@ -61,7 +61,7 @@ export function isAbout({ group, callee, role }: Factor, { site, aspect }: Suspe
   return `${group}-`.startsWith(`${site}-`) && isPolicy === (aspect === 'calls');
 }
 
-const capacityOf = (site: string): Suspect => ({ site, aspect: 'capacity' });
+export const capacityOf = (site: string): Suspect => ({ site, aspect: 'capacity' });
 const overloadOf = (number: number) => drawsOf(`overload ${number}`).between(135, 160) / 100;
 const overloaded = (number: number, isControl: boolean) =>
   systemOf(number, overloadOf(number), { planted: isControl ? AMPLE : 1 });
