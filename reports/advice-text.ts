@@ -36,7 +36,12 @@ export function remedyText(remedy: Remedy): string {
   return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
 }
 
-function metricChangeText({ name, unit, before, after }: NonNullable<Remedy['metric']>): string | false {
+export function metricChangeText({
+  name,
+  unit,
+  before,
+  after,
+}: NonNullable<Remedy['metric']>): string | false {
   if (after === null) return false;
   const format = formatterOf({ unit });
   if (before === null) return `${name} becomes ${format(after)}`;

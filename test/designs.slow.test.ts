@@ -161,12 +161,6 @@ clients:
 expect: [p90(users) < 100ms, lag(workers) < 10s]
 `;
 
-  test('is not the bottleneck of the latency of clients', () => {
-    const { json, output } = runCommand('limit', JOBS, '--precision', '10%');
-    expect(limitResult.parse(json).resources[0]).toMatchObject({ group: 'api', resource: 'cores' });
-    expect(output).toContain('Busier, but the clients do not wait for it');
-  });
-
   test('is the metric that size reports if every number of consumers passes', () => {
     const { json } = runCommand('size', JOBS, '--vary', 'nodes.workers.count=1..3');
     expect(sizingResult.parse(json).deciding).toBe('lag(workers) < 10s');

@@ -1,10 +1,11 @@
 /** Writes the findings of `foretell limit`: the sustainable load, the bottleneck, and the recovery from overload. */
 
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
-import { AS_BUSY } from '../../src/analysis/metrics/resource.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
+import { isBottleneck } from '../advice-text.js';
 import {
+  bottleneckTexts,
   lastSteps,
   nextCheaperText,
   requiredConfidence,
@@ -13,7 +14,7 @@ import {
   stoppedText,
 } from './sizing.js';
 import { stepText } from './step-text.js';
-import { counted, listed, number } from './text.js';
+import { counted, number } from './text.js';
 
 /** Formats a load, such as `700/s` or `40 clients`. */
 export const loadText = ({ load }: LimitResult, value: number): string =>
@@ -60,7 +61,7 @@ export function limitFinding(result: LimitResult): string {
 
 /** The sentences that follow the finding. */
 export const detailTexts = (result: LimitResult): readonly string[] =>
-  [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
+  [bottleneckTexts, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
 
 /** Describes the lowest tested load above the limit that fails the SLO. */
 export function beyondText(result: LimitResult): string | undefined {
@@ -83,38 +84,11 @@ export function beyondText(result: LimitResult): string | undefined {
 
 export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;
 
-/** Minimum utilisation at the limit for a resource to be reported as the bottleneck. */
-const BUSY_MIN = 0.5;
-
-/** A resource can be much busier than the bottleneck only if the slow clients do not wait for it. */
-function rankOf(next: Resource, first: Resource): string {
-  if (AS_BUSY * next.utilisation > first.utilisation) return 'Busier, but the clients do not wait for it';
-  return next.utilisation > first.utilisation ? 'About as busy' : 'Next';
-}
-
-export function bottleneckText({
-  answer,
-  nextCheaper,
-  resources: [first, ...rest],
-}: LimitResult): string | undefined {
-  if (answer === null) return undefined;
-  if (first === undefined) return 'No resource with a limited capacity is in use';
-  const busy = (of: Resource) =>
-    `${resourceName(of)} (${formatRatio(of.utilisation)} busy${of.node ? ` on ${of.node}` : ''})`;
-  const next = rest.find(({ waitsForFirst }) => !waitsForFirst);
-  const waiting = rest.filter(({ waitsForFirst }) => waitsForFirst);
-  const then = [
-    first.holding ?? false,
-    waiting.length > 0 && `Waiting for it: ${listed(waiting.map(busy))}`,
-    next !== undefined && `${rankOf(next, first)}: ${busy(next)}`,
-    rest.length === 0 && 'No other resource in use has a limited capacity',
-  ]
-    .filter((text) => text !== false)
-    .join('. ');
-  const isBusy = first.utilisation >= BUSY_MIN;
-  // Call the resource a bottleneck only if a higher load failed. Otherwise nothing shows that it limits the system.
-  const label = isBusy && nextCheaper !== null ? 'Bottleneck' : 'Busiest resource';
-  return `${isBusy ? '' : 'No resource is saturated at this load. '}${label}: ${busy(first)}. ${then}`;
+/** The observation that takes the place of a bottleneck if reruns have confirmed none. */
+export function busiestText({ bottleneck, resources: [first] }: LimitResult): string | undefined {
+  if (first === undefined || (bottleneck && isBottleneck(bottleneck))) return undefined;
+  const { resource, group, node = group, utilisation } = first;
+  return `Busiest: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation`;
 }
 
 /** Describes the recovery after an overload, for example `recovers within 20 s`. */

@@ -4,11 +4,11 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { highest, metricsUpTo, timeAxis } from './axes.js';
 import { frame, sentences, stacked } from './frame.js';
-import { afterText, bottleneckText, detailTexts, limitFinding, resourceName } from './limit-text.js';
+import { afterText, busiestText, detailTexts, limitFinding, resourceName } from './limit-text.js';
 import { group } from './marks.js';
 import { atPixels, textsAt } from './pixels.js';
 import { searchPanel } from './search-panel.js';
-import { lastSteps, metricName, sizing, sizingHeadline } from './sizing.js';
+import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline } from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 3;
@@ -32,7 +32,7 @@ export const limit: Chart<LimitResult> = {
 };
 
 function spec(result: LimitResult): Spec {
-  const bottleneck = bottleneckText(result);
+  const bottleneck = bottleneckTexts(result)[0] ?? busiestText(result);
   const below = [...overloadPanels(result), ...resourcePanel(result)];
   const search = searchPanel(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
   return frame(

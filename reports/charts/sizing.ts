@@ -4,6 +4,7 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
+import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
 import { frame, sentences } from './frame.js';
 import { searchPanel } from './search-panel.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
@@ -39,8 +40,17 @@ export const sloText = ({
 export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated'>): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
 
-export const faultCauseTexts = ({ faultCause }: Pick<Search, 'faultCause'>): readonly string[] =>
-  faultCause === undefined ? [] : [`Cause: ${faultCause.text}`, `Next: ${faultCause.command}`];
+/** The confirmed bottleneck or other cause, and the experiment that confirmed it. */
+export function bottleneckFindings({ bottleneck, relief, parameter }: Search) {
+  if (bottleneck === undefined || relief === undefined) return [];
+  const label = isBottleneck(bottleneck) ? 'Bottleneck' : 'Cause';
+  const effect = (relief.metric && metricChangeText(relief.metric)) || 'the failure disappears';
+  const evidence = `At ${parameter.label} = ${relief.at}, ${effect} in reruns that ${relief.label}`;
+  return [{ label, text: `${label}: ${causeText(bottleneck)}. ${evidence}` }];
+}
+
+export const bottleneckTexts = (result: Search): readonly string[] =>
+  bottleneckFindings(result).map(({ text }) => text);
 
 /** A value this close to the answer is not worth more runs. Nor is any value that needs as many runs as `RUNS_MAX`. */
 const GAP_MIN = 0.1;
@@ -173,7 +183,10 @@ function spec(result: Search): Spec {
     result,
     {
       title: sizingHeadline(result),
-      subtitle: [answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`],
+      subtitle: [
+        answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`,
+        ...bottleneckTexts(result).map((text) => `${text}.`),
+      ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],
     },
     searchPanel(result, lastSteps(result), metricName(result), 270),

@@ -19,12 +19,13 @@ import {
 import {
   afterText,
   beyondText,
-  bottleneckText,
+  busiestText,
   limitFinding,
   loadText,
   needsText,
 } from '../charts/limit-text.js';
 import {
+  bottleneckFindings,
   lastSteps,
   metricName,
   nextCheaperText,
@@ -39,7 +40,6 @@ import { measuredCell } from './metric-cells.js';
 import {
   basisOf,
   type Check,
-  command,
   type Overview,
   type Remark,
   remark,
@@ -212,7 +212,7 @@ export const sizingOverview = (result: SizingResult, drawn: Drawn): Overview => 
   ...searchOverview(result, drawn),
   answer: sentence(sizingFinding(result)),
   findings: [
-    ...ifAny('Cause', result.faultCause?.text),
+    ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
     ...ifAny('Margin', nextCheaperText(result)),
     ...sensitivityRemarks(result.sensitivity),
     ...ifAny('Traffic', result.traffic),
@@ -227,8 +227,8 @@ export function limitOverview(result: LimitResult, drawn: Drawn): Overview {
     ...searchOverview(result, drawn),
     answer: sentence(limitFinding(result)),
     findings: [
-      ...ifAny('Cause', result.faultCause?.text),
-      ...ifAny('Bottleneck', bottleneckText(result)),
+      ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
+      ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
       ...ifAny('Margin', beyondText(result)),
       ...ifAny('Traffic', result.traffic),
@@ -240,11 +240,11 @@ export function limitOverview(result: LimitResult, drawn: Drawn): Overview {
 const ifAny = (label: string, text: string | undefined): Remark[] =>
   text === undefined ? [] : [remark(label, text)];
 
-/** More runs cannot help if the faults are the cause. */
+/** More runs cannot help if no value passes for a confirmed reason. */
 const searchSteps = (result: SizingResult | LimitResult): Remark[] =>
-  result.faultCause === undefined
-    ? runsNeededTexts(result).map((text) => remark('Next', text))
-    : [command('Next', result.faultCause.command)];
+  result.answer === null && result.bottleneck
+    ? []
+    : runsNeededTexts(result).map((text) => remark('Next', text));
 
 /** Builds the overview that `size` and `limit` share. The table lists the tested values nearest to the answer, and the first value that fails. */
 function searchOverview(

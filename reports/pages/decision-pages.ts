@@ -19,7 +19,7 @@ import {
   signedRange,
 } from '../charts/comparison-text.js';
 import {
-  faultCauseTexts,
+  bottleneckTexts,
   metricName,
   nextCheaperText,
   requiredConfidence,
@@ -156,7 +156,7 @@ export function composeSizing(result: SizingResult, drawn: Drawn): ResultPage {
         texts: [
           ...(result.notes ?? []),
           sizingFinding(result),
-          ...faultCauseTexts(result),
+          ...bottleneckTexts(result),
           ...stepWarnings(result.answer, result.steps),
           ...runsNeededTexts(result),
           ...unevaluatedTexts(result),

@@ -95,7 +95,7 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
   if (first === undefined || first.saturatesAt === null)
     return `The estimate finds no resource that limits the load${load > 0 ? ` of ${rate(load)}` : ''}.${caveat || ' To add one, set a limit such as cores or threads.'}`;
   const { group, resource, utilisation, saturatesAt } = first;
-  const subject = `The first bottleneck is ${group} (${resource})`;
+  const subject = `The first to saturate is ${group} (${resource})`;
   if (Math.abs(utilisation - 1) < 1e-6 && clients.some(({ closed }) => closed?.isSlowed))
     return `${subject}. It is saturated, and limits the closed-loop clients to ${rate(sumOf(clients, ({ closed, peak }) => (closed ? peak : 0)))}.${caveat}`;
   const state = `${utilisation > 1 ? 'overloaded, ' : ''}at ${percent(utilisation)} utilisation${load > 0 ? ` at the peak load of ${rate(load)}` : ''}`;

@@ -10,7 +10,7 @@ import {
   resourceName,
   timeText,
 } from '../charts/limit-text.js';
-import { faultCauseTexts, runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
+import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
 import { stepWarnings } from '../charts/step-text.js';
 import { limitOverview } from './decision-overviews.js';
 import { searchBlocks } from './decision-pages.js';
@@ -36,7 +36,6 @@ export function composeLimit(result: LimitResult, drawn: Drawn): ResultPage {
   const { notes = [] } = result;
   const texts = [
     limitFinding(result),
-    ...faultCauseTexts(result),
     ...stepWarnings(result.answer, result.steps),
     ...runsNeededTexts(result),
     ...unevaluatedTexts(result),
@@ -64,12 +63,12 @@ export const limitSummary = printed(composeLimit);
 function resources(result: LimitResult): Block[] {
   if (result.resources.length === 0) return [];
   const rows = result.resources.map((each) => [
-    `${resourceName(each)}${each.waitsForFirst ? ` (waits for ${resourceName(result.resources[0]!)})` : ''}`,
+    resourceName(each),
     each.size === null ? '–' : each.isRate ? formatRate(each.size) : formatCount(each.size),
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
   ]);
-  return titled('Bottleneck', 'resources', [
+  return titled('Utilisation', 'resources', [
     ...capped(
       table(
         ['Resource', right('Per node'), right('Utilisation at the limit'), right('Saturates near')],

@@ -135,7 +135,7 @@ function busiestText({ resources = [], traffic }: Result): string | false {
     peak === undefined ? '' : ` on average and ${formatRatio(peak, 2)} at the ${traffic ? 'daily ' : ''}peak`;
   return (
     (peak ?? utilisation) >= BUSY_MIN &&
-    `${most!.resource} of ${most!.node ?? most!.group}, at ${formatRatio(utilisation, 2)} utilisation${atPeak}${most!.holding ? `. ${most!.holding}` : ''}`
+    `${most!.resource} of ${most!.node ?? most!.group}, at ${formatRatio(utilisation, 2)} utilisation${atPeak}`
   );
 }
 

@@ -70,9 +70,8 @@ export interface Resource {
    */
   readonly hasMetrics?: boolean;
   /**
-   * Tells bottleneck analysis whether a job holds this resource while it uses the node's other resources, as with a
-   * connection. Declare a held resource after the resources that only its holders use. If this is omitted, a job is
-   * assumed to hold the resource while it uses those that are declared after it.
+   * Whether a job holds this resource while it uses the node's other resources, as with a connection. The test for a
+   * steady state needs this. Declare a held resource after the resources that only its holders use.
    */
   readonly isHeld?: boolean;
 }

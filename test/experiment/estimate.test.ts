@@ -45,7 +45,7 @@ describe('load', () => {
   test('daily users give the mean rate, and each step shows its arithmetic', () => {
     const text = textOf(of({ api: service(['compute 10ms'], { cores: 2 }, { count: 2 }) }, { arrivals }));
     expect(text).toContain(
-      'The first bottleneck is api (cores): at 75 % utilisation at the peak load of 300/s. It saturates at 400/s.',
+      'The first to saturate is api (cores): at 75 % utilisation at the peak load of 300/s. It saturates at 400/s.',
     );
     expect(text).toContain('864,000 users × 10 requests ÷ 86,400 s = 100/s on average, × 3 = 300/s');
     expect(text).toContain('300/s × 10 ms = 3 of 4: 75 %');

@@ -38,10 +38,13 @@ function limitOf(system: System) {
   const { stdout, stderr } = spawnSync('node', [`${ROOT}dist/bundle/cli.js`, ...args], {
     cwd: folder,
     encoding: 'utf8',
+    env: { ...process.env, FORETELL_NO_ADVICE: undefined },
   });
   expect(stdout, `${system.title}: ${stderr}`).not.toBe('');
-  const { load, resources } = JSON.parse(stdout) as LimitResult;
-  return { held: load?.held ?? 0, named: `${resources[0]?.group} ${resources[0]?.resource}` };
+  const { load, resources, bottleneck: [factor] = [] } = JSON.parse(stdout) as LimitResult;
+  // Some planted resources, such as a lock, have no size to change. They must be the busiest instead.
+  const found = factor?.resource === undefined ? resources[0] : factor;
+  return { held: load?.held ?? 0, named: `${found?.group} ${found?.resource}` };
 }
 
 test('limit is within 10 % of the capacity, names the same bottleneck as planted and estimated, and is not more than 2 % too high', () => {

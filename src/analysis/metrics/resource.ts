@@ -39,8 +39,6 @@ export interface ResourceMetrics {
   readonly isInput?: true | undefined;
   /** See `MeterSpec.keyClass`. */
   readonly keyClass?: string | undefined;
-  /** See {@link StationMetrics.isHeld}. */
-  readonly isHeld?: boolean | undefined;
   /** Set if the nodes are loaded unevenly: the name of the busiest node, or a description if it differs between runs. */
   readonly busiestNode?: string | undefined;
   /** Set if the nodes of one version are markedly busier than their group. */
@@ -125,7 +123,6 @@ function ofStation(station: StationMetrics): ResourceMetrics {
   const imbalance = imbalanceOf(station);
   return {
     ...{ group, name: resource, capacity: servers / nodes, isRate: false, time, windows },
-    isHeld: station.isHeld,
     busiestNode: imbalance > 1 ? (busiestNodeOf(station) ?? `the busiest node of ${group}`) : undefined,
     busiestVersion: busiestVersionOf(station),
     offered: arrivals,
@@ -140,9 +137,6 @@ function ofStation(station: StationMetrics): ResourceMetrics {
 /** The mean queue length in each time window. With processor sharing, the jobs beyond one per server count as queued. */
 export const queueLengthsOf = ({ windows }: ResourceMetrics, step: Duration): readonly number[] =>
   windows.map(({ waiting, busy, present }) => (present === undefined ? waiting : present - busy) / step);
-
-/** A downstream resource counts as the real bottleneck if its utilisation is at least this share of the highest. */
-export const AS_BUSY = 0.95;
 
 /** The busy share of the capacity, from 0 to 1; `undefined` for a plain queue. */
 export function utilisationOf({ capacity, time, busy, busiest }: ResourceMetrics): number | undefined {

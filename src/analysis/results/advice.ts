@@ -80,6 +80,27 @@ export const adviceFields = {
   diagnosis: diagnosis.exactOptional(),
 };
 
+const relief = record('The experiment that confirmed `bottleneck`. It is evidence, and not a remedy.', {
+  at: text('The tested value that fails without the change.'),
+  label: remedy.shape.label,
+  metric: remedy.shape.metric,
+  runs: count('The number of runs of changed scenarios.'),
+});
+
+/** The fields of the result of `limit` and `size`. */
+export const bottleneckFields = {
+  bottleneck: list(
+    'The parts whose change clearly removes the failure at the nearest value that fails. If no capacity does, they are another cause. Absent if reruns confirmed nothing, or if the varied parameter is itself the answer.',
+    factor,
+  ).exactOptional(),
+  relief: relief.exactOptional(),
+};
+
+export interface Bottleneck {
+  readonly bottleneck: readonly Factor[];
+  readonly relief: Omit<TypeOf<typeof relief>, 'at'>;
+}
+
 export type Factor = TypeOf<typeof factor>;
 export type Remedy = TypeOf<typeof remedy>;
 export type Diagnosis = TypeOf<typeof diagnosis>;

@@ -14,7 +14,15 @@ export const testedDesign = record('A design that was tested.', {
 });
 
 export const cheapestResult = record('Output of foretell size with several --vary.', {
-  ...sizingResult.omit({ parameter: true, goal: true, maximum: true, steps: true, sensitivity: true }).shape,
+  ...sizingResult.omit({
+    parameter: true,
+    goal: true,
+    maximum: true,
+    steps: true,
+    sensitivity: true,
+    bottleneck: true,
+    relief: true,
+  }).shape,
   kind: z.literal('cheapest'),
   parameters: list('What was varied.', sizingResult.shape.parameter),
   deciding: text('The bound whose metric is reported for each design.'),

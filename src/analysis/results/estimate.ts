@@ -140,10 +140,7 @@ export const estimateResult = record('Output of foretell estimate.', {
   }),
   clients: list('The client groups.', clients),
   groups: list('The node groups.', group),
-  resources: list(
-    'The resources in the order in which they saturate. The first is the bottleneck.',
-    resource,
-  ),
+  resources: list('The resources in the order in which they saturate.', resource),
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
   availability: list('One entry for each client group.', availability),
   ignored: texts('What the estimate leaves out.'),

@@ -25,10 +25,6 @@ const resource = record('A resource that can saturate.', {
     'Utilisation at the limit, from 0 to 1. If it varies by node or over time, the value is that of the busiest node at peak load.',
   ),
   node: text('The busiest node or version, if the nodes of the group are loaded unevenly.').exactOptional(),
-  holding: text(
-    'For a resource that requests hold while they wait, such as connections: why they hold it.',
-  ).exactOptional(),
-  waitsForFirst: mark('Present if the resource is busy only because its work is blocked on the bottleneck.'),
   fullAt: numberOrNull(
     'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.',
   ),
@@ -67,11 +63,11 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
 });
 
 const needs = record(
-  'The node count needed for the highest load in the file. Present only if the system cannot sustain that load.',
+  'The node count needed for the highest load in the file. Present only if the system cannot sustain that load, and a bottleneck is confirmed.',
   {
     name: textOrNull('The name of the `sweep` alternative that has the highest load, if any.'),
     load: number('The highest load in the file.'),
-    group: text('The node group that contains the bottleneck.'),
+    group: text('The node group of the confirmed bottleneck.'),
     count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),
     most: count('The largest node count tested.'),
   },
@@ -92,10 +88,7 @@ export const limitResult = record('Output of foretell limit. All loads are in th
   burst_s: number(
     'The length of the load, if it is a burst. The design may not sustain it for longer.',
   ).exactOptional(),
-  resources: list(
-    'The resources at the limit: the bottleneck first, then the others by utilisation.',
-    resource,
-  ),
+  resources: list('The resources at the limit, the busiest first.', resource),
   overloads: list('The overload tests. Empty if no limit was found, or if the load is a burst.', overload),
   needs: needs.exactOptional(),
 });

@@ -18,8 +18,5 @@ export const resource = record(
       'Utilisation at the peak. Present only if daily traffic varies in the run, or if the load is a burst.',
     ).exactOptional(),
     node: text('The busiest node, if the nodes of the group are loaded unevenly.').exactOptional(),
-    holding: text(
-      'For a resource that requests hold while they wait, such as connections: why they hold it.',
-    ).exactOptional(),
   },
 );

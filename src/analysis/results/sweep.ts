@@ -5,6 +5,7 @@
  */
 
 import * as z from 'zod';
+import { bottleneckFields } from './advice.js';
 import {
   count,
   digest,
@@ -261,13 +262,7 @@ export const sizingResult = record('Output of foretell size.', {
       'The result for the next cheaper value, which does not meet the SLO. Null if the range has no cheaper value.',
     ),
   steps: list('All values tried, in the order of the search.', sizingStep),
-  faultCause: record(
-    'Present if no value passes, and a test without the faults shows that they are the cause.',
-    {
-      text: text('The faults and the result of the test.'),
-      command: text('The command that explains the failure.'),
-    },
-  ).exactOptional(),
+  ...bottleneckFields,
   sensitivity: sensitivity.exactOptional(),
   notes,
   traffic,

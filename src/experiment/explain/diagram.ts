@@ -24,8 +24,8 @@ import type { Load } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../run/simulate.js';
-import { busiestOf } from './bottleneck.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
+import { busiestOf } from './utilisation.js';
 
 interface Run {
   readonly record: RunRecord;

@@ -8,8 +8,7 @@ import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { dailyIn, varies } from '../../scenario/time-of-day.js';
 import { burstOf } from '../run/load.js';
-import { busiestOf, peakFactor } from './bottleneck.js';
-import { holdingOf } from './holding.js';
+import { busiestOf, peakFactor } from './utilisation.js';
 
 /** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
 export function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
@@ -40,7 +39,6 @@ export function resourceResults(scenario: Scenario, metrics: Metrics): readonly 
             peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
           }),
         ...(resource.busiestNode && { node: resource.busiestNode }),
-        ...holdingOf(resource, scenario, metrics),
       };
     });
 }

@@ -161,9 +161,8 @@ export const estimates = (command: Command): Command =>
     )
     .option('--json', 'print the result as one JSON object');
 
-export function noAdvice(): Option {
-  return new Option(
-    '--no-advice',
-    'after a failure, do not simulate changes to find its cause and remedies',
-  ).env('FORETELL_NO_ADVICE');
+export function noAdvice(
+  help = 'after a failure, do not simulate changes to find its cause and remedies',
+): Option {
+  return new Option('--no-advice', help).env('FORETELL_NO_ADVICE');
 }

@@ -144,7 +144,6 @@ export class Edge {
     this.breaker = createBreaker(policy.breaker);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
-    // Bottleneck analysis expects the meters in the order in which a call takes their slots.
     this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port);
     this.pool = createPool(policy.limit, balancing.uniform, port);
     this.merged = policy;

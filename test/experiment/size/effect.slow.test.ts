@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { sizingFinding } from '../../../reports/charts/sizing.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
-import { resourcesOf } from '../../../src/experiment/explain/bottleneck.js';
+import { resourcesOf } from '../../../src/experiment/explain/utilisation.js';
 import { designs } from '../../support/designs.js';
 import { evaluated } from '../../support/evaluated.js';
 

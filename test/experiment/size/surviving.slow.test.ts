@@ -30,12 +30,6 @@ function notesOf(...args: string[]) {
 
 test('the groups that a zone takes with it are named, and nothing else is blamed', () => {
   expect(notesOf('--surviving', 'zone(eu-a)', '--slo', 'availability(users) > 90%')).toEqual([
-    expect.stringMatching(/^The fault stops the only node of cache and 2 of the 3 nodes of db\./),
+    expect.stringMatching(/^The fault stops the only node of cache and 2 of the 3 nodes of db$/),
   ]);
-});
-
-test('a second attempt is not suggested if no request fails', () => {
-  expect(notesOf('--surviving', 'crash(api/1)', '--slo', 'mean(users) < 5ms').join()).not.toContain(
-    'attempt',
-  );
 });

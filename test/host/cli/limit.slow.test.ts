@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { beyondText, bottleneckText, limitFinding } from '../../../reports/charts/limit-text.js';
+import { beyondText, limitFinding } from '../../../reports/charts/limit-text.js';
 import { renderLimit } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
@@ -54,7 +54,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/recovers within.*Utilisation.*at the limit/s);
-  expect(files.get('report.md')).toContain('**Bottleneck:**');
+  expect(files.get('report.md')).toContain('**Busiest:**');
 });
 
 test('two servers without a queue reject 20 % at one erlang (Erlang B), even if the search starts above that load', () => {
@@ -65,7 +65,6 @@ test('two servers without a queue reject 20 % at one erlang (Erlang B), even if 
   );
   const found = limit(text, '--slo', 'errors(users) < 20%');
   expectJustBelow(found.answer?.number, 100, 0.06);
-  expect(found.needs).toMatchObject({ load: 150, group: 'api', count: 2 });
   // At two erlangs, 40 % are refused.
   expect(found.overloads[1]!.succeeded).toBeCloseTo(0.6, 1);
 });
@@ -118,17 +117,9 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(output).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
+  expect(output).toContain('Busiest: cores of db');
+  expect(output).not.toContain('Bottleneck');
   expect(output).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
-});
-
-test('a busy resource is not called unsaturated if no tested load failed', () => {
-  const result = limit(station('service: 10ms', 'arrivals: constant(50/s)'), '--precision', '30%');
-  const [first] = result.resources;
-  const textAt = (utilisation: number) =>
-    bottleneckText({ ...result, nextCheaper: null, resources: [{ ...first!, utilisation }] });
-  expect(textAt(0.97)).toMatch(/^Busiest resource: /);
-  expect(textAt(0.1)).toMatch(/^No resource is saturated/);
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
@@ -183,7 +174,7 @@ test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
-  expect(found.output).toMatch(/No load from .* Callers may still send/);
+  expect(found.output).toContain('No load from');
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 
@@ -226,14 +217,14 @@ test.each([
 });
 
 test.runIf(effort(0, 1))(
-  'the order service sustains 700 to 745/s, threads are the bottleneck, and 1,500/s needs seven servers',
+  'the order service sustains 700 to 745/s, and its threads are the busiest resource',
   () => {
     const found = limit(
       readFileSync(new URL('../../../scenarios/services/orders.yaml', import.meta.url), 'utf8'),
     );
     expect(found.answer!.number).toBeGreaterThanOrEqual(700);
     expect(found.answer!.number).toBeLessThanOrEqual(745);
-    expect(found).toMatchObject({ resources: [{ resource: 'threads' }], needs: { load: 1500, count: 7 } });
+    expect(found).toMatchObject({ resources: [{ resource: 'threads' }] });
   },
   600_000,
 );

@@ -147,19 +147,6 @@ test('limit: a load at which no operation arrives does not fail', () => {
   expect(status).toBe(2);
 });
 
-test('limit does not report a resource as the next bottleneck if it only waits for the first', () => {
-  const text = queue(12, 'lag(worker) < 300ms').replace(
-    'consumers: worker',
-    'consumers: worker, prefetch: 1',
-  );
-  const { output, json } = runCommand('limit', text, ...FEW, '--precision', '10%');
-  const [first, ...rest] = limitResult.parse(json).resources;
-  expect(first).toMatchObject({ group: 'worker' });
-  expect(rest.find(({ resource }) => resource === 'prefetch slots')?.waitsForFirst).toBe(true);
-  expect(output).toMatch(/Waiting for it: [^:]*jobs prefetch slots/);
-  expect(output).not.toContain('Next: jobs');
-});
-
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
     result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s'), '--runs', '1').json).expectations[0]!;

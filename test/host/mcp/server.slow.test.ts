@@ -59,7 +59,7 @@ describe('the library', () => {
 
   test('estimate takes the id of an example', async () => {
     const { isError, text } = await call('estimate', { file: 'example:designs/web-stack.yaml' });
-    expect({ isError, text }).toEqual({ isError: false, text: expect.stringContaining('bottleneck') });
+    expect({ isError, text }).toEqual({ isError: false, text: expect.stringContaining('saturate') });
   });
 });
 

@@ -1,8 +1,6 @@
-/** Results account for consumers, which the log does not name, and for their partitions. */
+/** Results account for consumers, which the log does not name. */
 import { expect, test } from 'vitest';
-import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
 import { behindQueues } from '../../../src/experiment/evaluate/steadiness/clients.js';
-import { busiestOf } from '../../../src/experiment/explain/bottleneck.js';
 import { evaluated } from '../../support/evaluated.js';
 
 const TEXT = `
@@ -22,13 +20,3 @@ test('groups that pull from a log are behind it, and groups that publish to it a
   const { scenario } = evaluated(TEXT);
   expect([...behindQueues(scenario, scenario.clients[0]!)].sort()).toEqual(['billing', 'counts', 'db']);
 });
-
-test.each(['uniform(1000)', 'uniform(50)', 'uniform(20)'])(
-  'of several saturated partitions, the busiest is the one that is offered the most, with keys %s',
-  (keys) => {
-    const { scenario, metrics } = evaluated(TEXT, { 'clients.shop.keys': keys });
-    const resources = resourcesIn(metrics);
-    const offered = resources.filter(({ isInput }) => isInput).map((each) => each.offered);
-    expect(busiestOf(scenario, resources)?.offered).toBe(Math.max(...offered));
-  },
-);

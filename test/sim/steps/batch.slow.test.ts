@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
 import { roomOf } from '../../../src/experiment/evaluate/batch-fed.js';
-import { busiestOf } from '../../../src/experiment/explain/bottleneck.js';
+import { busiestOf } from '../../../src/experiment/explain/utilisation.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import type { Request } from '../../../src/model/index.js';
 import { evaluated, parsed } from '../../support/evaluated.js';

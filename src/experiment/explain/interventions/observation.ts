@@ -2,7 +2,7 @@
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
-import { utilisationOf } from '../../../analysis/metrics/resource.js';
+import { queueLengthsOf, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
@@ -28,6 +28,8 @@ export interface Observation extends Outcome {
   readonly missed: number;
   readonly cost: { readonly unit: string; readonly value: number } | undefined;
   readonly pressures: readonly Pressure[];
+  /** The queue lengths of all resources, summed over time windows and runs. */
+  readonly queued: number;
   /** The mean number of events in a run. */
   readonly events: number;
 }
@@ -48,6 +50,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
   const operations = totalOf(windows, 'offered');
   const shareWithout = (what: keyof Goodput) =>
     operations === 0 ? 0 : 1 - totalOf(windows, what) / operations;
+  const queues = relevantResources(scenario, merged).flatMap((each) => queueLengthsOf(each, merged.step));
   const [cost] = costRows(scenario, runs);
   return {
     ...outcomeOf(scenario, expectations, runs, lost, others),
@@ -62,6 +65,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     missed: shareWithout('good'),
     cost: cost && { unit: cost.unit, value: cost.value! },
     pressures: pressuresOf(scenario, merged, windows),
+    queued: sumOf(queues, (length) => length),
     events: sumOf(runs, ({ events }) => events) / runs.length,
   };
 }

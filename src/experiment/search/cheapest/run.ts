@@ -119,7 +119,7 @@ const worseOf = (a: DesignTrial, b: DesignTrial): number =>
 /** Loads differ clearly if one exceeds the other by this factor. */
 const CLEARLY = 1.1;
 
-/** Compares two designs by their verdicts, else by the intervals of their metrics, else by the load of the bottleneck. */
+/** Compares two designs by their verdicts, else by the intervals of their metrics, else by the highest offered load. */
 function saferOf({ evaluation: a }: DesignTrial, { evaluation: b }: DesignTrial): number {
   if (a.verdict === 'fail' && b.verdict === 'pass') return 1;
   if (a.verdict === 'pass' && b.verdict === 'fail') return -1;

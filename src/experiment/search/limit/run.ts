@@ -1,5 +1,5 @@
 /**
- * Finds the limit of a design: searches along the load or another parameter, then ranks the resources at the limit
+ * Finds the limit of a design: searches along the load or another parameter, then confirms the bottleneck
  * and runs two overloads.
  *
  * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
@@ -7,23 +7,22 @@
  */
 
 import type { LimitResult } from '../../../analysis/results/limit.js';
-import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import { SECOND } from '../../../kernel/time.js';
-import { keywordAndDataOf, withoutWindow } from '../../../scenario/expectations/index.js';
+import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../../scenario/settings.js';
 import { accepts } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { resourcesOf } from '../../explain/bottleneck.js';
+import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import type { Axis } from '../size/axis.js';
 import { loadAxis } from '../size/axis.js';
+import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
-import { faultCauseOf } from '../size/faults.js';
 import type { Tried } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { needsOf } from './needs.js';
@@ -69,7 +68,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const { chosen, result: found } = sized;
   let result: LimitResult = {
     ...found,
-    ...(await faultCauseOf(sizing, sized, runner)),
+    ...(await bottleneckOf(sizing, sized, runner)),
     kind: 'limit',
     rerun: found.rerun.replace('foretell size', 'foretell limit'),
     notes: [...(found.notes ?? []), ...(ofLoad ? loadNotes(scenario, load!) : [])],
@@ -85,14 +84,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
       evaluated.verdict === 'fail' ? evaluated.metrics : [],
     );
-    const next = sized.tried.find(({ number }) => axis.describe(number).text === found.nextCheaper?.text);
-    const resources = resourcesOf(
-      scenario,
-      metrics,
-      beyond,
-      held?.stated,
-      slowClients(scenario, next?.evaluation),
-    );
+    const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };
@@ -108,9 +100,9 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ) {
       const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
       const overloads = await runOverloads(atLimit, load.stated, runner);
-      const [first] = resources;
+      const { group } = result.bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
       const needs =
-        ofLoad && first && !runner.stopped && (await needsOf(sizing, load, held.stated, first.group, runner));
+        ofLoad && group && !runner.stopped && (await needsOf(sizing, load, held.stated, group, runner));
       result = { ...result, overloads, ...(needs && { needs }) };
       if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
     }
@@ -118,26 +110,6 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
   return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
-}
-
-/**
- * The client groups that miss a latency bound just beyond the limit. Empty if any other kind of expectation is missed.
- */
-function slowClients({ expect }: Scenario, beyond: SizeEvaluation | undefined): readonly string[] {
-  if (
-    beyond === undefined ||
-    beyond.reasons.some(({ kind }) => kind !== 'expectation') ||
-    beyond.reasons.some(isOfSafety)
-  )
-    return [];
-  const missed = beyond.bounds.filter(({ verdict }) => verdict !== 'pass');
-  const slow = missed.flatMap(({ text, metric: { unit, missing } }) => {
-    const bound = withoutWindow(expect.find((each) => each.text === text)!);
-    return bound.kind === 'bound' && bound.station === undefined && unit === 'ms' && missing === undefined
-      ? bound.of
-      : [];
-  });
-  return slow.length === missed.length ? slow : [];
 }
 
 /**

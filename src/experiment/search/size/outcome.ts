@@ -138,7 +138,7 @@ export function step(
   deciding: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, reasons, bounds, runs, load, bottleneck } = evaluation;
+  const { verdict, reasons, bounds, runs, load, busiest } = evaluation;
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
   const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
     bounds[deciding]!,
@@ -157,7 +157,7 @@ export function step(
     ...(succeeded !== undefined && { succeeded }),
     observed: bounds[deciding]!.observed,
     load,
-    ...(bottleneck && { resource: `${bottleneck.group} ${bottleneck.name}` }),
+    ...(busiest[0] && { resource: `${busiest[0].group} ${busiest[0].name}` }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };

@@ -55,6 +55,8 @@ export interface SizingRequest {
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly runs?: number;
+  /** Whether reruns confirm the bottleneck after the search. */
+  readonly advice?: boolean;
 }
 
 /**
@@ -194,7 +196,7 @@ export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'may
   readonly run: RunValue;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
-  /** Predicts the value at which the bottleneck saturates. */
+  /** Predicts the value at which the busiest resource saturates. */
   readonly saturationOf?: (tried: Tried) => number | undefined;
   readonly describe: Describe;
 }

@@ -9,7 +9,7 @@
  *
  * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
  *
- * If the runs of a value predict where the bottleneck saturates, the search continues just short of that point.
+ * If the runs of a value predict where a resource saturates, the search continues just short of that point.
  */
 import { invariant } from '../../../kernel/invariant.js';
 
@@ -41,7 +41,7 @@ export interface Found {
   readonly distant?: number | undefined;
 }
 
-/** Returns the value at which the bottleneck saturates, according to the runs of a value that has been tried. */
+/** Returns the value at which a resource saturates, according to the runs of a value that has been tried. */
 export type Predict = (tried: number) => number | undefined;
 
 /** Maximum number of values to try. This is a safeguard: bisection always needs fewer. */

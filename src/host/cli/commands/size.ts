@@ -3,7 +3,7 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
-import { faultCauseOf } from '../../../experiment/search/size/faults.js';
+import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { runSizing } from '../../../experiment/search/size/run.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { tryFolder } from '../../files/read-write.js';
@@ -42,7 +42,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
       const sizing = { source, fixed: each, axis, request };
       const one = await runSizing(sizing, runner);
       return (
-        one && { ...one, sizing, result: { ...one.result, ...(await faultCauseOf(sizing, one, runner)) } }
+        one && { ...one, sizing, result: { ...one.result, ...(await bottleneckOf(sizing, one, runner)) } }
       );
     });
     if (found === undefined || !options.sensitivity) return found;

@@ -1,12 +1,12 @@
-/** A limit per key is named as the bottleneck only if it holds back the keys that the expectations are about. */
+/** A limit per key is the busiest resource only if it holds back the keys that the expectations are about. */
 import { expect, test } from 'vitest';
-import { resourcesOf } from '../../src/experiment/explain/bottleneck.js';
+import { resourcesOf } from '../../src/experiment/explain/utilisation.js';
 import { evaluated } from '../support/evaluated.js';
 
 const LIMIT = 'gateway limit per key to api';
 
 /** One key sends 200 requests per second, and 100 other keys send as many in total. A request takes 20 ms. */
-function bottleneck(slots: number, threads: number, subject: string): string {
+function busiest(slots: number, threads: number, subject: string): string {
   const { scenario, metrics } = evaluated(`
 duration: 4s
 warmUp: 1s
@@ -29,7 +29,6 @@ test.each([
   ['the limit, for the class that it rejects', 2, 12, 'users.noisy', LIMIT],
   ['the threads, for a class that the limit does not affect', 2, 12, 'users.quiet', 'api threads'],
   ['the threads, if no key reaches the limit', 20, 12, 'users', 'api threads'],
-  ['the threads, if the slots are full because calls wait for them', 6, 6, 'users', 'api threads'],
-])('the bottleneck is %s', (_, slots, threads, subject, expected) => {
-  expect(bottleneck(slots, threads, subject)).toBe(expected);
+])('the busiest resource is %s', (_, slots, threads, subject, expected) => {
+  expect(busiest(slots, threads, subject)).toBe(expected);
 });

@@ -1,0 +1,107 @@
+/**
+ * Orders the resources of a system by utilisation. This is an observation: the busiest need not be the bottleneck.
+ *
+ * Source: the utilisation law, Denning and Buzen, "The operational analysis of queueing network
+ * models", Computing Surveys 10 (1978).
+ */
+
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import type { Resource } from '../../analysis/results/limit.js';
+import { fallsBehind } from '../../analysis/stats/growth.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { fillOf } from '../evaluate/batch-fed.js';
+import { changeOf } from '../run/constant-load.js';
+import { isExempt, relevantResources } from '../run/key-classes.js';
+
+/** A utilisation above this differs from 100 % only by rounding errors. */
+const FULL = 1 - 1e-9;
+
+interface Used {
+  readonly resource: ResourceMetrics;
+  readonly share: number;
+  /** The nodes to which the share applies, if it applies to one version only. */
+  readonly node?: string;
+}
+
+/**
+ * The resources that were used, the busiest first.
+ *
+ * @param metrics at the limit
+ * @param beyond metrics of the loads that failed, which show the capacity of plain queues
+ * @param load the load at the limit, if known
+ */
+export function resourcesOf(
+  scenario: Scenario,
+  metrics: Metrics,
+  beyond: readonly Metrics[],
+  load: number | undefined,
+): readonly Resource[] {
+  const hasPeak = changeOf({ ...scenario, faults: [], nodes: [] }) !== undefined;
+  const all = relevantResources(scenario, metrics)
+    .map((resource, _, resources): Used => {
+      const share = utilisationOf(resource);
+      if (share === undefined) return { resource, share: shareOfQueue(resource, beyond) };
+      const fill = fillOf(scenario, resource, resources);
+      const atPeak = share * (hasPeak ? peakFactor(resource, metrics) : 1);
+      const { version, busy = 0, capacity = 1 } = resource.busiestVersion ?? {};
+      if (busy / capacity <= atPeak) return { resource, share: fill * atPeak };
+      return { resource, share: (fill * busy) / capacity, node: `the nodes with ${version}` };
+    })
+    .filter(({ share }) => share > 0);
+  all.sort((a, b) => b.share - a.share);
+  return all.map(({ resource, share, node = resource.busiestNode }) => {
+    const { group, name, capacity, isRate } = resource;
+    const utilisation = share > FULL ? 1 : share;
+    const size = { size: capacity === Infinity ? null : capacity, ...(isRate && { isRate }) };
+    return {
+      group,
+      resource: name,
+      ...size,
+      utilisation,
+      ...(node && { node }),
+      fullAt: load === undefined ? null : load / utilisation,
+    };
+  });
+}
+
+/** The resource with the highest utilisation. Room in its batches counts as spare capacity. */
+export function busiestOf(
+  scenario: Scenario,
+  resources: readonly ResourceMetrics[],
+): ResourceMetrics | undefined {
+  const shareOf = (each: ResourceMetrics) => (utilisationOf(each) ?? 0) * fillOf(scenario, each, resources);
+  return greatest(
+    resources.filter((each) => !isExempt(scenario, each) && shareOf(each) > 0),
+    shareOf,
+  );
+}
+
+/**
+ * A plain queue has no configured capacity, so its completion rate under overload is used as its capacity. Work that is
+ * left unfinished even at the limit, for example because a node has crashed, is no sign of overload.
+ */
+function shareOfQueue(atLimit: ResourceMetrics, beyond: readonly Metrics[]): number {
+  const { group, name, offered, completed, time } = atLimit;
+  const share = Math.min(1, completed / offered);
+  const capacities = beyond
+    .flatMap((metrics) =>
+      [...metrics.meters.values()].filter(
+        (each) =>
+          each.group === group &&
+          each.name === name &&
+          fallsBehind(wholeWindows(metrics, each.windows), share),
+      ),
+    )
+    .map((each) => each.completed / each.time);
+  return capacities.length === 0 ? 0 : Math.min(1, completed / time / Math.max(...capacities));
+}
+
+/** The ratio of a resource's utilisation in its busiest time window to its mean utilisation. */
+export function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
+  const whole = wholeWindows(metrics, windows);
+  const mean = sumOf(whole, ({ busy }) => busy) / sumOf(whole, ({ capacity = 1 }) => capacity);
+  return mean > 0 ? Math.max(1, ...whole.map(({ busy, capacity = 1 }) => busy / capacity / mean || 0)) : 1;
+}

@@ -1,0 +1,86 @@
+/** Chooses the value of a search at which reruns confirm the bottleneck, and the changes that they try. */
+
+import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
+import { isViolated } from '../../../analysis/results/subject.js';
+import type { SizingResult } from '../../../analysis/results/sweep.js';
+import { greatest } from '../../../kernel/collect.js';
+import { firstFew } from '../../../kernel/text.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { createBench } from '../../explain/interventions/bench.js';
+import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
+import { addsCapacity, type Candidate, candidatesOf } from '../../explain/interventions/candidates.js';
+import type { Runner } from '../../run/runs.js';
+import type { SizeEvaluation } from './evaluate.js';
+import type { Tried } from './outcome.js';
+import type { Sized, Sizing } from './run.js';
+import { isLoad } from './slo.js';
+
+const FAULTS_NAMED_MAX = 3;
+
+/** Makes no runs if the search has itself shown that the varied part of the design decides. */
+export async function bottleneckOf(
+  { source, fixed, axis, request }: Sizing,
+  sized: Sized,
+  runner: Runner,
+): Promise<Pick<SizingResult, 'bottleneck' | 'relief'>> {
+  const failing = nearestFailure(sized);
+  const hasPass = sized.tried.some(({ evaluation }) => evaluation.verdict === 'pass');
+  if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
+  const { number, evaluation, duration, requestedDuration } = failing;
+  const texts = violatedTexts(evaluation);
+  const settings = [
+    ...fixed,
+    ...(duration === requestedDuration ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }]),
+    ...axis.settingsAt(number),
+    // Other expectations, such as a recovery, may be invalid without the faults.
+    ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
+  ];
+  const bench = createBench({ source, settings }, 'confirming the bottleneck', runner);
+  const { scenario } = bench.load([]) ?? {};
+  if (scenario === undefined) return {};
+  const clues = {
+    scenario,
+    failed: scenario.expect.flatMap(({ text }, i) => (texts.includes(text) ? i : [])),
+    isOfSafety: evaluation.reasons.some(isOfSafety),
+    faulted: scenario.faults.length > 0 ? [] : undefined,
+  };
+  // Any change can hide a violation by luck. The faults of `--surviving` are part of the question.
+  const all = clues.isOfSafety ? [] : candidatesOf({ source, settings });
+  const kinds = [
+    all.filter(addsCapacity),
+    hasPass || request.surviving || !clues.faulted ? [] : [faultRemoval(scenario)],
+    all.filter(({ factor: { role } }) => role === 'setting' || role === 'work'),
+  ];
+  const found = await confirmBottleneck(bench, kinds, clues, sized.result.seeds.slice(0, evaluation.runs));
+  return found ? { ...found, relief: { ...found.relief, at: axis.describe(number).text } } : {};
+}
+
+/** The first value beyond the answer that fails or, without an answer, the most favourable one. */
+function nearestFailure({ tried, chosen, result }: Sized): Tried | undefined {
+  const ease = ({ number }: Tried) => (result.goal === 'smallest' ? number : -number);
+  const beyond = tried.filter((each) => chosen === undefined || ease(each) < ease(chosen));
+  return greatest(
+    beyond.filter(({ evaluation }) => evaluation.verdict === 'fail'),
+    ease,
+  );
+}
+
+/** The failed expectations, without the bounds that fail only because a backlog grows. */
+const violatedTexts = ({ reasons, bounds, isGrowing }: SizeEvaluation): readonly string[] =>
+  [
+    ...bounds.filter(({ metric }) => !isGrowing || metric.value === null || isViolated(metric)),
+    ...reasons.flatMap((each) => (each.kind === 'expectation' && isOfSafety(each) ? each.expectation : [])),
+  ].flatMap(({ text, verdict }) => (verdict === 'fail' ? text : []));
+
+function faultRemoval({ faults }: Scenario): Candidate {
+  const texts = faults.map(({ text }) => text);
+  return {
+    factor: { subject: 'the faults', value: firstFew(texts, FAULTS_NAMED_MAX), role: 'environment' },
+    against: ['faults'],
+    steps: [{ label: 'remove the faults', settings: [{ path: 'faults', value: '[]' }], factor: 1 }],
+    direction: 'other',
+    isStated: true,
+    weight: 1,
+  };
+}

@@ -1,0 +1,82 @@
+/** `limit` and `size` name only a bottleneck that reruns have confirmed. */
+import { afterAll, expect, test, vi } from 'vitest';
+import { limitResult } from '../../../src/analysis/results/limit.js';
+import { type Search, sizingResult } from '../../../src/analysis/results/sweep.js';
+import { designs } from '../../support/designs.js';
+
+vi.stubEnv('FORETELL_NO_ADVICE', undefined);
+afterAll(() => vi.unstubAllEnvs());
+const { runCommand } = designs();
+
+const design = (nodes: string, bound: string, rest = '') => `
+duration: 6s
+warmUp: 1s
+nodes:${nodes}
+clients:
+  users: { target: api, operations: { get: 100% }, arrivals: poisson(80/s), timeout: 5s }
+${rest}
+expect: [ ${bound} ]`;
+
+const tiers = (threads: number, cores: number) => `
+  api: { model: service, params: { threads: ${threads}, operations: [ call db ] } }
+  db: { model: service, params: { cores: ${cores}, operations: [ compute 15ms ] } }`;
+
+function limit(text: string, ...args: string[]) {
+  const { json, output } = runCommand('limit', text, '--precision', '20%', '--runs', '5', ...args);
+  console.log(output.slice(0, 600), (json as any).relief?.runs); //DBG
+  return { ...limitResult.parse(json), output };
+}
+
+const size = (text: string, vary: string, ...args: string[]) =>
+  sizingResult.parse(runCommand('size', text, '--vary', vary, '--runs', '5', ...args).json);
+
+const named = ({ bottleneck }: Search) => bottleneck?.map(({ subject }) => subject).sort();
+
+test('limit names the cores for which threads wait, and sizes their group', () => {
+  const found = limit(design(tiers(4, 1), 'mean(users) < 30ms'));
+  expect(named(found)).toEqual(['the cores of db']);
+  expect(found.relief!.metric!.after).toBeLessThan(0.85 * found.relief!.metric!.before!);
+  expect(found.relief!.runs).toBeLessThanOrEqual(10);
+  expect(found.needs?.group).toBe('db');
+  expect(found.output).toContain('Bottleneck: the cores');
+});
+
+test('limit names the threads if the cores suffice, and nothing with --no-advice', () => {
+  const text = design(tiers(1, 4), 'mean(users) < 30ms');
+  expect(named(limit(text))).toEqual(['the threads of api']);
+  expect(named(limit(text, '--no-advice'))).toBeUndefined();
+});
+
+test('a busier resource for which the clients do not wait is not the bottleneck', () => {
+  const nodes = `${tiers(20, 1)}
+  batch: { model: service, params: { cores: 1, operations: [ compute 100ms ] } }`;
+  const jobs = '  jobs: { target: batch, operations: { get: 100% }, arrivals: closed(think=20ms) }';
+  const found = limit(design(nodes, 'mean(users) < 30ms', jobs));
+  expect([found.resources[0]!.group, named(found)]).toEqual(['batch', ['the cores of db']]);
+});
+
+test('a backlog that grows without violating a bound has a bottleneck', () => {
+  const nodes = `
+  api: { model: messaging/queue, params: { consumers: worker, prefetch: 10 } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 20ms ] } }`;
+  expect(named(limit(design(nodes, 'mean(users) < 1s')))).toEqual(['the threads of worker']);
+});
+
+test('size combines resources if no value passes, and makes no reruns if one does', () => {
+  const vary = 'nodes.api.params.threads=1..2';
+  expect(size(design(tiers(1, 4), 'mean(users) < 30ms'), vary)).not.toHaveProperty('bottleneck');
+  const both = size(design(tiers(1, 1), 'mean(users) < 30ms'), 'clients.users.timeout=4s..5s');
+  expect(named(both)).toEqual(['the cores of db', 'the threads of api']);
+});
+
+test('the faults are the cause only if the bound holds without them', () => {
+  const fault = 'faults: [ { at: 2s, for: 1s, pause: api } ]';
+  const causeOf = (bound: string) =>
+    named(size(design(tiers(4, 8), `mean(users) < ${bound}`, fault), 'nodes.api.params.threads=7..8'));
+  expect([causeOf('25ms'), causeOf('0.1ms')]).toEqual([['the faults'], undefined]);
+});
+
+test('a setting is the cause if no capacity helps', () => {
+  const text = design(tiers(8, 8), 'availability(users) > 99%').replace('timeout: 5s', 'timeout: 10ms');
+  expect(size(text, 'nodes.api.count=1..2').bottleneck).toMatchObject([{ role: 'setting', value: '10ms' }]);
+});
