@@ -44,7 +44,7 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
   'not finished': ' instead of never finishing',
 };
 
-function metricChangeText({
+export function metricChangeText({
   name,
   unit,
   before,
