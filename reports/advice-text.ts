@@ -30,7 +30,7 @@ export function remedyText(remedy: Remedy): string {
     huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
     !metric && huntRuns === undefined && verdict === 'pass' && 'the scenario passes',
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
-    cost && cost.unit !== metric?.unit && costChangeText(cost),
+    cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');
   const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
   return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
@@ -46,9 +46,9 @@ function metricChangeText({ name, unit, before, after }: NonNullable<Remedy['met
 /** Costs that depend on the traffic differ by about this share between seeds. */
 const COST_NOISE = 0.005;
 
-export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>): string {
+export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {
   const difference = Math.abs(after - before);
-  if (difference <= COST_NOISE * before) return 'same cost at the file’s prices';
+  if (difference <= COST_NOISE * before) return same;
   return `${formatMoney(difference, currencyOf(unit)!)}/month ${after > before ? 'more' : 'less'}`;
 }
 

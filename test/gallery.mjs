@@ -38,6 +38,7 @@ const PICTURES = [
     { 'heat-map': 'api-servers-map' },
   ],
   ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
+  ['run', 'scaling/cheapest-design', ['--sensitivity'], { sensitivity: 'gains-and-savings' }],
   ['run', 'services/slow-dependency', [], { 'system-graph': 'slow-dependency' }],
   ['run', 'services/slow-payments', [], { 'latency-over-time': 'slow-payments' }],
   ['run', 'services/retry-storm', [], { 'stations-over-time': 'retry-storm' }],

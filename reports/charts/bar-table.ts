@@ -51,15 +51,16 @@ interface Box {
 export function barTable(
   names: readonly string[],
   columns: readonly BarColumn[],
-  { slots = columns.length, total = WIDTH } = {},
+  { slots = columns.length, total = WIDTH, nameLength = NAME_LENGTH, nameLines = 2 } = {},
 ): Spec {
-  const labels = names.map((name) => wrapped(name, NAME_LENGTH, 2));
+  const labels = names.map((name) => wrapped(name, nameLength, nameLines));
   const left = Math.ceil(widestOf(labels.flat())) + GAP;
   const width = Math.floor((total + GAP - left) / slots) - GAP;
   const headings = columns.map(({ heading }) => wrapped(heading, Math.floor(width / 7.6), 5));
   const hasBound = columns.some(({ cells }) => cells.some(({ bound }) => bound !== undefined));
   const top = LINE * (highest(headings.map(({ length }) => length)) + Number(hasBound)) + 6;
-  const rowHeight = labels.some(({ length }) => length > 1) ? 34 : names.length > 6 ? 20 : 28;
+  const tallest = highest(labels.map(({ length }) => length));
+  const rowHeight = tallest > 1 ? LINE * tallest + 4 : names.length > 6 ? 20 : 28;
   const bottom = top + rowHeight * names.length;
   const boxes = columns.map((_, i): Box => ({ left: left + i * (width + GAP), width, top, rowHeight }));
   const lines = (texts: readonly string[], x: number, y: number) =>

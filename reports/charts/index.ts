@@ -28,6 +28,7 @@ import { measures } from './measures.js';
 import { measuresByValue } from './measures-by-value.js';
 import { operations } from './operations.js';
 import { scalability } from './scalability.js';
+import { sensitivity } from './sensitivity.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
 import { stationsOverTime } from './stations-over-time.js';
@@ -46,6 +47,7 @@ export type FamilyCharts = readonly {
 }[];
 
 export const runCharts = (families: FamilyCharts): readonly Chart[] => [
+  sensitivity,
   operations,
   spaceTime,
   autoscaling,
@@ -169,7 +171,14 @@ export function chooseCharts(
       : [];
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
   const always = [...(isProof ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
-  return choose([...new Set([...lead, ...cause, ...ordered])], data, selected, families, always);
+  const all = [...new Set([sensitivity, ...lead, ...cause, ...ordered])];
+  return choose(
+    all,
+    data,
+    selected,
+    families,
+    data.result.sensitivity ? [sensitivity.name, ...always] : always,
+  );
 }
 
 /** Whether a resource is the confirmed cause or, if no cause is known, was saturated. */

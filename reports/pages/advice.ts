@@ -46,16 +46,16 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   ];
 }
 
+export const remarkBlocks = ({ label, text, options }: Remark): Block[] => [
+  paragraph(`${label}: ${text}`),
+  ...(options === undefined ? [] : [{ kind: 'code', text: options } as const]),
+];
+
 /** The complete result of the search. */
 export function adviceBlocks(advised: Partial<Advised>): Block[] {
   const { advice = [], diagnosis } = advised;
   if (diagnosis === undefined || diagnosis.tried.length === 0) return [];
-  const lines = [...causeRemarks(advised), ...adviceRemarks(advised)].flatMap(
-    ({ label, text, options }): Block[] => [
-      paragraph(`${label}: ${text}`),
-      ...(options === undefined ? [] : [{ kind: 'code', text: options } as const]),
-    ],
-  );
+  const lines = [...causeRemarks(advised), ...adviceRemarks(advised)].flatMap(remarkBlocks);
   const confirmed =
     advice.length === 0 ? '' : ' Each remedy was confirmed on seeds that the search did not use.';
   return titled('Search for a remedy', 'remedies', [

@@ -13,7 +13,6 @@ import { causeRemarks } from './advice.js';
 import { costRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
 import { type Remark, remark } from './overview.js';
-import { sensitivityRemarks } from './sensitivity.js';
 import { clientNames } from './stations.js';
 
 const FAULTS_MAX = 3;
@@ -97,14 +96,13 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const found = [...causes, ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : []))];
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
-  // Show input uncertainty, the result of `--sensitivity` and the cost early, but never in place of the cause of a failure.
+  // Show input uncertainty and the cost early, but never in place of the cause of a failure.
   return found.toSpliced(
     isFailed ? Math.max(1, causes.length) : 0,
     0,
     ...(result.uncertainty
       ? [remark('Inputs', `${result.uncertainty.text} ${result.uncertainty.advice ?? ''}`.trim())]
       : []),
-    ...sensitivityRemarks(result.sensitivity),
     ...costRemarks(result.rows),
   );
 }

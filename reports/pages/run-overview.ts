@@ -14,6 +14,7 @@ import { basisOf, type Check, command, type Overview, remark, sentence, worstFir
 import { type Drawn, questionText, right, table } from './page.js';
 import { answerOf, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
+import { headroomRemarks } from './sensitivity.js';
 import { clientMetric, clientNames } from './stations.js';
 
 export function runOverview(data: ReportData, { charts, system = [] }: Drawn): Overview {
@@ -29,6 +30,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const evidence = isWitnessed && `${lost} ${context}`.trim();
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure ? [command('Replay', failure.replay)] : [];
+  const next = isAdvice ? [remark('Next', rest)] : adviceRemarks(result);
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
   // Without faults, the critical path is the best explanation of a latency.
@@ -45,7 +47,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: verdict === 'fail' && isViolation(data) ? failure?.chain : undefined,
-    steps: isAdvice ? [remark('Next', rest)] : [...adviceRemarks(result), ...replay],
+    steps: [...next, ...replay, ...headroomRemarks(result.sensitivity)],
     basis: basisOf(result),
     rerun: detail.rerun,
     files,

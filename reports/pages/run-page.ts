@@ -37,7 +37,7 @@ import {
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview } from './run-overview.js';
-import { sensitivityBlocks } from './sensitivity.js';
+import { headroomBlocks } from './sensitivity.js';
 import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
@@ -74,7 +74,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       ...informational(data),
       ...data.tables.flatMap(familyTable),
       ...costBlocks(result.rows),
-      ...sensitivityBlocks(result.sensitivity),
+      ...headroomBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
       ...systemInDetail(data, drawn),

@@ -1,63 +1,53 @@
-/** The section of `--sensitivity`: the three most influential inputs of the scenario, and a table of all inputs. */
-import { formatCount } from '../../src/analysis/format.js';
-import type { Answer, GuessEnd, Sensitivity } from '../../src/analysis/results/sensitivity.js';
+/** The texts of `--sensitivity`: gains and spare capacity for a run, and the inputs that matter most for a decision. */
+import type { Remedy } from '../../src/analysis/results/advice.js';
+import type { Headroom, Sensitivity } from '../../src/analysis/results/sensitivity.js';
+import { remedyText, setOptions } from '../advice-text.js';
+import { testedAloneText } from '../charts/sensitivity.js';
+import { remarkBlocks } from './advice.js';
 import { type Remark, remark } from './overview.js';
-import { type Block, capped, note, only, paragraph, table, titled } from './page.js';
+import { type Block, paragraph, titled } from './page.js';
 
-const NAMED = 3;
-const ROWS_MAX = 400;
-
-/** These verdicts are printed in capitals. Other results, such as "B is lower" in a comparison, are printed unchanged. */
-const LABELS: ReadonlySet<string> = new Set(['pass', 'fail', 'inconclusive']);
-
-const answerText = ({ text, verdict }: Answer): string =>
-  [text, LABELS.has(verdict) ? verdict.toUpperCase() : verdict].filter((part) => part !== '').join(', ');
-
-/** The inputs that matter most, and the texts of their results. */
-function influential({ base, guesses }: Sensitivity) {
-  const differs = (end: GuessEnd) => end.shown || (end.value !== null && end.text !== base?.text);
-  const endText = (end: GuessEnd) => {
-    const text = end.verdict === base?.verdict ? end.text : answerText(end);
-    return differs(end) && !end.shown ? `${text} (not significant)` : text;
-  };
-  const named = guesses
-    .filter(({ ends }) => ends.some(differs))
-    .slice(0, NAMED)
-    .map(
-      ({ label, ends }) => `${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`,
-    );
-  return { named, endText };
+/** Gains and savings take turns, so that the best of each remain if the list is cut. */
+export function headroomRemarks(headroom: Headroom | undefined): Remark[] {
+  if (headroom === undefined) return [];
+  const { metric, gains, savings, notes } = headroom;
+  const line = (label: string, change: Remedy | undefined, caveat = '') =>
+    change
+      ? [{ ...remark(label, `${remedyText(change)} ${caveat}`.trim()), options: setOptions(change) }]
+      : [];
+  return [
+    ...(metric && gains.length === 0
+      ? [remark('Gain', `No tested change clearly improves ${metric.name}`)]
+      : []),
+    ...[...gains, ...savings].flatMap((_, i) => [
+      ...line('Gain', gains[i]),
+      ...line('Spare', savings[i], i === 0 ? testedAloneText : ''),
+    ]),
+    ...(savings.length + notes.length === 0 ? [remark('Spare', 'No spare hardware was found')] : []),
+    ...notes.map((text) => remark('Note', text)),
+  ];
 }
 
-/** The inputs that matter most, for the overview. */
-export function sensitivityRemarks(sensitivity: Sensitivity | undefined): Remark[] {
+export const headroomBlocks = (headroom: Headroom | undefined): Block[] =>
+  titled('Gains and spare capacity', 'sensitivity', headroomRemarks(headroom).flatMap(remarkBlocks));
+
+/** The inputs that change the answer most. */
+export function sensitivityRemarks(sensitivity: Sensitivity | undefined, max = 3): Remark[] {
   if (sensitivity === undefined) return [];
-  const { named } = influential(sensitivity);
-  const none = sensitivity.base === null ? [] : [`No input changes ${sensitivity.statistic}.`];
-  return [...(named.length === 0 ? none : named), ...sensitivity.notes].map((text) =>
-    remark('Sensitivity', text),
-  );
+  const { statistic, base, guesses, notes } = sensitivity;
+  const endText = ({ to, text, verdict, shown }: (typeof guesses)[number]['ends'][number]) =>
+    `${to} gives ${text}${verdict === base?.verdict ? '' : `, ${verdict}`}${shown || text === base?.text ? '' : ' (not significant)'}`;
+  const named = guesses
+    .filter(({ ends }) => ends.some(({ shown }) => shown))
+    .map(({ label, ends }) => `${label}: ${ends.map(endText).join('; ')}`);
+  if (named.length === 0 && guesses.length > 0) named.push(`No input clearly changes ${statistic}`);
+  return [...named.slice(0, max), ...notes].map((text) => remark('Sensitivity', text));
 }
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
-  if (sensitivity === undefined) return [];
-  const { statistic: metric, base, guesses, notes } = sensitivity;
-  const { named, endText } = influential(sensitivity);
-  const varied = `Of ${formatCount(guesses.length, 'input')} varied, ${named.length === 0 ? 'none changes the result.' : 'these matter most:'}`;
-  const rows = guesses.flatMap(({ label, path, ends }) =>
-    ends.map((end, i) => [i === 0 ? { text: label, small: path } : '', end.to, endText(end)]),
-  );
+  if (!sensitivity?.base) return [];
   return titled('Sensitivity to inputs', 'sensitivity', [
-    ...(base === null
-      ? []
-      : [paragraph(`With the original inputs, ${metric} is ${answerText(base)}. ${varied}`)]),
-    ...named.map((text, i) => paragraph(`(${i + 1}) ${text}`)),
-    ...only('pages', [
-      ...capped(table(['Input', 'Changed to', metric], rows), ROWS_MAX),
-      note(
-        'Inputs are changed one at a time, with the same seeds. Each is changed by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
-      ),
-    ]),
-    ...notes.map((text) => note(`${text}.`)),
+    paragraph(`With the original inputs, ${sensitivity.statistic} is ${sensitivity.base.text}.`),
+    { kind: 'list', texts: sensitivityRemarks(sensitivity, Infinity).map(({ text }) => text) },
   ]);
 }

@@ -81,8 +81,11 @@ export async function runScenario(
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {
-      const { sensitivityOfRun } = await import('./search/sensitivity/paired.js');
-      result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
+      const { sensitivityOfRun } = await import('./search/sensitivity/run.js');
+      result = {
+        ...result,
+        sensitivity: await sensitivityOfRun({ source, settings }, concluded.report, runner),
+      };
       detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
     }
     const report = await advise(

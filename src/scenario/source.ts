@@ -75,7 +75,7 @@ export interface PackedFile {
 }
 
 /** Whether the file is valid with these settings. */
-export function accepts(source: ScenarioFile, settings: readonly Setting[]): boolean {
+export function accepts(source: Pick<ScenarioFile, 'loadAgain'>, settings: readonly Setting[]): boolean {
   try {
     source.loadAgain(settings);
     return true;

@@ -173,10 +173,11 @@ describe('the memo', () => {
     ];
     const loaded = await source.load(settings);
     const ran = await runScenario(source, loaded, { settings, runs: 2, sensitivity: true }, runner);
-    expect(ran!.result.sensitivity!.base).not.toBeNull();
+    expect(ran!.result.sensitivity!.runs).toBeGreaterThan(0);
     const inputsOf = ({ point }: Job) =>
       JSON.stringify([point.scenario.nodes, point.scenario.clients, point.scenario.network]);
-    expect(runner.jobs.filter((job) => inputsOf(job) === inputsOf(runner.jobs[0]!))).toHaveLength(2);
+    const unchanged = runner.jobs.filter((job) => inputsOf(job) === inputsOf(runner.jobs[0]!));
+    expect(unchanged.filter(({ seed }) => ran!.result.seeds.includes(seed))).toHaveLength(2);
     expect(isDeepStrictEqual(structuredClone(outcomes), copies)).toBe(true);
   });
 });

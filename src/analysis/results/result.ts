@@ -31,7 +31,7 @@ import { expectation, type metric } from './expectation.js';
 import { familyNotes } from './notes.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
-import { sensitivity } from './sensitivity.js';
+import { headroom } from './sensitivity.js';
 import { type SizeCourse, sizeFields } from './sizes.js';
 import { circumstances, statistic } from './statistic.js';
 import { steadiness } from './steadiness.js';
@@ -120,7 +120,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   ...sizeFields,
   uncertainty: uncertainty.exactOptional(),
   yearly: yearly.exactOptional(),
-  sensitivity: sensitivity.exactOptional(),
+  sensitivity: headroom.exactOptional(),
   system: system.exactOptional(),
   files,
 });

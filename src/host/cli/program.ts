@@ -60,7 +60,7 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
     several('--set'),
   )
   .addOption(untilCi())
-  .addOption(sensitivity())
+  .option('--sensitivity', 'find the changes that gain most, and the capacity that can be given up')
   .addOption(noAdvice())
   .addOption(history())
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')

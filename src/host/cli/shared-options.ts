@@ -123,10 +123,7 @@ export function history(): Option {
 }
 
 export function sensitivity(): Option {
-  return new Option(
-    '--sensitivity',
-    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three numbers that affect the result most',
-  );
+  return new Option('--sensitivity', 'test whether the answer holds if the load or an input is off by 20%');
 }
 
 export function junit(): Option {

@@ -16,6 +16,10 @@ export const UNITS = {
   '£/month': { unit: '£/month', scale: 1, format: formatCost('£') },
 } as const;
 
+/** Formats a value that has the unit of results. */
+export const formatResult = (value: number, unit: keyof typeof UNITS): string =>
+  UNITS[unit].format(value * UNITS[unit].scale);
+
 export function unitOf(bound: Bound | Measured): keyof typeof UNITS {
   if (bound.kind === 'measured') return bound.unit;
   const { unit } = metricKeyword(bound.metric);

@@ -278,8 +278,8 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
 test('--sensitivity ranks by the bound that fails', () => {
   const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 50ms');
   const { sensitivity } = result.parse(runCommand('run', text, '--sensitivity', '--runs', '2').json);
-  expect(sensitivity).toMatchObject({ statistic: 'lag(worker)', unit: 'ms', base: { value: 101 } });
-  expect(sensitivity!.guesses[0]!.path).toBe('nodes.worker.count');
+  expect(sensitivity).toMatchObject({ metric: { name: 'lag(worker)', unit: 'ms' }, bound: 50, savings: [] });
+  expect(sensitivity!.gains[0]!.set).toEqual({ 'nodes.worker.params.operations.0': 'compute 50ms' });
 });
 
 test.each([

@@ -25,6 +25,7 @@ export const charts = all
         'dashboard',
         'holders',
         'scheduled-runs',
+        'sensitivity',
       ].includes(name),
   )
   .map(withItsData);

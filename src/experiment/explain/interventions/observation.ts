@@ -19,6 +19,8 @@ import { relevantResources } from '../../run/key-classes.js';
 export interface Observation extends Outcome {
   readonly seeds: readonly string[];
   readonly expectations: readonly ExpectationResult[];
+  /** For each expectation, its value in each run: in ns if it is a duration, and `NaN` if there is none. */
+  readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
   readonly operations: number;
@@ -53,6 +55,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     ...outcomeOf(scenario, expectations, runs, lost, others),
     seeds: runs.map(({ seed }) => seed),
     expectations,
+    valuesByRun: expectations.map((_, i) => runs.map((run) => run.evaluations[i]!.value ?? Number.NaN)),
     isUnsettled:
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||

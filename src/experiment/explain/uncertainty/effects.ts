@@ -10,13 +10,17 @@
  */
 
 import { measure } from '../../../analysis/metrics/measure.js';
-import { emptyMetrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
+import { emptyMetrics, type Metrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
 import type { MetricResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
+import { evaluateBound } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
+import { evaluateMeasured, metricsIn } from '../../../scenario/expectations/measured.js';
+import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { metricOf, type Runs } from '../../evaluate/read-metric.js';
+import { meanOverRuns } from '../../evaluate/bounds/per-run.js';
 import { metricsOf } from '../../evaluate/statistics/statistics.js';
 import { trackSteadiness } from '../../evaluate/steadiness.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -45,6 +49,11 @@ export interface InputEffects {
   readonly runs: number;
   /** The worst steadiness among the runs at the ends of the intervals. */
   readonly ends: 'steady' | 'too short' | 'growing';
+}
+
+interface Runs {
+  readonly merged: Metrics;
+  readonly each: readonly RunSummary[];
 }
 
 interface Target extends Pick<Effect, 'of' | 'isRelative'> {
@@ -78,7 +87,7 @@ export async function inputEffects(
     const merged = emptyMetrics(scenario);
     for (const { metrics } of each) mergeMetrics(merged, metrics);
     return targets.map(({ read, isRelative }) => {
-      const value = read({ expect: scenario.expect, merged, each });
+      const value = read({ merged, each });
       return isRelative ? log(value) : value;
     });
   };
@@ -182,18 +191,24 @@ function targetsOf(scenario: Scenario): readonly Target[] {
         },
       };
     });
-  const bounded = scenario.expect.flatMap((expectation): Target[] => {
-    if (boundedBy(expectation)?.isMaximum ?? true) return [];
-    const { name, unit, read } = metricOf(expectation, scenario.clients);
-    const isRelative = unit === 'duration';
-    return [
-      {
-        of: name,
-        isRelative,
-        leads: true,
-        read: (runs) => read(runs).value ?? (isRelative ? Infinity : Number.NaN),
-      },
-    ];
+  const bounded = scenario.expect.flatMap((expectation, i): Target[] => {
+    const metric = boundedBy(expectation);
+    if (metric === undefined || metric.isMaximum) return [];
+    const isRelative = metric.unit === 'duration';
+    const read = (runs: Runs) => {
+      const value = (pooledValue(expectation, i, runs) ?? Number.NaN) / UNITS[metric.unit].scale;
+      return Number.isFinite(value) ? value : isRelative ? Infinity : Number.NaN;
+    };
+    return [{ of: metric.name, isRelative, leads: true, read }];
   });
   return [...ofClients.filter(({ leads }) => leads), ...bounded, ...ofClients.filter(({ leads }) => !leads)];
+}
+
+function pooledValue(expectation: Expectation, index: number, { merged, each }: Runs): number | undefined {
+  if (expectation.kind === 'bound') return evaluateBound(expectation, merged).value;
+  const measures = each.flatMap((run) => run.measures);
+  const evaluations = each.flatMap((run) => run.evaluations[index] ?? []);
+  return expectation.kind === 'measured'
+    ? evaluateMeasured(expectation, metricsIn(expectation, measures)).value
+    : meanOverRuns(boundedBy(expectation)!, evaluations);
 }

@@ -11,8 +11,8 @@ import { isRowOf } from '../../../analysis/results/subject.js';
 import type { Uncertainty } from '../../../analysis/results/uncertainty.js';
 import { exp, log } from '../../../kernel/math.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
+import { formatResult } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { textOf } from '../../evaluate/read-metric.js';
 import type { Effect, InputEffects } from './effects.js';
 
 type Estimate = Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh'>;
@@ -83,7 +83,7 @@ function recheck(
 ): ExpectationResult {
   const { metric } = own;
   if (metric?.value == null || effect === undefined || effect.down + effect.up === 0) return own;
-  const text = (value: number) => textOf(value, boundedBy(expect[i]!)!.unit);
+  const text = (value: number) => formatResult(value, boundedBy(expect[i]!)!.unit);
   const { low, high } = endsOf(metric, effect);
   const range =
     high === Infinity ? `${text(low)} or more, with no upper limit` : `${text(low)} to ${text(high)}`;
@@ -125,7 +125,7 @@ function describe(
       : `p${Number((100 * row.quantile).toPrecision(6))}`;
   const metric = `${name} of ${row.of}`;
   const { low, high } = endsOf(row, effect);
-  const time = (ms: number) => textOf(ms, 'duration');
+  const time = (ms: number) => formatResult(ms, 'duration');
   const range =
     effect.isRelative && high < Infinity ? ` The ${metric} is between ${time(low)} and ${time(high)}.` : '';
   const causes = ranked

@@ -1,77 +1,152 @@
 /**
- * Sensitivity analysis: repeats a command with each input of the file changed, and ranks the inputs by their effect.
+ * Finds the changes that improve a design most, and the hardware that it does not need.
  *
- * Only one input changes at a time, so interactions between inputs are not detected. All repetitions use the same seeds.
+ * Changes are chosen on one seed and measured on others, so that luck in the choice does not reach the result.
  */
-import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.js';
-import type { Setting } from '../../../scenario/settings.js';
-import { sweepOf } from '../../../scenario/source.js';
+
+import type { Remedy } from '../../../analysis/results/advice.js';
+import type { ExpectationResult, ReportData } from '../../../analysis/results/result.js';
+import type { Gain, Headroom } from '../../../analysis/results/sensitivity.js';
+import { greatest } from '../../../kernel/collect.js';
+import { cluesOf, effectOf } from '../../explain/interventions/advise.js';
+import { type Candidate, candidatesOf, type Editable } from '../../explain/interventions/candidates.js';
+import type { Observation } from '../../explain/interventions/observation.js';
+import { priorityIn } from '../../explain/interventions/priority.js';
+import { remedyOf } from '../../explain/interventions/remedies.js';
+import { scorerOf, usedBy } from '../../explain/interventions/score.js';
+import { extended, type Move, settingsOf } from '../../explain/interventions/search.js';
 import type { Runner } from '../../run/runs.js';
-import { settingText } from '../../run/seeds.js';
-import { type Design, inputsOf, type VariedInput } from './inputs.js';
+import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 
-/** The answer with one input changed, compared with the answer for the unchanged file. */
-export interface Changed extends Answer {
-  readonly shown: boolean;
-  /** The size of the change, as a list of criteria that are compared lexicographically. */
-  readonly effect: readonly number[];
+/** The numbers of changes that are screened and measured, of seeds for each, and of runs after which no test begins. */
+const SMALL_BUDGET = { screened: 16, measured: 4, seeds: 4, seedsMax: 8, runs: 55 };
+const LARGE_BUDGET = { screened: 32, measured: 6, seeds: 8, seedsMax: 24, runs: 150 };
+/** A scenario with at most this many events in a run gets the large budget. */
+const CHEAP_EVENTS_MAX = 100_000;
+/** A smaller relative change of a metric is negligible. */
+const NEGLIGIBLE = 0.02;
+
+interface Study extends Gauge {
+  readonly budget: typeof SMALL_BUDGET;
+  readonly freshSeeds: readonly string[];
+  /** The unchanged design, on the seed that screens changes and on the first fresh seeds. */
+  readonly screen: Observation;
+  readonly base: Observation;
 }
 
-export interface SensitivityOptions<G extends VariedInput> extends Omit<Sensitivity, 'guesses'> {
-  readonly guesses: readonly G[];
-  /** Repeats the command with one input changed. Returns `undefined` if a run is lost or interrupted. */
-  answer(settings: readonly Setting[], input: G): Promise<Changed | undefined>;
-}
-
-/** Lists the inputs of a design that can be varied, with the ranges that its file gives them. */
-export async function inputsIn(design: Design): Promise<readonly VariedInput[]> {
-  const { hunting } = await design.source.load(design.settings);
-  return inputsOf(design, [...hunting.vary, ...(await sweepOf(design.source))]);
-}
-
-export async function rankInputs<G extends VariedInput>(
-  { guesses, answer, notes, ...about }: SensitivityOptions<G>,
+export async function sensitivityOfRun(
+  design: Editable,
+  report: ReportData,
   runner: Runner,
-): Promise<Sensitivity> {
-  const ranked = [];
-  let missing = 0;
-  for (const input of guesses) {
-    const ends = [];
-    let largest: readonly number[] = [];
-    for (const { to, settings } of input.ends) {
-      const changed = runner.stopped ? undefined : await answer(settings, input);
-      if (changed === undefined) {
-        missing += 1;
-        continue;
-      }
-      const { effect, ...found } = changed;
-      const rank = [Number(found.shown), ...effect];
-      if (largerFirst(largest, rank) > 0 || ends.length === 0) largest = rank;
-      ends.push({ to, settings: settings.map(settingText), ...found });
-    }
-    if (ends.length > 0) ranked.push({ largest, input: { path: input.path, label: input.label, ends } });
-  }
-  const fixed = guesses.filter(({ ends }) => ends.length === 0).map(({ label }) => label);
-  return {
-    ...about,
-    guesses: ranked.sort((a, b) => largerFirst(a.largest, b.largest)).map(({ input }) => input),
-    notes: [
-      ...notes,
-      ...(missing > 0
-        ? [`The ranking is incomplete: runs of ${missing} values were lost or interrupted`]
-        : []),
-      ...(fixed.length > 0
-        ? [`Not varied, because a change of 20 % gives no other valid value: ${fixed.join(', ')}`]
-        : []),
-    ],
+): Promise<Headroom> {
+  const { result, detail } = report;
+  const subject = subjectIn(result.expectations)?.metric;
+  const gauge = createGauge(design, subject?.name, runner);
+  const study = gauge && (await studyOf(gauge, detail.seed));
+  const interrupted = 'The search was interrupted';
+  if (!study) return { gains: [], savings: [], runs: 0, notes: [gauge ? interrupted : NO_METRIC] };
+  const { bench, index, screen, budget } = study;
+  const priorityOf = priorityIn({ ...cluesOf(bench.load([])!, report), failed: [index] }, screen);
+  const candidates = candidatesOf(design).filter(({ factor }) => factor.role !== 'environment');
+  const likeliest = candidates.toSorted((a, b) => priorityOf(b) - priorityOf(a));
+  const gains = await gainsOf(likeliest, study);
+  const costOf = ({ factor }: Candidate) =>
+    result.rows.find(({ of, unit }) => of === factor.group && unit === screen.cost?.unit)?.value ?? 0;
+  const canSave = result.verdict === 'pass' && subject !== undefined;
+  const open = candidates
+    .filter(({ factor, direction }) => canSave && factor.role === 'hardware' && direction === 'less')
+    .sort((a, b) => costOf(b) - costOf(a));
+  const savings: Remedy[] = [];
+  while (open.length > 0 && bench.runs < budget.runs) savings.push(...(await savingOf(open.shift()!, study)));
+  savings.sort((a, b) => (a.cost?.after ?? 0) - (b.cost?.after ?? 0));
+  const { name, unit, better, missing } = screen.expectations[index]!.metric!;
+  const notes = [
+    runner.stopped && interrupted,
+    missing === 'too few' && `One run has too few operations to measure ${name}; raise the duration`,
+    !canSave && 'Spare capacity is sought only in a design that has bounds and passes',
+    open.length > 0 && `No runs were left to reduce ${open.map(({ factor }) => factor.subject).join(', ')}`,
+  ].filter((note) => note !== false);
+  const bound = subject && { bound: subject.bound };
+  return { metric: { name, unit, better }, ...bound, gains, savings, runs: bench.runs, notes };
+}
+
+/** The failed or else the tightest bound. Rates and counts come last, because they are often near their bounds by design. */
+function subjectIn(expectations: readonly ExpectationResult[]): ExpectationResult | undefined {
+  const bounds = expectations.filter((each) => each.metric !== undefined && usedBy(each) >= 0);
+  const elastic = bounds.filter(({ metric }) => ['ms', 'ratio'].includes(metric!.unit) && !metric!.missing);
+  return bounds.find(({ verdict }) => verdict === 'fail') ?? greatest(elastic, usedBy) ?? bounds[0];
+}
+
+async function studyOf(gauge: Gauge, seed: string): Promise<Study | undefined> {
+  const [screen] = await gauge.bench.observe([[]], [seed]);
+  const budget = screen && screen.events <= CHEAP_EVENTS_MAX ? LARGE_BUDGET : SMALL_BUDGET;
+  const freshSeeds = gauge.bench.freshSeeds(budget.seedsMax);
+  const [base] = await gauge.bench.observe([[]], freshSeeds.slice(0, budget.seeds));
+  return screen && base && { ...gauge, budget, freshSeeds, screen, base };
+}
+
+async function gainsOf(candidates: readonly Candidate[], study: Study): Promise<Gain[]> {
+  const { bench, budget, screen, base, read, index } = study;
+  const doubled = candidates
+    .slice(0, budget.screened)
+    .map((each) => extended([], each, { accepts: (changes) => bench.load(changes) !== undefined }, 2))
+    .filter((moves) => moves !== undefined);
+  const best = (await improving(doubled, screen, study)).slice(0, budget.measured).map(({ moves }) => moves);
+  const isLowerBetter = base.expectations[index]!.metric!.better === 'lower';
+  return (await improving(best, base, study)).flatMap(({ moves, after }) => {
+    const [low, high] = isLowerBetter ? [after, base] : [base, after];
+    const { sign, interval } = differenceOf(read(low), read(high));
+    return sign > 0 ? { ...changeOf(moves, after, study), ...(interval && { interval }) } : [];
+  });
+}
+
+/** Runs variants on the seeds of `before`. Returns those that improve the metric and do no harm, the best first. */
+async function improving(variants: readonly (readonly Move[])[], before: Observation, study: Study) {
+  const loss = ({ expectations }: Observation) => {
+    const { value, better, unit } = expectations[study.index]!.metric!;
+    return value === null ? Infinity : better === 'lower' ? value : unit === 'ratio' ? 1 - value : 1 / value;
   };
+  return (await study.bench.observe(variants.map(settingsOf), before.seeds))
+    .flatMap((after, i) => (after && isHarmless(before, after) ? { moves: variants[i]!, after } : []))
+    .filter(({ after }) => loss(after) < (1 - NEGLIGIBLE) * loss(before))
+    .sort((a, b) => loss(a.after) - loss(b.after));
 }
 
-function largerFirst(a: readonly number[], b: readonly number[]): number {
-  const i = a.findIndex((value, k) => value !== b[k]);
-  return i < 0 ? 0 : b[i]! - a[i]!;
+function isHarmless(before: Observation, after: Observation): boolean {
+  const score = scorerOf(before, [], false);
+  return !score(after).isHarmful && (score(after).isMet || !score(before).isMet);
 }
 
-/** Returns the absolute difference of two values, or `Infinity` if exactly one of them is `null`. */
-export const distance = (a: number | null, b: number | null): number =>
-  a === b ? 0 : a === null || b === null ? Infinity : Math.abs(a - b);
+/** Whether every bound has a clear margin, or else the margin that it had before. */
+function keepsMargins(before: Observation, after: Observation | undefined): boolean {
+  if (!after || !isHarmless(before, after) || (after.isUnsettled && !before.isUnsettled)) return false;
+  return before.expectations
+    .map((_, i) => scorerOf(before, [i], false))
+    .every((score) => score(after).tightness <= Math.max(1, (1 + NEGLIGIBLE) * score(before).tightness));
+}
+
+/** Bisects to the least hardware. One seed can make that too little, so the next size also gets a chance on fresh seeds. */
+async function savingOf(candidate: Candidate, study: Study): Promise<Remedy[]> {
+  const { bench, budget, screen, base, freshSeeds } = study;
+  const sizes = candidate.steps.map((_, step) => [{ candidate, step }]);
+  const valid = sizes.filter((moves) => bench.load(settingsOf(moves)));
+  let passing = 0;
+  for (let failing = valid.length; passing < failing; ) {
+    const middle = (passing + failing) >> 1;
+    const [after] = await bench.observe([settingsOf(valid[middle]!)], screen.seeds);
+    if (keepsMargins(screen, after)) passing = middle + 1;
+    else failing = middle;
+  }
+  for (const moves of valid.slice(0, passing).slice(-2).reverse()) {
+    const [after] = await bench.observe([settingsOf(moves)], freshSeeds, ({ wanted }) =>
+      Math.max(budget.seeds, wanted),
+    );
+    const costsMore = (after?.cost?.value ?? 0) > (1 + NEGLIGIBLE) * (base.cost?.value ?? 0);
+    if (after?.verdict === 'pass' && keepsMargins(base, after) && !costsMore)
+      return [changeOf(moves, after, study)];
+  }
+  return [];
+}
+
+const changeOf = (moves: readonly Move[], after: Observation, { base, index }: Study): Remedy =>
+  remedyOf({ moves, effect: effectOf(base, after, { failed: [index], isOfSafety: false }) });

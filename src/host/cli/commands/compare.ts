@@ -56,8 +56,8 @@ export async function compare(a: string, b: string | undefined, options: Compare
   const result = await withRunner(options, async (runner) => {
     const compared = await compareScenarios(sides, options, runner);
     if (compared === undefined || !options.sensitivity) return compared;
-    const { sensitivityOfComparison } = await import('../../../experiment/search/sensitivity/paired.js');
-    const sensitivity = await sensitivityOfComparison(designs, compared.seeds, runner);
+    const { sensitivityOfComparison } = await import('../../../experiment/search/sensitivity/compare.js');
+    const sensitivity = await sensitivityOfComparison(designs, compared, runner);
     interrupted = runner.stopped;
     return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };
   });

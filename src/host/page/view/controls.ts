@@ -1,5 +1,4 @@
 /** The controls for parameters. Each value can be typed or chosen, and each number in it has a slider. */
-import { NUMBERS_MAX } from '../../../experiment/search/sensitivity/inputs.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { type NumberIn, numbersIn, textOf } from '../../../scenario/vary.js';
 import { html, refill } from '../dom.js';
@@ -11,6 +10,8 @@ export type Change = (settings: readonly Setting[]) => void;
 
 /** A value of up to this many characters fits next to its slider. */
 const SHORT_MAX = 14;
+/** A value with more numbers, such as a load profile, has no sliders. */
+const NUMBERS_MAX = 5;
 
 /** Returns a function that shows groups of parameters in `parent`. */
 export function createControls(
