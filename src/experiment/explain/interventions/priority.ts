@@ -53,6 +53,8 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   const ownWeight = (group: string, kind: FailureKind): number => {
     if (kind === 'safety' || kind === 'cost') return 1;
     if (kind === 'overload') return pressureOf(group);
+    if (kind === 'imbalance')
+      return pressures.some((each) => each.group === group && each.isUneven) ? pressureOf(group) : 0;
     if (kind === 'faults')
       return clues.faulted?.length === 0 ? DEFAULT : Number(clues.faulted?.includes(group) ?? 0);
     const traced = kind === 'errors' ? errorShare(clues, group) : timeShare(clues, group);
@@ -60,7 +62,10 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   };
   const placeWeight = ({ group, callee, role }: Factor, kind: FailureKind): number => {
     if (group === undefined) return DEFAULT;
-    const near = role === 'work' || role === 'hardware' ? [] : neighboursOf(clues.scenario, callee ?? group);
+    const near =
+      role === 'work' || (role === 'hardware' && pressures.some((each) => each.group === group))
+        ? []
+        : neighboursOf(clues.scenario, callee ?? group);
     const passedOn = near.map((each) => (callee === undefined ? NEIGHBOUR : DEFAULT) * ownWeight(each, kind));
     return Math.max(UNLIKELY, ownWeight(callee ?? group, kind), ...passedOn);
   };
@@ -74,7 +79,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     const general = Math.max(likely, own) * weight * (isStated ? 1 : DEFAULT) * (givesUp ? GIVING_UP : 1);
     if (!addsCapacity(candidate)) return NEIGHBOUR * general;
     return resource === undefined
-      ? Math.max(0.9 * pressureOf(group), DEFAULT * general)
+      ? Math.max(0.9 * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
 }
@@ -91,6 +96,7 @@ function kindsOf(
     latency: isOfTime ? Math.max(DEFAULT, 1 - ofErrors) : DEFAULT,
     errors: Math.max(UNLIKELY, ofErrors),
     overload: 1,
+    imbalance: 2,
     faults: faulted === undefined ? UNLIKELY : 1,
     safety: isOfSafety ? 2 : 0,
     cost: Number(isOfSize),
