@@ -44,7 +44,7 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
   'not finished': ' instead of never finishing',
 };
 
-function metricChangeText({
+export function metricChangeText({
   name,
   unit,
   before,
@@ -54,6 +54,7 @@ function metricChangeText({
   if (after === null) return false;
   const format = formatterOf({ unit });
   if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
+  if (format(before) === format(after)) return `${name} stays at ${format(after)}`;
   return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Gain, Headroom } from '../../src/analysis/results/sensitivity.js';
-import { costChangeText, remedyText } from '../advice-text.js';
+import { costChangeText, metricChangeText, remedyText } from '../advice-text.js';
 import { type BarCell, barTable } from './bar-table.js';
 import { frame } from './frame.js';
 import { brief, capital } from './text.js';
@@ -18,18 +18,25 @@ export const sensitivity: Chart = {
   applies: ({ result: { sensitivity: found } }) => (found?.gains[0] ?? found?.savings[0]) !== undefined,
   spec({ result }) {
     const changes = [...result.sensitivity!.gains, ...result.sensitivity!.savings];
-    const best = changes[0]!;
-    const title = remedyText(best).slice(0, -1);
+    const title = titleOf(result.sensitivity!);
     const losses = changes.map((each) => each.givesUp.length > 0 && `* ${remedyText(each)}`);
     const notes = ['Lines on the bars are 95 % confidence intervals.', ...losses];
     const subtitle = [`${testedAloneText}${losses.some(Boolean) ? ' * Has a trade-off.' : ''}`];
     return frame(
-      { ...result, seeds: best.seeds },
+      { ...result, seeds: changes[0]!.seeds },
       { title, subtitle, notes },
       tableOf(changes, result.sensitivity!),
     );
   },
 };
+
+function titleOf({ gains: [gain], savings: [saving] }: Headroom): string {
+  const best = gain
+    ? `With the best change, ${metricChangeText(gain.metric!)}`
+    : 'No tested change is a clear gain';
+  const price = saving?.cost ? ` (${costChangeText(saving.cost, 'same cost')})` : '';
+  return saving ? `${best}; the design also passes with less hardware${price}` : best;
+}
 
 function tableOf(changes: readonly Gain[], { metric, bound, gains }: Headroom): Spec {
   const { name, unit, better } = metric!;

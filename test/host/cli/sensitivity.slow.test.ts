@@ -82,7 +82,7 @@ test('spare capacity keeps a margin, and has its price', async () => {
   const report = await studied(SUM, {
     'nodes.api':
       '{ model: service, params: { cores: 12, operations: [ compute 40ms ] }, price: { core: $10/month } }',
-    expect: '[ utilisation(api) < 45% ]',
+    expect: '[ utilisation(api.cores) < 45% ]',
   });
   expect(report.result.sensitivity!.savings).toMatchObject([
     {
