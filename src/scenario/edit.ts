@@ -1,5 +1,5 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
-import { stringify } from 'yaml';
+import { isCollection, parseDocument, stringify } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
 import type { Rename } from './rename.js';
 import { applySettings, inheritedList, nodeIn, type Setting } from './settings.js';
@@ -36,8 +36,8 @@ function dataOf(node: Node): unknown {
 }
 
 /**
- * Sets a scalar value, and adds its key and any missing parent keys. Comments and layout are preserved, unless the old
- * value spans several lines.
+ * Sets a value, and adds its key and any missing parent keys. Comments and layout are preserved, unless the old
+ * value is a scalar that spans several lines.
  */
 export function withValue(text: string, setting: Setting): string {
   const { path, value } = setting;
@@ -47,8 +47,10 @@ export function withValue(text: string, setting: Setting): string {
     const listed = spliced(text, inherited.path.split('.'), JSON.stringify(dataOf(inherited.list))) ?? '';
     return nodeAt(listed, inherited.path) ? withValue(listed, setting) : rewritten(text, [setting]);
   }
+  const collection = /^[[{]/.test(value) ? nodeAt(value, '') : undefined;
   const isCorrect = (edited: string | undefined) => {
     const node = edited === undefined ? undefined : nodeAt(edited, path);
+    if (node && collection) return JSON.stringify(dataOf(node)) === JSON.stringify(dataOf(collection));
     return node?.kind === 'scalar' && node.text === value;
   };
   const edits = [value, JSON.stringify(value)].map((form) => spliced(text, path.split('.'), form));
@@ -59,8 +61,10 @@ export function withValue(text: string, setting: Setting): string {
 function spliced(text: string, keys: readonly string[], value: string): string | undefined {
   const node = nodeAt(text, keys.join('.'));
   if (node !== undefined) {
-    if (node.kind !== 'scalar' || !node.exact) return undefined;
-    return text.slice(0, node.offset) + value + text.slice(node.offset + node.text.length);
+    const upTo = (end: number) => text.slice(0, node.offset) + value + text.slice(end);
+    if (node.kind === 'scalar') return node.exact ? upTo(node.offset + node.text.length) : undefined;
+    const old = parseDocument(text).getIn(keys, true);
+    return isCollection(old) ? upTo(text.slice(0, old.range![1]).trimEnd().length) : undefined;
   }
   const parent = nodeAt(text, keys.slice(0, -1).join('.'));
   const entry = `${keys.at(-1)}: ${value}`;

@@ -40,6 +40,14 @@ test.each([
   expect(withValue(text, { path, value: '5' })).toBe(expected);
 });
 
+test.each([
+  ['a:\n  x: 1 # kept\n', '[5%, 25%]', 'a:\n  x: 1 # kept\n  n: [5%, 25%]\n'],
+  ['a: { n: [ f(1, 2) ], x: 1 } # kept', '[g]', 'a: { n: [g], x: 1 } # kept'],
+  ['a:\n  n:\n    x: 1\n    y: 2\n# kept\nb: 1', '{}', 'a:\n  n:\n    {}\n# kept\nb: 1'],
+])('in %j, %s is written as a collection', (text, value, expected) => {
+  expect(withValue(text, { path: 'a.n', value })).toBe(expected);
+});
+
 test('a value that would change the structure of the file is quoted', () => {
   expect(withValue('a: { x: 1 } # kept', { path: 'a.x', value: '2, y: 3' })).toBe(
     'a: { x: "2, y: 3" } # kept',

@@ -15,7 +15,7 @@ import {
   unchecked,
   warningsOf,
 } from '../hunt-text.js';
-import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
+import { type Check, lineOf, type Problem, remedyLines, type Suite, withVerdict } from './suite.js';
 
 /** @param source text of the scenario file, to find line numbers */
 export function suiteOfHunt(result: HuntResult, source?: string): Suite {
@@ -91,10 +91,10 @@ function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
 const belongs = (signature: string, expectation: string): boolean =>
   signature === expectation || signature.startsWith(`${expectation}: `);
 
-function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: string | undefined): Problem {
+function ofFailure(group: FailureGroup, result: HuntResult, source: string | undefined): Problem {
   const { signature, minimal } = group;
   const explanation = minimal?.explanation ?? group.explanation;
-  const often = howOften(group, seeds);
+  const often = howOften(group, result.seeds);
   const smallest =
     minimal === null
       ? []
@@ -111,9 +111,10 @@ function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: str
       ...(minimal === null || minimal.context === '' ? [] : [minimal.context]),
       group.seeds.length === 1 ? often : `${often} (${seedList(group.seeds)})`,
       ...smallest,
+      ...remedyLines(result),
     ],
     replay: minimal?.replay,
-    file,
+    file: result.file,
     line: lineOf(source, signature),
   };
 }

@@ -9,7 +9,7 @@ import type {
 import { expectationReasonText } from '../../expectation-reason.js';
 import { reasonText } from '../../reason-text.js';
 import { seedList } from '../hunt-text.js';
-import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
+import { type Check, lineOf, type Problem, remedyLines, type Suite, withVerdict } from './suite.js';
 
 /** The parts of the report's data that are used. */
 export type ReportedRun = Pick<ReportData, 'result'> & {
@@ -21,6 +21,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
   const { scenario, version, seeds, digest, expectations, faults, reasons, verdict } = result;
   const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'timeline'>): Problem => ({
     ...found,
+    timeline: [...found.timeline, ...(found.verdict === 'fail' ? remedyLines(result) : [])],
     title,
     replay: verdict === 'fail' ? detail.failure?.replay : undefined,
     file,

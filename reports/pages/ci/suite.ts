@@ -4,7 +4,10 @@
  * JUnit files, annotations and step summaries are all derived from this structure, so that they agree. It is plain data
  * and depends only on the result.
  */
+
+import type { Advised } from '../../../src/analysis/results/advice.js';
 import { type Verdict, worst } from '../../../src/analysis/verdict.js';
+import { remedyText, setOptions } from '../../advice-text.js';
 import type { Block } from '../page.js';
 
 export interface Suite {
@@ -61,6 +64,10 @@ export function withVerdict(
   };
   return { ...suite, verdict, checks: [...suite.checks, { name: 'verdict', problems: [problem] }] };
 }
+
+/** The best remedy, if there is one, as a line for the explanation of a failure. */
+export const remedyLines = ({ advice = [] }: Partial<Advised>): string[] =>
+  advice.slice(0, 1).map((remedy) => `Remedy: ${remedyText(remedy)} Apply it with ${setOptions(remedy)}`);
 
 /** Line number of the first occurrence of a text in a file. */
 export function lineOf(source: string | undefined, text: string): number | undefined {

@@ -23,10 +23,11 @@ import { templates } from './templates.js';
 interface PageOptions extends SeedOptions {
   readonly set?: readonly string[];
   readonly open?: boolean;
+  readonly advice?: boolean;
 }
 
 /** Builds the page, embedding the templates and the scenario file `packed` if it is given. */
-export async function pageWith(packed?: PackedFile): Promise<string> {
+export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Promise<string> {
   const { replies } = await import('../page/engine/replies.js');
   const examples = [...templates()].map(([name, { title, section, text }]) => ({
     title,
@@ -39,7 +40,7 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
   const preview = [];
   for await (const reply of replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() }))
     preview.push(reply);
-  const opened: Opened = { starts, preview };
+  const opened: Opened = { starts, preview, advice };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
     'id="opened">null',
@@ -51,7 +52,8 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
  * Builds the page for a scenario file and its data files. Errors in the file are shown on the page. Throws {@link
  * UsageError} if there are errors and the command line overrides values, or if the file uses custom models or plugins.
  */
-export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOptions): Promise<string> {
+export async function pageOf(source: ScenarioFile, options: PageOptions): Promise<string> {
+  const { set, seed, runs } = options;
   const settings = [
     ...settingsOf(set),
     ...(seed === undefined ? [] : [{ path: 'seed', value: seed, literal: true }]),
@@ -64,7 +66,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
     );
   await source.load(settings).catch(settings.length === 0 ? ifMistake(undefined) : undefined);
   const [own, ...data] = source.sources();
-  return pageWith({
+  return pageWith(options, {
     file: basename(source.file),
     text: rewritten(own![1].replaceAll('\r\n', '\n'), settings),
     data: data.filter(([, text]) => text !== ''),

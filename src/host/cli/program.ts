@@ -80,6 +80,7 @@ program
   .argument('[file]', 'scenario file (default: show a choice of templates)')
   .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
+  .addOption(noAdvice())
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
 estimates(program.command('estimate'))

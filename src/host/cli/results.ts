@@ -8,6 +8,7 @@ import type { TerminalOptions } from '../../../reports/pages/terminal.js';
 import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
+import type { Advised } from '../../analysis/results/advice.js';
 import type { Experiment } from '../../experiment/experiment.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
@@ -97,7 +98,9 @@ export function print<R extends object>(result: R, text: Text<R>, json = false):
   if (isConfined()) {
     let overview: Overview | undefined;
     const summary = text(result, { width: 80, color: false, onOverview: (each) => (overview = each) });
-    send({ answer: { summary, overview, cutShort: wasCutShort() } });
+    const { advice, diagnosis }: Partial<Advised> = result;
+    const advised = advice && diagnosis && { advice, diagnosis };
+    send({ answer: { summary, overview, advised, cutShort: wasCutShort() } });
     return;
   }
   process.stdout.write(

@@ -43,12 +43,18 @@ const DUPLICATE_SIGNAL_MS = 200;
 /** Whether this process has received Ctrl-C. */
 let interrupted = false;
 let cutShort = false;
+let isVerdictFinal = false;
 
-/** Whether any work has been told to stop, by Ctrl-C or by a time limit. */
+/** Whether any work on the verdict has been told to stop, by Ctrl-C or by a time limit. */
 export const wasCutShort = (): boolean => cutShort;
 
+/** Declares that only the search for a remedy remains, which may stop without cutting the result short. */
+export function markVerdictFinal(): void {
+  isVerdictFinal = true;
+}
+
 function noted(mustStop: boolean): boolean {
-  cutShort ||= mustStop;
+  cutShort ||= mustStop && !isVerdictFinal;
   return mustStop;
 }
 

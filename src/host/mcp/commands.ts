@@ -4,7 +4,7 @@ import { fileOf, scenarioInput } from './scenario-input.js';
 
 export interface CommandTool {
   readonly description: string;
-  /** Each input is passed as the option of the same name, except `seconds` and the scenarios. */
+  /** Each input is passed as the option of the same name, except `seconds`, `advice` and the scenarios. */
   readonly inputs: z.ZodRawShape;
   /** The options that enforce the time budget. Absent if the command does not simulate. */
   readonly budget?: (ms: number) => readonly string[];
@@ -19,6 +19,7 @@ const SECONDS_MAX = 3600;
 const texts = (description: string) => z.array(z.string()).optional().describe(description);
 const count = z.number().int().min(1);
 const set = texts('Overrides as path=value, such as "nodes.db.count=5".');
+const advice = z.boolean().optional().describe('False skips the search for remedies after a failure.');
 const simulating = {
   ...scenarioInput,
   set,
@@ -47,8 +48,8 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
   },
   run: {
     description:
-      'Simulate a scenario and check its expectations. Names the bottleneck or cause of a failure.',
-    inputs: simulating,
+      'Simulate a scenario and check its expectations. After a failure, returns its cause and simulated remedies, best first.',
+    inputs: { ...simulating, advice },
     budget,
   },
   sweep: {
@@ -91,7 +92,7 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
   hunt: {
     description:
       'Search for a violation of a correctness expectation, such as linearizable(app), in many runs with random faults. Shrinks a failure to a minimal scenario.',
-    inputs: { ...simulating, runs: count.default(1000).describe('The number of runs.') },
+    inputs: { ...simulating, advice, runs: count.default(1000).describe('The number of runs.') },
     budget: (ms) => [...budget(ms * 0.7), `--shrink-for=${Math.ceil(ms * 0.3)}ms`],
   },
 };
@@ -101,12 +102,13 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
  * an option.
  */
 export function argumentsOf(inputs: Inputs): { readonly files: string[]; readonly options: string[] } {
-  const { file, scenario, secondFile, secondScenario, seconds: _, ...others } = inputs;
+  const { file, scenario, secondFile, secondScenario, seconds: _, advice: searches, ...others } = inputs;
   const pairs = [[file, scenario], ...((secondFile ?? secondScenario) ? [[secondFile, secondScenario]] : [])];
+  const options = Object.entries(others).flatMap(([name, values]) =>
+    [values ?? []].flat().map((value) => `--${name}=${value}`),
+  );
   return {
     files: pairs.map((pair) => fileOf(...(pair as [string | undefined, string | undefined]))),
-    options: Object.entries(others).flatMap(([name, values]) =>
-      [values ?? []].flat().map((value) => `--${name}=${value}`),
-    ),
+    options: searches === false ? [...options, '--no-advice'] : options,
   };
 }

@@ -4,7 +4,9 @@ import type { CallToolResult } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import { checkText, type Remark, worstFirst } from '../../../reports/pages/overview.js';
 import { png } from '../../../reports/pages/png.js';
+import { remedy } from '../../analysis/results/advice.js';
 import { validationResult } from '../../analysis/results/command-results.js';
+import type { TypeOf } from '../../analysis/results/definition.js';
 import { EXIT } from '../cli/exit.js';
 import { readText } from '../files/read-write.js';
 import type { Exited } from './child.js';
@@ -38,7 +40,11 @@ export const outcomeSchema = z.object({
   rerun: z.string().optional().describe('The command line that repeats the experiment.'),
   problems: validationResult.shape.problems.optional(),
 });
-type Outcome = z.infer<typeof outcomeSchema>;
+export const advisedOutcomeSchema = outcomeSchema.extend({
+  advice: z.array(remedy.omit({ seeds: true })).optional(),
+  adviceComplete: z.boolean().optional().describe('False if the time budget ended the search for remedies.'),
+});
+type Outcome = TypeOf<typeof advisedOutcomeSchema>;
 
 export const shortened = (text: string): string =>
   text.length <= TEXT_CHARS_MAX ? text : `${text.slice(0, TEXT_CHARS_MAX - 1)}…`;
@@ -62,7 +68,7 @@ export async function outcomeOf({ code, answer, stderr }: Exited): Promise<CallT
   return resultOf({ verdict: 'inconclusive', answer: shortened(text.trim()), cutShort: true });
 }
 
-async function answered({ summary, overview, cutShort }: Answer, code: number | null) {
+async function answered({ summary, overview, advised, cutShort }: Answer, code: number | null) {
   if (overview === undefined) return resultOf({ answer: shortened(summary), cutShort });
   const { answer, warnings, checks, findings, steps, files, rerun } = overview;
   const hasFailed = code === EXIT.fail || overview.verdict === 'fail';
@@ -76,6 +82,8 @@ async function answered({ summary, overview, cutShort }: Answer, code: number | 
       .map((check) => ({ text: checkText(check), verdict: check.verdict, observed: check.observed })),
     findings: labelled(findings),
     nextSteps: labelled(steps),
+    advice: advised?.advice.map(({ seeds: _, ...rest }) => rest),
+    adviceComplete: advised?.diagnosis.complete,
     report: files.report,
     files,
     rerun,

@@ -10,7 +10,14 @@ import { version } from '../files/version.js';
 import { killChildren, runCommand } from './child.js';
 import { argumentsOf, COMMANDS, type Inputs, SECONDS_DEFAULT } from './commands.js';
 import { KINDS, read, search } from './library.js';
-import { errorResult, ITEMS_MAX, outcomeOf, outcomeSchema, shortened } from './outcome.js';
+import {
+  advisedOutcomeSchema,
+  errorResult,
+  ITEMS_MAX,
+  outcomeOf,
+  outcomeSchema,
+  shortened,
+} from './outcome.js';
 import { fileOf, problemsText, scenarioInput, validate } from './scenario-input.js';
 
 export interface McpOptions {
@@ -44,7 +51,7 @@ export function mcp(folder: string | undefined, { allowCode = false, jobs }: Mcp
         {
           description,
           inputSchema: z.strictObject(inputs),
-          outputSchema: outcomeSchema,
+          outputSchema: 'advice' in inputs ? advisedOutcomeSchema : outcomeSchema,
           annotations: { destructiveHint: allowCode, openWorldHint: allowCode },
         },
         (given, context) => callCommand(name, given, jobs, context),

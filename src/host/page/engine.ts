@@ -16,7 +16,7 @@ const TIMEOUT_MS = { preview: 3000, runs: 400 };
 
 const isOfParser = ({ kind }: Reply) => kind === 'read' || kind === 'invalid';
 
-export async function createEngine(receive: (reply: Reply) => void) {
+export async function createEngine(receive: (reply: Reply) => void, advice = false) {
   const address = await workerAddress('engine');
   let wantsPreview = false;
   const spawn = () => new Worker(address);
@@ -33,7 +33,7 @@ export async function createEngine(receive: (reply: Reply) => void) {
     run(file: PackedFile, fromLink: boolean, varied: readonly string[]): void {
       wantsPreview = true;
       quick.run({ ...file, fromLink, varied, task: 'preview' });
-      thorough.run({ ...file, fromLink, varied, task: 'runs' });
+      thorough.run({ ...file, fromLink, varied, advice, task: 'runs' });
     },
   };
 }

@@ -14,6 +14,7 @@ import type { Metrics, Opened, Outline, Reply } from './messages.js';
 import { save } from './save.js';
 import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
 import { connectPanels } from './view/panels.js';
+import { createRemedies } from './view/remedies.js';
 import { createResults } from './view/results.js';
 import { createStatus } from './view/status.js';
 import { createSystem } from './view/system.js';
@@ -21,7 +22,7 @@ import { createSystem } from './view/system.js';
 /** The scenario is rerun after the user has stopped typing for this long. */
 const TYPING_MS = 300;
 
-const { starts, preview }: Opened = JSON.parse(byId('opened').textContent);
+const { starts, preview, advice }: Opened = JSON.parse(byId('opened').textContent);
 let design: PackedFile = starts[0]!;
 /** The paths that controls have changed since the design was opened. */
 const varied = new Set<string>();
@@ -31,6 +32,7 @@ let outline: Outline | undefined;
 let latest: Metrics | undefined;
 
 const results = createResults();
+const showRemedies = createRemedies((text) => load({ ...design, text }));
 const status = createStatus(() => load(design), stop);
 const system = createSystem(change, (fault) => {
   const text = withFault(design.text, fault);
@@ -46,7 +48,7 @@ const system = createSystem(change, (fault) => {
 const loaded = new Promise((resolve) =>
   addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
 );
-const engine = loaded.then(() => createEngine(receive));
+const engine = loaded.then(() => createEngine(receive, advice));
 const editor = loaded.then(() => import('./view/editor.js')).then(({ createEditor }) => createEditor(typed));
 
 function typed(text: string): void {
@@ -83,6 +85,7 @@ function outdate(): void {
   latest = undefined;
   document.body.dataset.stage = 'stale';
   results.outdate();
+  showRemedies(design.text);
   showNoVerdict('Running', 'The scenario has changed. Results in grey are outdated.');
   status.running('Running…');
 }
@@ -102,7 +105,8 @@ function receive(reply: Reply): void {
   } else if (reply.kind === 'progress') {
     const { isOfFile, done, total } = reply;
     status.running(`${isOfFile ? 'Running' : 'Refining'}: ${done} of ${total}`, done / total);
-  } else if (reply.kind === 'metrics') showMetrics(reply);
+  } else if (reply.kind === 'searching') status.running(`Searching for a remedy: run ${reply.done + 1}`);
+  else if (reply.kind === 'metrics') showMetrics(reply);
   else end(reply.why);
 }
 
@@ -112,6 +116,7 @@ function showMetrics(metrics: Metrics): void {
   system.show(metrics);
   performance.mark(metrics.stage);
   latest = metrics.stage === 'preview' ? undefined : metrics;
+  if (metrics.stage !== 'partial') showRemedies(design.text, latest?.report.result);
   if (latest) showAnswer(latest, true);
   else showPreview();
 }

@@ -9,7 +9,7 @@ import type { Setting } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 
 /** The data that `foretell open` embeds in the page. */
-export interface Opened {
+export interface Opened extends Pick<Request, 'advice'> {
   /** The user's file, if there is one, and the templates. The page opens the first. */
   readonly starts: readonly (PackedFile & { readonly title: string; readonly section: string })[];
   /** The replies to a preview of the first scenario, shown while the workers start. */
@@ -28,6 +28,8 @@ export interface Request extends PackedFile {
   readonly fromLink: boolean;
   /** The paths that controls have changed. The parser accepts settings that have no effect because of these changes. */
   readonly varied?: readonly string[];
+  /** Whether to search for a remedy if the file's runs fail. */
+  readonly advice?: boolean | undefined;
 }
 
 export type Reply =
@@ -37,6 +39,8 @@ export type Reply =
   | { readonly kind: 'read'; readonly outline: Outline }
   /** Sent after each run. `isOfFile` is false for the runs that the page adds to refine the result. */
   | { readonly kind: 'progress'; readonly done: number; readonly total: number; readonly isOfFile: boolean }
+  /** Sent before each run of the search for a remedy. The `complete` metrics are then sent again, with its result. */
+  | { readonly kind: 'searching'; readonly done: number }
   | Metrics
   | { readonly kind: 'ended'; readonly why: string };
 

@@ -71,7 +71,7 @@ describe('the commands', () => {
     expect(await call('run', { scenario })).toMatchObject({ isError: true, data: { problems } });
   });
 
-  test('run returns the verdict, the bottleneck, the report and a chart', async () => {
+  test('run returns the verdict, the bottleneck, remedies, the report and a chart', async () => {
     const set = ['clients.users.arrivals=poisson(70/s)'];
     const { data, text, images, isError } = await call('run', { scenario: SMALL, set });
     expect(isError).toBe(false);
@@ -80,6 +80,10 @@ describe('the commands', () => {
     expect(existsSync(join(folder, data.report as string))).toBe(true);
     expect(text).toMatch(/^FAIL {2}Small/);
     expect(images.map((image) => image.toString('latin1', 1, 4))).toEqual(['PNG']);
+    expect(data.adviceComplete).toBe(true);
+    expect(data.advice).toContainEqual(
+      expect.objectContaining({ verdict: 'pass', set: { 'nodes.api.params.threads': expect.any(String) } }),
+    );
   });
 
   test.each([
@@ -94,7 +98,8 @@ describe('the commands', () => {
   });
 
   test('hunt returns a minimal scenario, and ignores the regression cases of the parent folder', async () => {
-    const { data, images } = await call('hunt', { file: 'store.yaml', seconds: 200 });
+    const { data, images } = await call('hunt', { file: 'store.yaml', seconds: 200, advice: false });
+    expect(data).not.toHaveProperty('advice');
     expect(images).toHaveLength(1);
     expect(data).toMatchObject({ verdict: 'fail', cutShort: false });
     const { minimal } = data.files as Record<string, string>;
@@ -110,6 +115,16 @@ describe('the commands', () => {
     const { data } = await call('run', { file: 'small.yaml', ...ENDLESS, seconds: 2 }, { onprogress });
     expect(data).toMatchObject({ verdict: 'inconclusive', cutShort: true, report: expect.any(String) });
     expect(onprogress.mock.calls[0]![0].message).toMatch(/of 1000000 runs/);
+  });
+
+  test('a stop during the search for remedies does not cut the result short', async () => {
+    // A signal stops the command as its time budget does, but at a known point: when a second node starts.
+    write('stopping.mjs', STOPPING);
+    write('stopping.yaml', SMALL.replace('service', './stopping.mjs').replace(/ +params.*\n/, ''));
+    const allowed = await connect(folder, '--allow-code');
+    const { data } = await allowed.call('run', { file: 'stopping.yaml', seconds: 200 });
+    await allowed.client.close();
+    expect(data).toMatchObject({ verdict: 'fail', cutShort: false, adviceComplete: false });
   });
 
   test('cancellation ends the command, which saves its result', async () => {

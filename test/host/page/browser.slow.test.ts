@@ -287,6 +287,24 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
       .toContain('Content Security Policy');
   });
 
+  test('a button applies a remedy and compares the results, and another reverts it', async () => {
+    const text = SHOP.replace('timeout: 100ms', 'timeout: 6ms');
+    writeFileSync(join(folder, 'hasty.yaml'), text);
+    foretell('open', 'hasty.yaml', '--out', 'hasty.html');
+    // The environment of the tests turns the search off.
+    const path = join(folder, 'hasty.html');
+    writeFileSync(path, readFileSync(path, 'utf8').replace('"advice":false', '"advice":true'));
+    await page.goto(pathToFileURL(path).href);
+    await named(/^Apply.*timeout/).click();
+    expect(await resultOfPage()).toMatch(/^PASS/);
+    expect(await page.innerText('#effects')).toMatch(/fail\s+pass\s+availability\S+(\s+[\d.]+\s%){2}/);
+    expect((await saved('Save YAML')).replace(/timeout: \w+/, 'timeout: 6ms')).toBe(text);
+    await named('Revert').click();
+    await stop();
+    expect(await saved('Save YAML')).toBe(text);
+    expect(await page.isVisible('#applied')).toBe(false);
+  });
+
   test.each(SHIPPED)('the digest of %s matches that of the command line', async (path) => {
     await open(urlOf(path).pathname);
     expect(await resultOfPage()).toBe(resultOfCommand(urlOf(path).pathname));

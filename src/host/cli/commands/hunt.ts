@@ -21,7 +21,7 @@ import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
 import { replayCorpus } from '../hunt/regressions.js';
 import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
-import type { RunnerOptions } from '../runner.js';
+import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface HuntOptions
@@ -61,17 +61,20 @@ async function huntFile(
   tryFolder(home);
   const regressions = await replayCorpus(file, loaded, options.corpus, runner);
   const request = { ...options, settings, ...(options.runs !== undefined && { seeds: options.runs }) };
+  const deadline = performance.now() + (options.for ?? Infinity);
   const hunted = await runHunt(source, loaded, request, regressions, runner, (all) =>
     openCheckpoints(home, options.resume === true, all),
   );
+  const remaining = { ...request, for: deadline - performance.now() };
   const { search, parts } = hunted;
   const { shard, seed = loaded.scenario.seed } = options;
   const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;
   const wanted = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
   const { name, minimals, contents } = await reportFailures(hunted, { home, name: wanted }, options, runner);
   const found = hunted.result(minimals, hashOf([source.sources(), ...parts]));
+  markVerdictFinal();
   const needsAdvice = options.advice && found.failures.length > 0 && shard === undefined;
-  const result = { ...found, ...(needsAdvice && (await adviseHunt(source, request, found, runner))) };
+  const result = { ...found, ...(needsAdvice && (await adviseHunt(source, remaining, found, runner))) };
   const assumptions = assumptionsOf(
     loaded,
     'Each run draws its own faults, and may vary the load and the parameters',

@@ -15,7 +15,7 @@ import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { browse, pageOf, wayToPage } from '../page.js';
 import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug, terminalOptions } from '../results.js';
-import type { RunnerOptions } from '../runner.js';
+import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface RunOptions extends ScenarioRequest, OutputOptions, RunnerOptions {
@@ -29,7 +29,9 @@ export interface RunCommandOptions extends RunOptions, CiOptions {}
 /** Returns the exit code. */
 export const run = (files: readonly string[], options: RunCommandOptions): Promise<number> =>
   eachFile(files, options, async (file, runner, first) => {
-    const data = await runFile(file, options, runner, first);
+    // A search must not use up the time that later files need for their verdicts.
+    const advice = options.advice === true && (options.for === undefined || file === files.at(-1));
+    const data = await runFile(file, { ...options, advice }, runner, first);
     return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
   });
 
@@ -56,6 +58,7 @@ export async function runFile(
     `${first ? '' : '\n'}${summary(report, terminal)}`;
   let isHeadWritten = false;
   const onVerdict = (report: ReportData) => {
+    markVerdictFinal();
     isHeadWritten = !options.json && !isConfined();
     if (isHeadWritten)
       process.stdout.write(

@@ -1,6 +1,6 @@
 /**
  * Handles a request from the page. The first reply has the parse errors or the scenario's outline. Further replies contain either a short
- * preview, or the results of the file's runs and then of additional or longer runs.
+ * preview, or the results of the file's runs, of the search for a remedy, and of additional or longer runs.
  *
  * The choice of runs does not depend on wall-clock time, so the command shown with a result reproduces it exactly.
  */
@@ -8,8 +8,11 @@
 import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
 import { formatCount } from '../../../analysis/format.js';
+import type { ReportData } from '../../../analysis/results/result.js';
 import { addsRuns, BUDGET } from '../../../experiment/evaluate/stopping.js';
 import { createExperiment } from '../../../experiment/experiment.js';
+import { isRepairable } from '../../../experiment/explain/interventions/advise.js';
+import type { Editable } from '../../../experiment/explain/interventions/candidates.js';
 import { createLocalRunner } from '../../../experiment/local-runner.js';
 import { isSystem } from '../../../experiment/run/is-system.js';
 import type { Point } from '../../../experiment/run/job.js';
@@ -17,14 +20,16 @@ import { settingText } from '../../../experiment/run/seeds.js';
 import { seedsOf, simulate } from '../../../experiment/run/simulate.js';
 import { runVariants } from '../../../experiment/run/variants.js';
 import { needsPilots, PILOTS } from '../../../experiment/run/warm-up.js';
+import { UsageError } from '../../../kernel/thrown.js';
 import type { Problem } from '../../../language/problem.js';
 import { modelsOf } from '../../../scenario/family.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import { copiesAfter, type Setting, valuesIn } from '../../../scenario/settings.js';
 import { NO_MODEL_FILES } from '../../../scenario/source.js';
 import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
+import { searchInSteps, withEarlierAdvice } from './advice.js';
 import { metricsOf } from './metrics.js';
 import { outlineOf } from './outline.js';
 
@@ -76,12 +81,14 @@ function startOf(scenario: Scenario): Scenario {
  *
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings the overrides for extended runs; `undefined` while the file's own runs are executed
+ * @param advised the report of the file's runs, after the search for a remedy
  */
 async function* runs(
   request: PendingRequest,
   requested: Scenario,
   longest: number,
   settings?: readonly Setting[],
+  advised?: ReportData,
 ): Replies {
   const seeds = seedsOf(requested.seed, Math.max(requested.runs ?? 1, BUDGET.runsMax));
   const isOpenEnded = settings === undefined && addsRuns(requested);
@@ -96,11 +103,12 @@ async function* runs(
     const isDue = done === least || done === seeds.length || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
     const { report } = done < least ? collector.conclude() : await collector.concludeWithCause(runner);
-    yield metricsOf(
-      settings || done > least ? 'refined' : done < least ? 'partial' : 'complete',
-      variant.scenario,
-      report,
-    );
+    const stage = settings || done > least ? 'refined' : done < least ? 'partial' : 'complete';
+    yield metricsOf(stage, variant.scenario, withEarlierAdvice(report, advised));
+    if (stage === 'complete' && request.advice && isRepairable(report.result)) {
+      advised = yield* searchInSteps(report, { source: sourceOf(request), settings: [] }, runner);
+      yield metricsOf(stage, variant.scenario, advised);
+    }
     if (done < least) continue;
     const { steadiness } = report.result;
     const needs_s = steadiness.kind === 'too short' ? steadiness.needs_s : 0;
@@ -110,10 +118,10 @@ async function* runs(
     if (duration_s * 1e9 > requested.duration) {
       const longer = [{ path: 'duration', value: `${duration_s}s` }];
       const parsed = parse(request, longer);
-      if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer);
+      if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer, advised);
     }
     // Start again with the full number of pilot runs, because they may detect a different warm-up period.
-    if (hasOnePilot) return yield* runs(request, requested, longest, []);
+    if (hasOnePilot) return yield* runs(request, requested, longest, [], advised);
   }
   yield ended(`Done after ${formatCount(seeds.length, 'run')}.`);
 }
@@ -146,6 +154,17 @@ function parse({ file, text, data, varied }: PendingRequest, settings: readonly 
     varied,
   });
 }
+
+const sourceOf = (request: PendingRequest): Editable['source'] => ({
+  file: request.file,
+  values: (settings) => valuesIn(request.text, settings),
+  copies: (settings) => copiesAfter(request.text, settings),
+  loadAgain(settings) {
+    const parsed = parse(request, settings);
+    if (!parsed.ok) throw new UsageError(`${request.file}: the settings are invalid`);
+    return { ...parsed, models: MODELS, modelFiles: NO_MODEL_FILES, hunting: parsed.hunt };
+  },
+});
 
 const NO_FILES =
   'The page cannot load custom code, and can read only the data files that foretell open embedded in it';

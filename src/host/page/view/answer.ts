@@ -45,7 +45,7 @@ export function showAnswer({ stage, report: { result }, overview }: Metrics, isR
   // Warnings about short runs are premature while the page is still extending the runs.
   const isDecided = shown(verdict) !== 'pending';
   const warnings = overview.warnings.map((text) => ({ label: 'Warning', text }));
-  const advice = overview.steps.filter(({ isCommand }) => !isCommand);
+  const advice = overview.steps.filter(({ isCommand, options }) => !isCommand && !options);
   refill(
     byId('remarks'),
     distinctLabels(isDecided ? [...warnings, ...overview.findings, ...advice] : []).flatMap(

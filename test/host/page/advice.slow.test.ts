@@ -1,0 +1,59 @@
+/** Tests the search for remedies in the page's engine, without a browser. */
+import { setTimeout } from 'node:timers/promises';
+import { expect, test, vi } from 'vitest';
+import { createLocalRunner } from '../../../src/experiment/local-runner.js';
+import { searchInSteps, withEarlierAdvice } from '../../../src/host/page/engine/advice.js';
+import { replies } from '../../../src/host/page/engine/replies.js';
+import type { Reply } from '../../../src/host/page/messages.js';
+import { advised, sourceOfText } from '../../support/advice.js';
+
+const HASTY = `duration: 4s
+runs: 2
+nodes:
+  api: { model: service, params: { operations: [ call db ] }, calls: { db: { timeout: 6ms } } }
+  db: { model: service, params: { operations: [ wait exponential(5ms) ] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s), operations: { read: 100% }, timeout: 1s }
+expect: [ availability(users) > 90% ]
+`;
+
+async function untilRefined(text: string, advice: boolean) {
+  const all: Reply[] = [];
+  for await (const reply of replies({ file: 'a.yaml', text, data: [], task: 'runs', fromLink: false, version: '0', advice })) {
+    all.push(reply);
+    if (reply.kind === 'metrics' && reply.stage === 'refined') break;
+  }
+  const steps = all.map((each) => (each.kind === 'metrics' ? each.stage : each.kind));
+  return {
+    steps: steps.filter((each, i) => i >= steps.indexOf('complete') && each !== steps[i - 1]),
+    reports: all.flatMap((each) => (each.kind === 'metrics' && each.stage !== 'partial' ? each.report : [])),
+  };
+}
+
+test('the verdict precedes the advice, which equals that of run and lasts while more runs fail', async () => {
+  const { steps, reports } = await untilRefined(HASTY, true);
+  const ofRun = await advised(HASTY);
+  const { advice, diagnosis } = ofRun.result;
+  expect(steps).toEqual(['complete', 'searching', 'complete', 'progress', 'refined']);
+  expect(advice!.length).toBeGreaterThan(0);
+  expect(reports.map(({ result }) => result.advice)).toEqual([undefined, advice, advice]);
+  expect(reports[2]!.diagram!.failure!.cause).toEqual(diagnosis!.causes[0]);
+  const passed = { ...ofRun, result: { ...reports[0]!.result, verdict: 'pass' as const } };
+  expect(withEarlierAdvice(passed, ofRun).result.advice).toBeUndefined();
+});
+
+test('there is no search if it is off, or if the scenario passes', async () => {
+  expect((await untilRefined(HASTY, false)).steps).not.toContain('searching');
+  expect((await untilRefined(HASTY.replace('6ms', '1s'), true)).steps).not.toContain('searching');
+});
+
+test('the search starts no run after its caller stops reading replies', async () => {
+  const source = sourceOfText(HASTY);
+  const runner = createLocalRunner('0');
+  const run = vi.spyOn(await runner.executor(1), 'run');
+  const report = await advised(source, {}, { advice: false });
+  for await (const reply of searchInSteps(report, { source, settings: [] }, runner))
+    if (reply.kind === 'searching' && reply.done === 2) break;
+  await setTimeout(10);
+  expect(run).toHaveBeenCalledTimes(2);
+});
