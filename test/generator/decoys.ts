@@ -37,7 +37,7 @@ const PLANTS: readonly (readonly [string, Plant])[] = [
   ['bottleneck during a fault', bottleneckDuringFault],
 ];
 
-export const DECOY_KINDS = PLANTS.length;
+const DECOY_KINDS = PLANTS.length;
 
 /** A capacity at which a part is no bottleneck under any load of this file. */
 const AMPLE = 3;

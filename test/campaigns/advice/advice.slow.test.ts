@@ -10,14 +10,18 @@
 import { appendFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Factor } from '../../../src/analysis/results/advice.js';
-import { DECOY_KINDS, decoyedOf, type Suspect } from '../../generator/decoys.js';
+import { decoyedOf, type Suspect } from '../../generator/decoys.js';
 import { effort } from '../../support/effort.js';
 import { ROOT } from '../../support/repository.js';
 import { designCases, generatedCases, selected } from './cases.js';
 import { FAILURES } from './designs.js';
 import { type Measured, measure, namedBy } from './measure.js';
 
-const { ADVICE_LOG, ADVICE_ONLY, ADVICE_SHARD, ADVICE_GENERATED = 30 } = process.env;
+const GENERATED = 30;
+/** For each kind of decoy, a case with cheap runs. */
+const CHEAPEST = [3, 5, 12, 14, 16];
+
+const { ADVICE_LOG, ADVICE_ONLY, ADVICE_SHARD, ADVICE_GENERATED = GENERATED } = process.env;
 const isCampaign = effort(false, true);
 
 test('every design has three valid sets of overrides', async () => {
@@ -38,7 +42,7 @@ test('a decoy, an irrelevant fault and one of two bottlenecks do not count as th
   expect(namedBy([two.causes.slice(1).map(coresOf)], [], two)).toBe('other');
 });
 
-test.skipIf(isCampaign).each(generatedCases(DECOY_KINDS))(
+test.skipIf(isCampaign).each(generatedCases(GENERATED).filter((_, number) => CHEAPEST.includes(number)))(
   'the planted cause is named, and the first remedy passes with fresh seeds: $name',
   async (each) => {
     expect(await measure(each)).toMatchObject({
