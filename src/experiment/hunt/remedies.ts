@@ -8,7 +8,7 @@ import type { ScenarioFile } from '../../scenario/source.js';
 import { ifMistake } from '../../scenario/source.js';
 import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/advise.js';
 import { createBench } from '../explain/interventions/bench.js';
-import type { Editable } from '../explain/interventions/candidates.js';
+import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
 import { searchRemedies } from '../explain/interventions/remedies.js';
 import type { Score } from '../explain/interventions/score.js';

@@ -12,7 +12,7 @@ import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
 import type { Bench } from './bench.js';
 import { createBench } from './bench.js';
-import type { Editable } from './candidates.js';
+import type { Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';

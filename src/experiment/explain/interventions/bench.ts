@@ -11,7 +11,7 @@ import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
 import { runVariants } from '../../run/variants.js';
-import type { Editable } from './candidates.js';
+import type { Editable } from './candidate.js';
 import type { Observation } from './observation.js';
 import { observationOf } from './observation.js';
 

@@ -9,7 +9,7 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { effectOf, screenOf } from './advise.js';
 import type { Bench } from './bench.js';
-import { addsCapacity, type Candidate } from './candidates.js';
+import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
 import { type Score, usedBy } from './score.js';
 import { type Attempt, createSearch, gainOf, type Screen, settingsOf } from './search.js';

@@ -1,7 +1,6 @@
 /** Lists everything that a search may change in a scenario, from what parameters and families declare. */
 
-import type { Factor } from '../../../analysis/results/advice.js';
-import type { ChangeRole, Proposal } from '../../../model/change.js';
+import type { Proposal } from '../../../model/change.js';
 import { type Change, change } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -13,70 +12,18 @@ import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
-import { withInherited } from '../../../scenario/settings.js';
-import type { Models, ScenarioFile } from '../../../scenario/source.js';
-import { numbersIn } from '../../../scenario/vary.js';
+import type { Models, } from '../../../scenario/source.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { printPolicy } from '../../../sim/calls/policy.js';
 import { loadOf } from '../../run/load.js';
+import type { Candidate } from './candidate.js';
 import type { Changes } from './core-changes.js';
 import { changesByKind, LIFECYCLE_CHANGES, MORE_NODES, policyChanges } from './core-changes.js';
-import type { Rung } from './ladder.js';
-import { ladderOf, totalDuration } from './ladder.js';
+import { totalDuration } from './ladder.js';
+import type { Site, Stated } from './site.js';
 
-/** A scenario file and the settings that override its values. */
-export interface Editable {
-  readonly source: Pick<ScenarioFile, 'file' | 'loadAgain' | 'values' | 'copies'>;
-  readonly settings: readonly Setting[];
-}
-
-/** A labelled list of settings. */
-export interface Intervention {
-  readonly label: string;
-  readonly settings: readonly Setting[];
-  /** By which factor a number changes, or 1 if the change has no size. */
-  readonly factor: number;
-}
-
-/** One thing to change, in one direction. */
-export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
-  readonly factor: Factor;
-  /** The sizes of the change, the smallest first. The parser may reject some. */
-  readonly steps: readonly Intervention[];
-  readonly direction: 'more' | 'less' | 'other';
-  /** Whether the file mentions the value. */
-  readonly isStated: boolean;
-  /** A factor on its priority. For example, a short step of a service has a low weight. */
-  readonly weight: number;
-}
-
-/** The largest factor by which a number is changed. */
-const FACTOR_MAX: Readonly<Record<ChangeRole, number>> = {
-  setting: 100,
-  limit: 100,
-  hardware: 16,
-  work: 10,
-  environment: 10,
-};
-
-/** A value that changes apply to. */
-interface Site extends Pick<Factor, 'subject' | 'group' | 'callee'> {
-  /** The path of the mapping that holds the value and its sibling parameters. */
-  readonly section: string;
-  readonly key: string;
-  /** The value if the file does not mention it. */
-  readonly byDefault: unknown;
-  readonly isDistribution?: boolean;
-  readonly weight?: number;
-  readonly factorMax?: number;
-}
-
-/** The values of a file. */
-interface Stated {
-  readonly values: ReadonlyMap<string, string>;
-  /** Returns the path to set. The copies of a stack change together, unless a copy overrides the value. */
-  pathOf(path: string): string;
+/** Returns the whole value at the path, if the site is only a part of it. */
+embed?(text: string): string;
 }
 
 export function candidatesOf(design: Editable): readonly Candidate[] {
@@ -93,18 +40,6 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
       .map(ofProposal),
     ...ofEnvironment(scenario, stated),
   ];
-}
-
-function statedIn({ source, settings }: Editable): Stated {
-  const [own, copies] = [source.values(settings), source.copies(settings)];
-  return {
-    values: new Map(withInherited(own, copies).map(({ path, value }) => [path, value])),
-    pathOf(path) {
-      const keys = path.split('.');
-      if (!copies.has(keys[1]!) || own.some((each) => each.path === path)) return path;
-      return keys.map((key) => copies.get(key) ?? key).join('.');
-    },
-  };
 }
 
 function ofParams(group: NodeGroup, model: AnyModel, stated: Stated): Candidate[] {
@@ -125,7 +60,7 @@ function ofParams(group: NodeGroup, model: AnyModel, stated: Stated): Candidate[
         isDistribution: spec.kind === 'delay' || spec.kind === 'delays' || spec.kind === 'steps',
       };
       return spec.kind === 'steps' || spec.kind === 'delays'
-        ? ofWork(site, each, spec, stated)
+        ? [...ofWork(site, each, spec, stated), ...ofBatches(site, stated)]
         : ofSite(site, each, stated);
     });
   });
@@ -152,6 +87,16 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
     const subject = `the ${kind === 'steps' ? 'work' : `${site.key} time`} of ${owner}`;
     return ofSite({ ...site, key, subject, weight: totalDuration(text) / longest }, declared, stated);
   });
+}
+
+/** The size of a batch is part of a key, which no path reaches. Its settings therefore replace all steps. */
+function ofBatches(site: Site, stated: Stated): Candidate[] {
+const steps = JSON.stringify(site.byDefault);
+return [...steps.matchAll(/(?<=batch\((?:size=)?)\d+/g)].flatMap(({ 0: size, index }) => {
+const embed = (text: string) => steps.slice(0, index) + text + steps.slice(index + size.length);
+const own = { ...site, subject: `the batch size of ${site.group}`, byDefault: size, weight: 2, embed };
+return [change.more('overload'), change.less('latency')].flatMap((each) => ofSite(own, each, stated));
+});
 }
 
 function ofGroup(
@@ -282,67 +227,3 @@ function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {
 const ofSection = (changes: Changes, siteOf: (key: string) => Site, stated: Stated): Candidate[] =>
   Object.entries(changes).flatMap(([key, own]) => own.flatMap((each) => ofSite(siteOf(key), each, stated)));
 
-/** Applies a declared change to a value. Hardware also gets the opposite change, which saves money. */
-function ofSite(site: Site, declared: Change, stated: Stated): Candidate[] {
-  const { section, key, subject, group, callee, byDefault, weight = 1 } = site;
-  const { role, to, against, givesUp, from, resource } = declared;
-  const inFile = stated.values.get(`${section}.${key}`);
-  const value = inFile ?? (typeof byDefault === 'object' ? undefined : byDefault?.toString());
-  // A value with arguments, such as `zone(pending=20)`, counts as its keyword.
-  if (from !== undefined && !from.map(String).includes(value?.split('(')[0] ?? '')) return [];
-  const others = Object.entries(declared.with ?? {});
-  const steps = rungsOf(site, declared, value).map(({ text, factor }) => ({
-    label: [
-      labelOf(subject, declared, value, text),
-      ...others.map(([name, own]) => `with ${name}: ${own}`),
-    ].join(', '),
-    settings: [[key, text], ...others].map(([name, own]) => ({
-      path: stated.pathOf(`${section}.${name}`),
-      value: String(own),
-    })),
-    factor,
-  }));
-  const candidate: Candidate = {
-    factor: {
-      subject,
-      role,
-      ...(value && { value }),
-      ...(group && { group }),
-      ...(callee && { callee }),
-      ...(resource && { resource }),
-    },
-    against,
-    ...(givesUp && { givesUp }),
-    steps,
-    direction: typeof to === 'string' ? to : 'other',
-    isStated: inFile !== undefined,
-    weight,
-  };
-  const opposite =
-    role === 'hardware' && to === 'more' ? ofSite(site, { role, to: 'less', against: ['cost'] }, stated) : [];
-  return steps.length === 0 ? opposite : [candidate, ...opposite];
-}
-
-function rungsOf(
-  { isDistribution = false, factorMax }: Site,
-  { to, role, start }: Change,
-  value = '',
-): readonly Rung[] {
-  if (typeof to === 'object')
-    return String(to.value) === value ? [] : [{ text: String(to.value), factor: 1 }];
-  if (start === undefined || numbersIn(value).some(({ number }) => number > 0))
-    return ladderOf(value, to, factorMax ?? FACTOR_MAX[role], isDistribution);
-  return [
-    { text: String(start), factor: 1 },
-    ...ladderOf(String(start), to, factorMax ?? FACTOR_MAX[role], isDistribution),
-  ];
-}
-
-function labelOf(subject: string, { to }: Change, before: string | undefined, after: string): string {
-  if (before === undefined || before === 'none') return `set ${subject} to ${after}`;
-  return `${to === 'more' ? 'raise' : to === 'less' ? 'reduce' : 'change'} ${subject} from ${before} to ${after}`;
-}
-
-/** Whether the candidate makes a resource larger. */
-export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolean =>
-  (role === 'limit' || role === 'hardware') && direction !== 'less';

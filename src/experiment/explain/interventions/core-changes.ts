@@ -48,7 +48,7 @@ export function policyChanges({ callee, policy, isClient, isCache }: Edge): Chan
       change.less('latency'),
     ),
     budget: ifRetrying(change.to('share(10%)', 'retries', OFF), change.more('errors')),
-    breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'], OFF)],
+    breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'])],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
     limit: [change.limit(`connections to ${callee.name}`)],
     keyLimit: [change.more('overload'), change.less('overload')],

@@ -14,8 +14,8 @@ import type { FailureKind } from '../../../model/change.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Candidate } from './candidates.js';
-import { addsCapacity } from './candidates.js';
+import type { Candidate } from './candidate.js';
+import { addsCapacity } from './candidate.js';
 import type { Observation } from './observation.js';
 
 /** What is known about a failure before any change is tried. */

@@ -3,8 +3,8 @@
 import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
 import { greatest } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { Candidate } from './candidates.js';
-import { addsCapacity } from './candidates.js';
+import type { Candidate } from './candidate.js';
+import { addsCapacity } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import {

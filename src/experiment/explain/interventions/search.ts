@@ -9,8 +9,8 @@
 
 import { greatest, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { Candidate } from './candidates.js';
-import { addsCapacity } from './candidates.js';
+import type { Candidate } from './candidate.js';
+import { addsCapacity } from './candidate.js';
 import type { Clues } from './priority.js';
 import { priorityIn } from './priority.js';
 import type { Score } from './score.js';

@@ -5,7 +5,7 @@ import { boundedSubjectOf, counterpart } from '../../../analysis/results/subject
 import type { ComparisonResult } from '../../../analysis/results/sweep.js';
 import { formatResult, UNITS } from '../../../scenario/expectations/units.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { Editable } from '../../explain/interventions/candidates.js';
+import type { Editable } from '../../explain/interventions/candidate.js';
 import type { Runner } from '../../run/runs.js';
 import type { Both } from '../compare.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';

@@ -4,7 +4,7 @@ import { pairedComparison } from '../../../analysis/stats/paired.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import { createBench } from '../../explain/interventions/bench.js';
-import type { Editable } from '../../explain/interventions/candidates.js';
+import type { Editable } from '../../explain/interventions/candidate.js';
 import type { Observation } from '../../explain/interventions/observation.js';
 import type { Runner } from '../../run/runs.js';
 

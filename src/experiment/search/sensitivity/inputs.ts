@@ -4,7 +4,8 @@ import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.
 import type { Setting } from '../../../scenario/settings.js';
 import { accepts } from '../../../scenario/source.js';
 import { scaled } from '../../../scenario/vary.js';
-import { candidatesOf, type Editable } from '../../explain/interventions/candidates.js';
+import type { Editable } from '../../explain/interventions/candidate.js';
+import { candidatesOf } from '../../explain/interventions/candidates.js';
 import { ladderOf, totalDuration } from '../../explain/interventions/ladder.js';
 import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';

@@ -9,7 +9,8 @@ import type { ExpectationResult, ReportData } from '../../../analysis/results/re
 import type { Gain, Headroom } from '../../../analysis/results/sensitivity.js';
 import { greatest } from '../../../kernel/collect.js';
 import { cluesOf, effectOf } from '../../explain/interventions/advise.js';
-import { type Candidate, candidatesOf, type Editable } from '../../explain/interventions/candidates.js';
+import type { Candidate, Editable } from '../../explain/interventions/candidate.js';
+import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Observation } from '../../explain/interventions/observation.js';
 import { priorityIn } from '../../explain/interventions/priority.js';
 import { remedyOf } from '../../explain/interventions/remedies.js';

@@ -1,7 +1,7 @@
 /** Runs the search for remedies one run at a time, so that an edit can cancel it. */
 import type { ReportData } from '../../../analysis/results/result.js';
 import { withAdvice } from '../../../experiment/explain/interventions/advise.js';
-import type { Editable } from '../../../experiment/explain/interventions/candidates.js';
+import type { Editable } from '../../../experiment/explain/interventions/candidate.js';
 import { shortHuntOf } from '../../../experiment/hunt/remedies.js';
 import type { Executor, Runner } from '../../../experiment/run/runs.js';
 import type { Reply } from '../messages.js';

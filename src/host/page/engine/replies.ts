@@ -12,7 +12,7 @@ import type { ReportData } from '../../../analysis/results/result.js';
 import { addsRuns, BUDGET } from '../../../experiment/evaluate/stopping.js';
 import { createExperiment } from '../../../experiment/experiment.js';
 import { isRepairable } from '../../../experiment/explain/interventions/advise.js';
-import type { Editable } from '../../../experiment/explain/interventions/candidates.js';
+import type { Editable } from '../../../experiment/explain/interventions/candidate.js';
 import { createLocalRunner } from '../../../experiment/local-runner.js';
 import { isSystem } from '../../../experiment/run/is-system.js';
 import type { Point } from '../../../experiment/run/job.js';

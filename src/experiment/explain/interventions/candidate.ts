@@ -1,0 +1,33 @@
+/** The changes that a search chooses from. */
+
+import type { Change } from '../../../model/change.js';
+
+/** A scenario file and the settings that override its values. */
+export interface Editable {
+  readonly source: Pick<ScenarioFile, 'file' | 'loadAgain' | 'values' | 'copies'>;
+  readonly settings: readonly Setting[];
+}
+
+/** A labelled list of settings. */
+export interface Intervention {
+  readonly label: string;
+  readonly settings: readonly Setting[];
+  /** By which factor a number changes, or 1 if the change has no size. */
+  readonly factor: number;
+}
+
+/** One thing to change, in one direction. */
+export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
+  readonly factor: Factor;
+  /** The sizes of the change, the smallest first. The parser may reject some. */
+  readonly steps: readonly Intervention[];
+  readonly direction: 'more' | 'less' | 'other';
+  /** Whether the file mentions the value. */
+  readonly isStated: boolean;
+  /** A factor on its priority. For example, a short step of a service has a low weight. */
+  readonly weight: number;
+}
+
+/** Whether the candidate makes a resource larger. */
+export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolean =>
+  (role === 'limit' || role === 'hardware') && direction !== 'less';
