@@ -31,7 +31,7 @@ export function remedyText(remedy: Remedy): string {
     huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
     !metric && huntRuns === undefined && verdict === 'pass' && 'the scenario passes',
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
-    cost && cost.unit !== metric?.unit && costChangeText(cost),
+    cost && cost.unit !== metric?.unit && costChangeText(cost, 'same cost at the file’s prices'),
   ].filter((text) => typeof text === 'string');
   const loss = givesUp.length === 0 ? '' : ` This gives up ${givesUp.join('; and ')}.`;
   return `${capital(label)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}.${loss}`;
@@ -44,7 +44,7 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
   'not finished': ' instead of never finishing',
 };
 
-function metricChangeText({
+export function metricChangeText({
   name,
   unit,
   before,
@@ -54,15 +54,16 @@ function metricChangeText({
   if (after === null) return false;
   const format = formatterOf({ unit });
   if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
+  if (format(before) === format(after)) return `${name} stays at ${format(after)}`;
   return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
 }
 
 /** Costs that depend on the traffic differ by about this share between seeds. */
 const COST_NOISE = 0.005;
 
-export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>): string {
+export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {
   const difference = Math.abs(after - before);
-  if (difference <= COST_NOISE * before) return 'same cost at the file’s prices';
+  if (difference <= COST_NOISE * before) return same;
   return `${formatMoney(difference, currencyOf(unit)!)}/month ${after > before ? 'more' : 'less'}`;
 }
 
