@@ -81,6 +81,7 @@ export const pages: ExpectationKeyword<Pages> = {
       return andThen(readExpression(rest, 0), (time) => andThen(quantityOf(time, 'duration'), read));
     }),
   evaluate: evaluatePages,
+  isOfDetection: true,
   metric: ({ text, within }) => ({
     name: `time to page${/\(.*\)/.exec(text)?.[0] ?? ''}`,
     ...{ unit: 'duration', comparison: '<=', bound: within, isMaximum: true, chart: 'dashboard' },

@@ -32,7 +32,8 @@ export const gatedCanary: Proposer = (scenario) =>
       set: {
         [`${path}.gate`]: `[${[...new Set([...own, ...CONDITIONS])].join(', ')}]`,
         ...(strategy !== 'config' && strategy !== 'canary' && { [`${path}.strategy`]: 'canary' }),
-        ...(stages.length === 0 && { [`${path}.stages`]: '[5%, 25%]' }),
+        // The canary gets 5 % of the nodes, but at least one.
+        ...(stages.length === 0 && { [`${path}.stages`]: `${Math.ceil(100 / Math.min(target.count, 20))}%` }),
         ...(!hasGate && { [`${path}.monitoring`]: monitoring.name, [`${path}.gateInterval`]: '1min' }),
       },
     };

@@ -119,9 +119,11 @@ function isAbout(
   const { groups, level } = rolloutData.in(data)!;
   if (metric?.chart === 'dashboard') return false;
   if (groups.some(({ by }) => by === metric?.row.of)) return true;
-  return verdict === 'fail'
-    ? groups.some(({ by }) => data.result.diagnosis?.causes.flat().some(({ group }) => group === by))
-    : level.metrics.some(({ expectation }) => expectation === text);
+  if (verdict !== 'fail') return level.metrics.some(({ expectation }) => expectation === text);
+  const { cause, diagnosis } = data.result;
+  const factors = diagnosis?.causes.flat() ?? [];
+  if (factors.some(({ group }) => groups.some(({ by }) => by === group))) return true;
+  return !cause?.faults.length && factors.every(({ group }) => groups.some(({ name }) => name === group));
 }
 
 function linesOf(by: string, { scenario, record }: DatasetRun): Line[] {

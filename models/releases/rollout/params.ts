@@ -148,7 +148,8 @@ export const params = withChanges(definitions, {
   }),
   maxSurge: change.more('latency', { start: '25%' }),
   maxUnavailable: change.to(0, ['errors', 'overload', 'latency'], { with: { maxSurge: '25%' } }),
-  minReady: change.more(['latency', 'overload'], { start: '30s', givesUp: 'fast releases' }),
+  // A search for longer times would pass by postponing the release beyond the end of the run.
+  minReady: change.to('30s', ['latency', 'overload'], { from: ['0s'], givesUp: 'fast releases' }),
   stages: [change.less('errors'), change.less('errors', { within: '0' })],
   bake: [
     change.more('errors', { givesUp: 'fast releases' }),

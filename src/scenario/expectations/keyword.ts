@@ -116,6 +116,8 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
     | 'an absence';
   /** The data that the run must record for this expectation. `orders` is the order of versions of each key. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
+  /** Marks an expectation that a fault is detected. The fault is its premise, and is not named as the cause. */
+  readonly isOfDetection?: true;
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */
   readonly isPerformance?: true;
   /** Set if the check stays valid when a batch sends one request for several operations. */

@@ -32,6 +32,7 @@ export function symptomOf(
       .filter(
         (_, i) =>
           result.expectations[i]!.verdict === 'fail' &&
+          !isOfDetection(expectations[i]!) &&
           !isOvershadowed(result.expectations, i) &&
           isMetric(withoutWindow(expectations[i]!)) === ofMetrics,
       )
@@ -45,6 +46,9 @@ export function symptomOf(
     (run.isOverloaded ? OVERLOAD : undefined)
   );
 }
+
+const isOfDetection = (expectation: Expectation) =>
+  expectation.kind === 'own' && expectation.keyword.isOfDetection;
 
 /** A growing backlog fails a run even if all expectations hold. */
 const OVERLOAD: Symptom = {
