@@ -80,6 +80,7 @@ program
   .argument('[file]', 'scenario file (default: show a choice of templates)')
   .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
+  .addOption(noAdvice())
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
 estimates(program.command('estimate'))
@@ -119,6 +120,7 @@ searches(program.command('size'), precisionOption(' (default: 1%; integers are e
   )
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
   .addOption(sensitivity())
+  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
 searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
@@ -126,6 +128,7 @@ searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
+  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 common(program.command('hunt'))
