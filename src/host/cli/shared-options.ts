@@ -123,7 +123,10 @@ export function history(): Option {
 }
 
 export function sensitivity(): Option {
-  return new Option('--sensitivity', 'test whether the answer holds if the load or an input is off by 20%');
+  return new Option(
+    '--sensitivity',
+    'test whether the answer holds if a number in the file is off by 20% (or varies over its range under sweep or hunt)',
+  );
 }
 
 export function junit(): Option {

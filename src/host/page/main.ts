@@ -4,6 +4,7 @@
  * The scenario's text is the main state: the controls and faults edit it, and every edit runs it again.
  */
 
+import { withMix } from '../../experiment/search/sensitivity/inputs.js';
 import { withFault, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
@@ -11,7 +12,6 @@ import { byId, html, notify } from './dom.js';
 import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
 import type { Metrics, Opened, Outline, Reply } from './messages.js';
-import { withMix } from './operation-mix.js';
 import { save } from './save.js';
 import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
 import { connectPanels } from './view/panels.js';

@@ -7,7 +7,7 @@ import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
 import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
 import { differenceOf } from '../../../src/experiment/search/sensitivity/gauge.js';
-import { inputsOf } from '../../../src/experiment/search/sensitivity/inputs.js';
+import { inputsIn } from '../../../src/experiment/search/sensitivity/inputs.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { advised } from '../../support/advice.js';
@@ -95,15 +95,13 @@ test('spare capacity keeps a margin, and has its price', async () => {
 
 test('compare varies a shared input in both designs, and any other input only in the design that has it', () => {
   const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
-  const longer = ['--set', 'nodes.api.params.operations=[ compute 100ms, compute 10ms ]'];
-  const { json } = runCommand('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow, ...longer);
-  const { sensitivity } = comparisonResult.parse(json);
-  expect(metrics(sensitivity).slice(0, 3)).toEqual([
-    ['nodes.api.params.operations.0', 100, 140],
-    ['nodes.api.params.operations.1', 116, 124],
-    ['clients.users.arrivals', 120, 120],
+  const { json, output } = runCommand('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
+  expect(metrics(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
+    ['faults.0.by', 60, 140],
+    ['nodes.api.params.operations.0', 80, 120],
+    ['clients.users.arrivals', 100, 100],
   ]);
-  expect(sensitivity!.guesses.slice(0, 3).map(({ ends }) => ends[0]!.shown)).toEqual([true, true, false]);
+  expect(output).toContain('+100 ms, B is higher');
 });
 
 test('size repeats its search for each input, and the thread counts follow Little’s law', () => {
@@ -133,30 +131,28 @@ test('a failing value lists only the bounds that it violates', () => {
   expect(stepText(sizingResult.parse(json).nextCheaper!)).toMatch(/^utilisation[^;]*$/);
 });
 
-test('counts stay whole, and distributions and load profiles scale as a whole', async () => {
+test('inputs vary over the ranges in the file, stay valid integers, and a load profile scales as a whole', async () => {
   const source = openScenario(
     write(`
 nodes:
   api: { model: service, count: 2, params: { threads: 32, cores: 4, operations: [ wait lognormal(p50=9ms, p99=10ms) ] } }
 clients:
   users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s, like: got@16, limit: pool(2) }
+sweep: { nodes.api.params.cores: [ 8, 1, 2 ] }
+hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
 `),
   );
-  await source.load();
-  const inputs = inputsOf({ source, settings: [] });
-  expect(
-    Object.fromEntries(inputs.map(({ ends }) => [ends[0]!.settings[0]!.path, ends.map(({ to }) => to)])),
-  ).toEqual({
-    'nodes.api.count': ['1', '3'],
-    'nodes.api.params.threads': ['25', '40'],
-    'nodes.api.params.cores': ['3', '5'],
-    'nodes.api.params.operations.0': [
-      'wait lognormal(p50=7.2ms, p99=8ms)',
-      'wait lognormal(p50=10.8ms, p99=12ms)',
-    ],
-    'clients.users.arrivals': ['× 0.8', '× 1.2'],
-    'clients.users.limit': ['pool(1)', 'pool(3)'],
-    'clients.users.timeout': ['0.8s', '1.2s'],
+  const guesses = await inputsIn({ source, settings: [] });
+  expect(Object.fromEntries(guesses.map(({ label, ends }) => [label, ends.map(({ to }) => to)]))).toEqual({
+    'api count 2': ['1', '3'],
+    'users limit 2': ['1', '3'],
+    'api threads 32': ['26', '38'],
+    'api cores 4': ['1', '8'],
+    'api wait p50=9ms': ['7.2ms'],
+    'api wait p99=10ms': ['12ms'],
+    'users arrivals: all rates': ['× 0.8', '× 1.2'],
+    'users put 10%': ['8%', '12%'],
+    'users timeout 1s': ['100ms', '5000ms'],
   });
 });
 

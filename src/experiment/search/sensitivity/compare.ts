@@ -5,14 +5,14 @@ import { boundedSubjectOf, counterpart } from '../../../analysis/results/subject
 import type { ComparisonResult } from '../../../analysis/results/sweep.js';
 import { formatResult, UNITS } from '../../../scenario/expectations/units.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { Editable } from '../../explain/interventions/candidate.js';
 import type { Runner } from '../../run/runs.js';
 import type { Both } from '../compare.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
-import { changesPath, distance, inputsOf, rankInputs, type VariedInput } from './inputs.js';
+import { type Design, inputsIn, type VariedInput } from './inputs.js';
+import { distance, rankInputs } from './ranking.js';
 
 export async function sensitivityOfComparison(
-  designs: Both<Editable>,
+  designs: Both<Design>,
   { a, b, seeds }: ComparisonResult,
   runner: Runner,
 ): Promise<Sensitivity> {
@@ -31,7 +31,7 @@ export async function sensitivityOfComparison(
       statistic: `B − A in ${ofA.name}`,
       unit: UNITS[ofA.unit].unit,
       base: base ? answerOf(base, ofA) : null,
-      guesses: inputsOfBoth(designs),
+      guesses: await inputsOfBoth(designs),
       notes: seeds.length === 1 ? ['One run cannot distinguish an effect from noise; use --runs 5'] : [],
       async answer(settings, { side }) {
         const found = base && (await measure(settings, side));
@@ -46,16 +46,16 @@ export async function sensitivityOfComparison(
   );
 }
 
-function inputsOfBoth(designs: Both<Editable>): readonly (VariedInput & { readonly side?: string })[] {
-  const [ofA, ofB] = [inputsOf(designs[0]), inputsOf(designs[1])];
+async function inputsOfBoth(
+  designs: Both<Design>,
+): Promise<readonly (VariedInput & { readonly side?: string })[]> {
+  const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
   const isShared = (input: VariedInput) =>
     [ofA, ofB].every((own) => own.some((other) => JSON.stringify(other) === JSON.stringify(input)));
   // A value that the command sets is the design decision under test, so it is not varied.
   const only = (side: string, inputs: readonly VariedInput[]) =>
     inputs
-      .filter(
-        (input) => !isShared(input) && !designs[1].settings.some(({ path }) => changesPath(input, path)),
-      )
+      .filter((input) => !isShared(input) && !designs[1].settings.some(({ path }) => path === input.path))
       .map((input) => ({ ...input, side, label: `${side}: ${input.label}` }));
   return [...ofA.filter(isShared), ...only('A', ofA), ...only('B', ofB)];
 }

@@ -5,7 +5,8 @@ import { ifMistake } from '../../../scenario/source.js';
 import type { Runner } from '../../run/runs.js';
 import { near } from '../size/axis.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
-import { changesPath, distance, inputsOf, rankInputs } from './inputs.js';
+import { inputsIn } from './inputs.js';
+import { distance, rankInputs } from './ranking.js';
 
 /** Inputs change by 20 %, so a finer search would only cost runs. */
 const PRECISION_MIN = 0.05;
@@ -25,11 +26,11 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
     request: { ...sizing.request, goal, precision },
     isFollowUp: true as const,
   };
-  const guesses = inputsOf({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
+  const guesses = await inputsIn({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
   return rankInputs(
     {
       ...about,
-      guesses: guesses.filter((input) => !changesPath(input, parameter.path)),
+      guesses: guesses.filter(({ path }) => path !== parameter.path),
       notes: precision === 0 ? [] : [`These searches have a precision of ${percentNotation(precision)}`],
       async answer(settings) {
         const sized = await runSizing({ ...search, fixed: [...fixed, ...settings] }, runner).catch(
