@@ -23,7 +23,6 @@ const tiers = (threads: number, cores: number) => `
 
 function limit(text: string, ...args: string[]) {
   const { json, output } = runCommand('limit', text, '--precision', '20%', '--runs', '5', ...args);
-  console.log(output.slice(0, 600), (json as any).relief?.runs); //DBG
   return { ...limitResult.parse(json), output };
 }
 
