@@ -10,7 +10,7 @@ import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { addsRuns, BUDGET } from './evaluate/stopping.js';
 import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
-import type { Editable } from './explain/interventions/candidates.js';
+import type { Editable } from './explain/interventions/candidate.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
 import { theoryOf } from './predict/theory.js';
@@ -81,8 +81,11 @@ export async function runScenario(
       result = { ...result, ...(yearly && { yearly }) };
     }
     if (request.sensitivity) {
-      const { sensitivityOfRun } = await import('./search/sensitivity/paired.js');
-      result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
+      const { sensitivityOfRun } = await import('./search/sensitivity/run.js');
+      result = {
+        ...result,
+        sensitivity: await sensitivityOfRun({ source, settings }, concluded.report, runner),
+      };
       detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
     }
     const report = await advise(

@@ -60,7 +60,7 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
     several('--set'),
   )
   .addOption(untilCi())
-  .addOption(sensitivity())
+  .option('--sensitivity', 'find the changes that gain most, and the capacity that can be given up')
   .addOption(noAdvice())
   .addOption(history())
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
@@ -80,6 +80,7 @@ program
   .argument('[file]', 'scenario file (default: show a choice of templates)')
   .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
+  .addOption(noAdvice())
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
 estimates(program.command('estimate'))

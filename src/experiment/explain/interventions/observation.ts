@@ -19,6 +19,8 @@ import { relevantResources } from '../../run/key-classes.js';
 export interface Observation extends Outcome {
   readonly seeds: readonly string[];
   readonly expectations: readonly ExpectationResult[];
+  /** For each expectation, its value in each run: in ns if it is a duration, and `NaN` if there is none. */
+  readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
   readonly operations: number;
@@ -26,6 +28,8 @@ export interface Observation extends Outcome {
   readonly failed: number;
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
+  /** The largest share of its work that a resource has left in its queue. */
+  readonly unfinished: number;
   readonly cost: { readonly unit: string; readonly value: number } | undefined;
   readonly pressures: readonly Pressure[];
   /** The queue lengths of all resources, summed over time windows and runs. */
@@ -57,6 +61,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     ...outcomeOf(scenario, expectations, runs, lost, others),
     seeds: runs.map(({ seed }) => seed),
     expectations,
+    valuesByRun: expectations.map((_, i) => runs.map((run) => run.evaluations[i]!.value ?? Number.NaN)),
     isUnsettled:
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||
@@ -64,6 +69,12 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     operations,
     failed: shareWithout('succeeded'),
     missed: shareWithout('good'),
+    unfinished: Math.max(
+      0,
+      ...relevantResources(scenario, merged).map(
+        ({ offered, completed, rejected }) => (offered - completed - rejected) / Math.max(1, offered),
+      ),
+    ),
     cost: cost && { unit: cost.unit, value: cost.value! },
     pressures: pressuresOf(scenario, merged, windows),
     queued: sumOf(queues, (length) => length),
