@@ -105,8 +105,8 @@ async function bestAttempt(
   return best && search.withoutNeedless(best);
 }
 
-/** A limit may only wait for hardware, and more nodes enlarge all resources of a group at once. */
+/** A limit may only wait for hardware, more nodes enlarge all resources of a group, and less work always helps. */
 function rankOf({ factor: { role, resource } }: Candidate): number {
-  if (resource === undefined) return 3;
+  if (resource === undefined) return role === 'work' ? 4 : 3;
   return role === 'hardware' ? 1 : 2;
 }
