@@ -41,9 +41,7 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
       return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
     case 'backlog': {
       const growth = `the backlog of ${reason.backlog.group} ${growthText(reason.backlog)}`;
-      return reason.isViolated
-        ? `${reason.observed}, and ${growth}`
-        : `observed ${reason.observed} so far, but ${growth}`;
+      return `observed ${reason.observed} so far, but ${growth}`;
     }
   }
 }

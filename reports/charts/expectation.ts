@@ -5,7 +5,7 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { boundsOf } from './verdicts.js';
 
 /** The failed expectation of a run, if it has a metric. */
-export const failedBound = ({ result, detail }: ReportData): ExpectationResult | undefined =>
+const failedBound = ({ result, detail }: ReportData): ExpectationResult | undefined =>
   result.expectations.find(
     ({ text, metric }) => metric !== undefined && text === detail.failure?.expectation,
   );

@@ -129,13 +129,10 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   let repeated: ReturnType<typeof repeat> | undefined;
   /** Aggregates the runs so far, and repeats the run to show. */
   const replay = (requested?: number, inputs?: Inputs) => {
-    const resultOf = (revised?: Pick<RunSummary, 'seed' | 'evaluations'>) => {
-      const all = { ...aggregate.result(inputs, revised), ...(settings.length > 0 && { settings }) };
-      return requested ? cutShort(all, done, requested) : all;
-    };
     const { seed, why } = aggregate.runToShow();
     const { summary, subject } = kept.get(seed)!;
-    const aggregated = resultOf();
+    const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
+    const aggregated = requested ? cutShort(all, done, requested) : all;
     if (
       options.tracesFailure &&
       following === undefined &&
@@ -145,22 +142,20 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       [following, repeated] = ['system', undefined];
     if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
     if (repeated.again.record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
-    return { ...repeated, aggregated, resultOf, why, summary, subject };
+    return { ...repeated, aggregated, why, summary, subject };
   };
   type Replayed = ReturnType<typeof replay>;
   const present = (replayed: Replayed, explained?: Explained): Experiment => {
     const { again, shown, journal, aggregated, why, summary, subject } = replayed;
     const { record, traces, system } = again;
     const result = {
-      ...(explained
-        ? replayed.resultOf({ seed: record.seed, evaluations: explained.evaluations })
-        : aggregated),
+      ...aggregated,
       ...(explained && { cause: explained.cause }),
 
       ...(system && { system }),
     };
     const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
-    const { evaluations, informational } = { ...summary, ...explained };
+    const { evaluations, informational } = summary;
     const flags = { shuffleTies, settings };
     const marked = explained?.record ?? record;
     const detail = detailOf(scenario, marked, {

@@ -42,7 +42,7 @@ export function faultsBehind(
   called.delete(groupOf(old.node));
   const matters = (node: string) => node === old.node || node === next?.node || called.has(groupOf(node));
   const possible = record.faults
-    .filter((fault) => fault.affected > 0 && fault.incidental !== true)
+    .filter((fault) => fault.affected > 0)
     .filter((fault) => fault.from <= until && endOf(fault) >= old.from)
     .filter(
       (fault) => PARTITIONS.includes(fault.kind) || fault.nodes.length === 0 || fault.nodes.some(matters),

@@ -15,8 +15,8 @@ import {
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant, Json } from '../../../src/model/index.js';
-import type { Evaluation, FaultRecord, KeyClass, RunRecord } from '../../../src/plugin.js';
-import { classifier, evaluation, greatest, nothingChecked, resultOf, sumOf } from '../../../src/plugin.js';
+import type { Evaluation, KeyClass, RunRecord } from '../../../src/plugin.js';
+import { classifier, evaluation, nothingChecked, resultOf, sumOf } from '../../../src/plugin.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';
 
@@ -48,7 +48,7 @@ export function evaluateDelivery(
     const excused = [options.unlessDropped && 'dropped', isLoss && down !== undefined && 'missing'];
     return checker.check(
       messages.filter((each) => !excused.includes(fateOf(each))),
-      settingOf(record),
+      SIMULATED,
     );
   });
   const checked = sumOf(found, (each) => each.checked);
@@ -56,8 +56,8 @@ export function evaluateDelivery(
     const summary = summaryOf(checker, findings);
     if (summary === undefined) continue;
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
-    const { moment, suspects, messages } = summary.first;
-    const at = Math.max(moment.at, (suspects && likelyCause(record.faults, ...suspects))?.from ?? 0);
+    const { moment, isUndated, messages } = summary.first;
+    const at = isUndated ? nextUnderFault(record, moment.at) : moment.at;
     return evaluation('fail', summary.observed, checked, { reason, at, steps: stepsOf(messages, record) });
   }
   const open = isLoss ? (overdue(flows, options, record) ?? undecided(flows, checked)) : undefined;
@@ -164,27 +164,13 @@ export function tooShort(within: Duration, checked: number): Evaluation {
   return evaluation('inconclusive', reason, checked, { reason, idle: 'too short' });
 }
 
-export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
+const SIMULATED: Setting = {
   when: ({ at }) => `at ${formatInstant(at)}`,
   earliest: ({ response }) => response!.position,
-  fault(from, to, nodes) {
-    const fault = likelyCause(faults, from, to, nodes);
-    const hit = nodes.find((node) => fault?.nodes.includes(node));
-    return (
-      fault &&
-      (hit === undefined || fault.text.includes(hit) ? fault.text : `${fault.text}, which affected ${hit}`)
-    );
-  },
-});
+};
 
-/** Finds the earliest fault between `from` and `to`. It prefers faults on the given nodes, especially crashes. */
-function likelyCause(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
-  const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
-  const during = faults
-    .filter((each) => !each.incidental)
-    .filter((each) => each.affected > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
-    // A fault on other nodes is a candidate only if it began no later than `from`.
-    .filter((each) => hits(each) || each.from <= from.at)
-    .sort((a, b) => a.from - b.from);
-  return greatest(during, (each) => (hits(each) ? 1 + Number(each.kind === 'crash') : 0));
+/** The first instant from `since` on at which a fault is active, or else `since`. */
+function nextUnderFault({ faults }: DeliveryRecord, since: Instant): Instant {
+  const starts = faults.filter((each) => each.affected > 0 && overAt(each) >= since).map(({ from }) => from);
+  return starts.length === 0 ? since : Math.max(since, Math.min(...starts));
 }

@@ -25,7 +25,6 @@ import {
   type DeliveryRecord,
   flowsOfGroup,
   noFlow,
-  settingOf,
   tooShort,
 } from './check-delivery.js';
 import { stepsOf } from './message-timeline.js';
@@ -83,7 +82,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
     return waits.some(({ to }) => to < Infinity)
       ? evaluation('pass', observed, waits.length, { value })
       : nothingChecked('every message was still in the queue at the end of the run');
-  const reason = `${observed}: ${describeWait(longest, settingOf(record))}`;
+  const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, waits.length, {
     value,
@@ -122,7 +121,7 @@ function neverAcknowledged(
   const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${lagNote}`;
   return evaluation('fail', observed, checked, {
     value: Infinity,
-    reason: `${observed}. The first of them: ${describeWait(first, settingOf(record))}`,
+    reason: `${observed}. The first of them: ${describeWait(first)}`,
     at: first.to,
     steps: stepsOf([first.message], record),
   });

@@ -44,7 +44,6 @@ export const expectationReason = z
     worded('backlog', 'The metric depends on a growing backlog.', {
       backlog: growingBacklog,
       observed: text('The value in these runs.'),
-      isViolated: flag('Whether that value already violates the bound.'),
     }),
   ])
   .describe('Why the expectation does not pass.');

@@ -74,11 +74,8 @@ export interface Evaluator extends Collector {
   readonly lost: readonly LostRun[];
   readonly merged: Metrics;
   readonly steadiness: SteadinessTracker;
-  /**
-   * The results of `expect`, in the scenario's order. `revised` replaces the evaluations of one run, so that their
-   * explanations blame only the faults that are the cause.
-   */
-  expectations(revised?: Pick<RunSummary, 'seed' | 'evaluations'>): readonly ExpectationResult[];
+  /** The results of `expect`, in the scenario's order. */
+  expectations(): readonly ExpectationResult[];
   /** The results of `observe`. They never ask for more runs. */
   informational(): readonly InformationalResult[];
 }
@@ -118,10 +115,9 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
         [checked, wanted] = [runs.length, runsWanted(scenario, evidence, standard, options)];
       return wanted;
     },
-    expectations: (revised) =>
+    expectations: () =>
       expect.map((expectation, i) => {
-        const all = runs.map((run) => (run.seed === revised?.seed ? { ...run, ...revised } : run));
-        const result = resultOf(expectation, bySeedOf(all, 'evaluations', i));
+        const result = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
         const watched = result.verdict !== 'fail' && disturbedBounds(scenario)[i];
         const dilution = watched && dilutionOf(watched, bySeedOf(runs, 'disturbed', i));
         return dilution ? { ...result, dilution } : result;

@@ -14,7 +14,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
-import type { Evaluator, KeptRun } from '../evaluate/evaluator.js';
+import type { KeptRun } from '../evaluate/evaluator.js';
 import { bySeedOf, createEvaluator } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
@@ -58,7 +58,7 @@ export interface Aggregate {
   /** Adds a run that crashed, in the order of seeds. */
   lose(run: LostRun): void;
   /** Returns the result of all runs so far, of which there must be one. Intervals include `inputs`. */
-  result(inputs?: InputEffects | 'incomplete', ...revised: Parameters<Evaluator['expectations']>): Result;
+  result(inputs?: InputEffects | 'incomplete'): Result;
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
@@ -97,11 +97,11 @@ export function createAggregate(
 
   const estimates = () => estimate(statistics, readings, { merged, tails, shares, steadiness });
 
-  const result: Aggregate['result'] = (inputs, revised) => {
+  const result: Aggregate['result'] = (inputs) => {
     invariant(runs.length > 0, 'a result has at least one run');
     const isAborted = runs.some(({ aborted }) => aborted !== undefined);
     const rows = rowsOf(estimates(), readings);
-    const expectations = evaluator.expectations(revised);
+    const expectations = evaluator.expectations();
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     const ofMeasures = tableRows(measured(), runs.length);
     const costs = costRows(scenario, runs);

@@ -12,7 +12,6 @@ import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { Result } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import { firstFew, listed } from '../../kernel/text.js';
-import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Followed } from '../../sim/spans/index.js';
@@ -22,7 +21,7 @@ import { hasPrograms } from '../run/simulate/programs.js';
 import { summarise } from '../run/summary.js';
 import { withOverload } from './cause/overload.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
-import { ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { type Symptom, symptomOf } from './cause/symptom.js';
 import { ranToEnd, type Setup, trialOf } from './cause/trial.js';
 import { subjectOf } from './chain/subject.js';
 
@@ -41,8 +40,6 @@ export interface Explained {
   readonly cause: Cause;
   /** The record, with the faults that are not the cause marked as incidental. */
   readonly record: RunRecord;
-  /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
-  readonly evaluations: readonly Evaluation[];
 }
 
 /**
@@ -58,9 +55,7 @@ export function createCauseFinder() {
     const { record, evaluations } = run;
     const isOverloaded = result.steadiness.kind === 'growing';
     const seen = { violations: record.violations, evaluations };
-    const findings = isOverloaded
-      ? withOverload(scenario, models, seen, summaryWith([], setup, record))
-      : seen;
+    const findings = isOverloaded ? withOverload(scenario, models, seen, summaryOf(setup, record)) : seen;
     const symptom = symptomOf(scenario.expect, result, findings);
     if (symptom === undefined) return undefined;
     if (last?.cause.seed !== record.seed || last.cause.symptom !== symptom.text)
@@ -70,7 +65,7 @@ export function createCauseFinder() {
 }
 
 async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<Explained> {
-  const { faults, expect } = setup.scenario;
+  const { faults } = setup.scenario;
   const indexed = faults.map(({ text }, index) => ({ text, index }));
   const suspects =
     faults.length > SEPARATE_MAX
@@ -78,18 +73,11 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
       : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
-  const expectations = expect.flatMap((each, i) =>
-    !isMetric(withoutWindow(each)) && run.evaluations[i]!.verdict === 'fail' ? i : [],
-  );
-  /** For each set of removed faults, the expectations that still fail. */
-  const failing = new Map<string, readonly number[]>();
+  let runs = 0;
   const { removed, alternatives, complete } = await smallestRemoval(suspects.length, async (some) => {
     const seen = await trialOf(setup, { faults: withoutFaults(faults, indicesOf(some)) });
     if (seen === undefined) return undefined;
-    failing.set(
-      some.join(),
-      expectations.filter((i) => ofExpectation(expect[i]!, i, run.evaluations[i]!).isIn(seen)),
-    );
+    runs++;
     if (symptom.isIn(seen)) return false;
     return ranToEnd(seen) ? true : undefined;
   });
@@ -103,25 +91,14 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
     network,
     ...(isIndirect(setup.scenario, run, indicesOf([...removed, ...alternatives])) && { indirect: true }),
     complete,
-    runs: failing.size,
+    runs,
   };
   const cause = { ...found, text: describe(found, symptom) };
-  const absent = removed.length > 0 ? removed : suspects.map((_, i) => i);
   const blamed = indicesOf([...removed, ...alternatives]);
   const marked = run.record.faults.map((fault, i) =>
     complete && !blamed.has(i) ? { ...fault, incidental: true as const } : fault,
   );
-  const record = { ...run.record, faults: marked };
-  // Another failed expectation has the same cause if it appears and disappears together with the symptom.
-  const still = failing.get(absent.join()) ?? [];
-  const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
-  const again = (i: number) => summaryWith([expect[i]!], setup, record).evaluations[0]!;
-  const isMarked = marked.some(({ incidental }) => incidental);
-  return {
-    cause,
-    record,
-    evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
-  };
+  return { cause, record: { ...run.record, faults: marked } };
 }
 
 /**
@@ -153,10 +130,10 @@ async function neededNetwork(
   return ranToEnd(seen) && !symptom.isIn(seen) ? conditions : [];
 }
 
-/** Summarises the shown run, and evaluates only the given expectations. */
-function summaryWith(expect: Scenario['expect'], { scenario, models, runner }: Setup, record: RunRecord) {
+/** Summarises the shown run without evaluating its expectations. */
+function summaryOf({ scenario, models, runner }: Setup, record: RunRecord) {
   const disturbance = disturbanceOf(scenario, record, models, runner.options);
-  return summarise({ ...scenario, expect, observe: [] }, record, linearizableObject, disturbance);
+  return summarise({ ...scenario, expect: [], observe: [] }, record, linearizableObject, disturbance);
 }
 
 function describe(

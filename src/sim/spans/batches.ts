@@ -66,7 +66,6 @@ export class Batches implements BatchObserver {
     const known = this.gauges.get(key);
     if (known !== undefined) return known;
     const gauge = new Gauge(node.name, `places in the ${name}`, size * concurrency, this.ledger.period, name);
-    gauge.servesRequests = true;
     this.ledger.group(node).resources.push(gauge);
     return put(this.gauges, key, gauge);
   }

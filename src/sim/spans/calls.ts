@@ -192,7 +192,6 @@ export class CallSpans implements CallObserver {
     if (outcome === 'timeout' || outcome === 'unfinished') span.silence = record.hops.silence;
     guards?.pool?.shift(now, sent ? 0 : -1, sent ? -1 : 0);
     if (!sent) waitForPool?.end(now);
-    else if (guards?.pool !== undefined) addValue(record.holding, now, now - waitForPool!.to);
     if (!isHandshake(span)) this.countAttempt(span);
   }
 

@@ -11,7 +11,7 @@ import {
 import type { SystemMetrics } from '../../analysis/results/system.js';
 import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
-import { addBounded, addCause, type Period, ratio, STUCK, type Window } from './series.js';
+import { addBounded, type Period, ratio, STUCK } from './series.js';
 import { hasFailed, type Span } from './span.js';
 
 const ERRORS_MAX = 5;
@@ -24,21 +24,14 @@ export interface Times {
   network: number;
 }
 
-/**
- * Splits a finished span's duration into waiting, working, calling and network time. The time of each piece of work and
- * of each call is also added to `uses`, multiplied by `weight`.
- */
-export function timesOf(whole: Span, uses?: Window, weight = 1): Times {
+/** Splits a finished span's duration into waiting, working, calling and network time. */
+export function timesOf(whole: Span): Times {
   let [waiting, working, calling, network] = [0, 0, 0, 0];
-  walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
+  walkPath(whole, 'own', (span, { part }, from, to) => {
     const time = to - from;
-    if (span !== whole && span.kind === 'call') {
-      calling += time;
-      addCause(uses, at, time * weight);
-    } else if (part === 'work') {
-      working += time;
-      addCause(uses, hop, time * weight);
-    } else if (part === 'network' || part === 'silence') network += time;
+    if (span !== whole && span.kind === 'call') calling += time;
+    else if (part === 'work') working += time;
+    else if (part === 'network' || part === 'silence') network += time;
     else waiting += time;
   });
   return { waiting, working, calling, network };

@@ -20,8 +20,6 @@ export class Gauge {
    * period.
    */
   sizes: Series | undefined = undefined;
-  /** Whether any job was part of a request, as opposed to background work. */
-  servesRequests = false;
   /** Whether the resource has no queue, and has rejected work. */
   blocks = false;
   /** The periods in which the node was down. */

@@ -58,7 +58,6 @@ export class Jobs implements JobObserver {
     this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
-    if (this.gauge !== undefined && job.visit !== undefined) this.gauge.servesRequests = true;
     this.gauge?.shift(now, waiting - job.waiting, busy - job.busy);
     job.waiting = waiting;
     job.busy = busy;

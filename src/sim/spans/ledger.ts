@@ -13,15 +13,12 @@ import type { Hop } from './span.js';
 
 export type EdgeRecord = ReturnType<typeof edgeRecord>;
 export type GroupRecord = ReturnType<typeof groupRecord>;
-export type RequestSeries = ReturnType<typeof requestSeries>;
 
 /** The statistics to which the requests at one node are added. */
 export interface NodeRecord {
   readonly group: GroupRecord;
   /** The node's own counts, or `undefined` if it is the only member of its group. */
   readonly member: SpanCounts | undefined;
-  /** The node's own series, or `undefined` if it is the only member of its group. */
-  readonly series: RequestSeries | undefined;
   /** The hop for the time that a request spends at the node outside its queues and calls. */
   readonly hop: Hop;
 }
@@ -55,7 +52,6 @@ export class Ledger {
     const record = {
       group,
       member,
-      series: member && put(group.byNode, node.name, requestSeries(this.period)),
       hop: enqueues.of(node.group.model) === true ? group.confirm : group.work,
     };
     while (this.nodes.length < node.id) this.nodes.push(undefined);
@@ -91,13 +87,9 @@ function edgeRecord(from: string, to: string, period: Period) {
     /** One gauge for each pair of caller and callee. */
     pools: [] as Gauge[],
     breakers: [] as Gauge[],
-    /**
-     * Time series with one value per attempt: whether it failed, whether it was a retry, and how long it held a pooled
-     * connection.
-     */
+    /** Time series with one value per attempt: whether it failed, and whether it was a retry. */
     failing: createSeries(period),
     retrying: createSeries(period),
-    holding: createSeries(period),
     /** Time series with one value per one-way or forwarded request. */
     passing: createSeries(period),
   };
@@ -117,18 +109,7 @@ function groupRecord(name: string, period: Period) {
     sampler: new Sampler(period),
     members: new Map<Node, SpanCounts>(),
     resources: [] as Gauge[],
-    ...requestSeries(period),
-    /** The same series for each node, by name. It is empty if the group has only one node. */
-    byNode: new Map<string, RequestSeries>(),
+    /** The working time of each request. In long runs, it comes from a sample. */
+    working: createSeries(period),
   };
 }
-
-/**
- * Time series with one value per request: its arrival, its working time, and whether its caller had given up. In long
- * runs, the last two come from a sample.
- */
-const requestSeries = (period: Period) => ({
-  arriving: createSeries(period),
-  working: createSeries(period),
-  abandoned: createSeries(period),
-});

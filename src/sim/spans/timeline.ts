@@ -50,9 +50,7 @@ export function timelineOf(
   );
   const { horizon, silentFrom } = trafficOf(latencies, end);
   const detector = new Detector(triggers, warmUp, horizon);
-  const symptoms = groups.flatMap((group) =>
-    groupSymptoms(group, detector, queueBefore(group, records), { ...period, step: records.step }),
-  );
+  const symptoms = groups.flatMap((group) => groupSymptoms(group, detector));
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
     // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
@@ -96,19 +94,6 @@ function trafficOf(latencies: readonly Series[], end: Instant) {
     ? { horizon: Math.ceil(end / width) - 1, silentFrom: until }
     : { horizon: last, silentFrom: Infinity };
 }
-
-/** Returns the longest unbounded queue upstream of this group. */
-const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
-  greatest(
-    meters.filter(
-      ({ group, capacity, waiting, isInput }) =>
-        waiting > 0 &&
-        (isInput
-          ? group === name
-          : capacity === Infinity && edges.some(({ from, to }) => from === group && to === name)),
-    ),
-    ({ waiting }) => waiting,
-  );
 
 /** Returns the episodes of metered resources. A pool is left out if its edge is already `known` to be full. */
 function meterSymptoms(

@@ -7,8 +7,8 @@ import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { timesOf } from './counts.js';
-import type { Ledger, NodeRecord, RequestSeries } from './ledger.js';
-import { addValue, isMeasured, windowAt } from './series.js';
+import type { Ledger, NodeRecord } from './ledger.js';
+import { addValue, isMeasured } from './series.js';
 import { childrenOf, isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
 /** When this many requests are pending, those that were lost or discarded are removed to save memory. */
@@ -184,14 +184,12 @@ export class Visits implements RequestObserver {
     const { ledger } = this;
     const { now } = this.world.kernel;
     const place = ledger.node(node);
-    const { group, member, series, hop } = place;
+    const { group, member, hop } = place;
     const way = pending.attempt?.last;
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
     const visit = new Span('visit', f, node, hop, now, pending.attempt, place);
     visit.id = pending.id;
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
-    addValue(group.arriving, now, 1);
-    if (series !== undefined) addValue(series.arriving, now, 1);
     if (isMeasured(ledger.period, now)) {
       group.visits.began++;
       if (member !== undefined) member.began++;
@@ -238,7 +236,7 @@ export class Visits implements RequestObserver {
 
   private record(visit: Visit, at: Instant, outcome: Outcome, error?: string): void {
     const { period } = this.ledger;
-    const { group, member, series } = visit.place;
+    const { group, member } = visit.place;
     visit.end(at, outcome, error);
     const counts =
       isMeasured(period, visit.from) && !group.visits.isInProgress(visit, this.world.kernel.now, period);
@@ -251,10 +249,10 @@ export class Visits implements RequestObserver {
       counts && member !== undefined && member.ended <= MEMBER_SAMPLE_MIN,
     );
     if (weight === 0) return;
-    const abandoned = isAbandoned(visit);
-    const times = addWork(group, visit, abandoned, weight);
-    if (series !== undefined) addWork(series, visit, abandoned, weight);
+    const times = timesOf(visit);
+    if (times.working > 0) addValue(group.working, visit.to, times.working, undefined, weight);
     if (!counts) return;
+    const abandoned = isAbandoned(visit);
     group.visits.addTimes(times, weight, abandoned);
     member?.addTimes(times, weight, abandoned);
   }
@@ -285,16 +283,6 @@ export class Visits implements RequestObserver {
       this.record(visit, Math.min(end, this.world.kernel.now), outcome);
     }
   }
-}
-
-/** Adds the working time of a visit that has ended to the series, and returns its times. */
-function addWork(series: RequestSeries, visit: Visit, abandoned: boolean, weight: number) {
-  const times = timesOf(visit, windowAt(series.working, visit.to), weight);
-  if (times.working > 0) {
-    addValue(series.working, visit.to, times.working, undefined, weight);
-    addValue(series.abandoned, visit.to, Number(abandoned), undefined, weight);
-  }
-  return times;
 }
 
 /** Returns the request's open server span at this node, or else at any node. */

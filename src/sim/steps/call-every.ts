@@ -5,7 +5,7 @@ import { demand } from '../../model/demand.js';
 import { printCallee, readCallee } from './callee.js';
 import { concurrently } from './concurrently.js';
 import type { RunStep } from './execution.js';
-import type { Callee, OnNode, Step, StepKeyword } from './step.js';
+import type { Callee, OnNode, StepKeyword } from './step.js';
 
 interface CallEvery extends Callee {
   readonly kind: 'call every';
@@ -35,8 +35,6 @@ export const callEvery: StepKeyword<CallEvery> = {
   withParts: (step, { group }) => ({ ...step, group: group(step.group) }),
   compile: (step, node) => concurrently(branches(step, node), undefined),
 };
-
-export const isCallEvery = (step: Step): step is CallEvery => step.kind === callEvery.name;
 
 function branches({ group, f }: CallEvery, node: OnNode): readonly RunStep[] {
   return node.members(group).map((member) => (execution) => execution.call(member, f));

@@ -102,7 +102,6 @@ test('the explanation of a late message does not blame a harmless fault of the b
   ];
   const rest = { faults, expect: ['lag(worker) < 1s'] };
   const experiment = experimentOf([nodes, { operations: { job: '100%' }, history: true }, rest]);
-  expect(reasonTexts(experiment.conclude().result)[0]).toContain('likely cause: slow a');
   const { result, report } = await experiment.concludeWithCause();
   expect(result.cause!.faults).toEqual(['pause db at 3s for 3s']);
   expect(reasonTexts(result)[0]).not.toContain('slow a');

@@ -79,7 +79,7 @@ function outcomeOf(file: string, expectation: string, settings: Settings): strin
 test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still queued/, PERMANENT_CRASH],
   ['at-least-once(orders)', /^pass/, AUTO],
-  ['at-least-once(orders)', /^fail.* lost.*never responded.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
+  ['at-least-once(orders)', /^fail.* lost.*never responded/, { ...AUTO, ...OUTAGE }],
   ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
   ['at-least-once(orders) unless dropped', /^pass.*more dropped/, EXPIRING],
   ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ respond no ]' }],
@@ -105,7 +105,7 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^pass.*still queued/, CYCLE],
   [
     'at-least-once(orders)',
-    /^fail.*went to parked\/1 as a dead letter.*crash orders/,
+    /^fail.*went to parked\/1 as a dead letter/,
     {
       ...parking('ttl: 1s, deadLetters: orders, retryDeadLetters: false'),
       faults: '[ { at: 3s, for: 3s, crash: orders } ]',
@@ -115,9 +115,9 @@ test.each<[string, RegExp, Settings]>([
   ['duplicates-flagged(orders)', /^fail: nothing was checked/, CYCLE],
   ['at-most-once(orders)', /^fail.*dead letter.*requeued/, CYCLE],
   ['at-most-once(orders)', /^pass/, { ...AUTO, ...OUTAGE }],
-  ['at-most-once(orders)', /^fail.*crash billing at 1s/, OUTAGE],
+  ['at-most-once(orders)', /^fail.*received twice/, OUTAGE],
   ['no-duplicates(billing)', /^pass/, OUTAGE],
-  ['no-duplicates(billing)', /^fail.*already timed out/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
+  ['no-duplicates(billing)', /^fail.*processed twice/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
   ['no-duplicates(billing)', /^fail.*shop\/1 had published it again/, RETRYING],
   ['no-duplicates(billing)', /^pass/, WINDOW],
   ['no-duplicates(billing)', /^fail/, { ...WINDOW, 'clients.shop.idempotencyKeys': 'false' }],
@@ -126,7 +126,7 @@ test.each<[string, RegExp, Settings]>([
   ['in-order(orders)', /^fail.*processed concurrently/, UNEVEN],
   ['in-order(orders)', /^pass/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
   ['lag(billing) < 100ms', /^pass: longest lag 8\d\.\d ms/, {}],
-  ['lag(billing) < 1s', /^fail: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
+  ['lag(billing) < 1s', /^fail: longest lag 1\.\d+ s/, OUTAGE],
   ['lag(billing) < 5s', /^fail.*still waiting at the end/, PERMANENT_CRASH],
   ['lag(billing) < 100ms outside faults', /^pass/, PERMANENT_CRASH],
   ['lag(billing) < 200ms within 5s', /^pass/, OUTAGE],
@@ -212,13 +212,13 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'dual-writes',
     STORED,
-    /^fail.*never published.*crash shop/,
+    /^fail.*never published/,
     { ...DUAL, faults: '[ { at: 1s, for: 1s, crash: shop } ]' },
   ],
   [
     'dual-writes',
     STORED,
-    /^fail.*crash orders/,
+    /^fail.* lost/,
     {
       ...DUAL,
       faults: '[ { at: 1s, for: 1s, crash: orders } ]',
@@ -235,7 +235,7 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'outbox',
     'no-duplicates(billing)',
-    /^fail.*ledger\.write.*crash (db|orders)/,
+    /^fail.*ledger\.write/,
     { ...FEW, 'nodes.ledger.params.inbox': 'false' },
   ],
   ['read-model', 'read-your-writes(users)', /^fail/, behind('read-stale')],
@@ -245,7 +245,7 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'million-subscribers',
     'no-duplicates(senders)',
-    /^fail: 9\d\d of 2,000.*crash splitter/,
+    /^fail: 9\d\d of 2,000/,
     { 'nodes.batches.params.deduplicate': '0s' },
   ],
 ])('%s: %s is %s with %j', (name, expectation, expected, settings) => {

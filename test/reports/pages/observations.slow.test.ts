@@ -69,21 +69,6 @@ describe('a load peak that overloads a service from 10 s to 20 s', () => {
   });
 });
 
-test('a pool that throttles its callers does not present its own size as the demand', async () => {
-  const { report } = await diagnose(
-    ['1'],
-    {
-      a: service(['call b'], { calls: { b: { limit: 'pool(3)' } } }, { threads: 10 }),
-      b: service(['wait 298ms']),
-    },
-    { arrivals: 'constant(15/s)' },
-    { duration: '30s', expect: ['p99(users) < 1s'] },
-  );
-  expect(report.result.system!.timeline.map(({ text }) => text).join()).toContain(
-    'for 300 ms, so the pool allows at most 10.0/s',
-  );
-});
-
 test('a node that is busy by chance when a fault slows it is still reported as saturated', async () => {
   const { lines } = await diagnose(
     ['1'],

@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { service, station } from '../../sim/spans/followed.js';
-import { reasonTexts } from '../../support/reasons.js';
 import { diagnose } from './diagnose.js';
 
 describe('one consumer of six partitions, which get 60 records a second', () => {
@@ -40,9 +39,8 @@ describe('one consumer of six partitions, which get 60 records a second', () => 
       (await run(work, { ...PAUSE, expect: ['lag(w) < 20s'] })).report.result;
     const [overloaded, healthy] = [await resultOf('22ms'), await resultOf('2ms')];
     expect(overloaded.cause).toMatchObject({ symptom: 'lag(w) < 20s', faults: [] });
-    expect(reasonTexts(overloaded)[0]).toMatch(/, and the backlog of w grows without bound$/);
+    expect(overloaded.steadiness.kind).toBe('growing');
     expect(healthy.cause!.faults).toEqual(['pause w at 5s for 25s']);
-    expect(reasonTexts(healthy)[0]).toContain('pause w');
   });
 });
 

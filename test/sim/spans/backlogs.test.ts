@@ -83,10 +83,10 @@ test('a backlog has the rates at which it grew, which cancel out over the whole 
 });
 
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
-  const { timeline, backlogs } = timelineOf('198ms');
+  const { backlogs } = timelineOf('198ms');
   expect(backlogs).toHaveLength(1);
-  expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
-    /take 198 ms.*spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
+  expect(backlogs[0]!.text).toMatch(
+    /spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
   );
 });
 

@@ -12,9 +12,7 @@ const firstFull = (timeline: System['timeline']) => timeline.find(({ kind }) => 
 const kinds = ({ timeline }: System) => timeline.map(({ kind }) => kind);
 
 test('a slow dependency exhausts the threads of its caller, unless a bulkhead fills first', () => {
-  expect(firstFull(shipped('slow-dependency').timeline)!.text).toMatch(
-    /^The threads of site are exhausted.*calling reviews/,
-  );
+  expect(firstFull(shipped('slow-dependency').timeline)).toMatchObject({ at: 'site', resource: 'threads' });
   const { timeline } = shipped('slow-dependency', { protection: 'bulkhead' });
   expect(firstFull(timeline)).toMatchObject({ kind: 'full', at: 'site → reviews' });
   expect(timeline.filter(({ text }) => /search|threads/.test(text))).toEqual([]);
@@ -89,23 +87,6 @@ test('without a baseline period, no fault is reported as having no effect', () =
   expect(
     kinds(followed({ a: service(['wait 1ms']) }, {}, { faults: [{ at: '0s', slow: 'a', by: 9 }] })),
   ).toEqual(['fault']);
-});
-
-test('the estimated pool size is not capped by the thread limit of the caller', () => {
-  const nodes = {
-    a: service(['call b'], { calls: { b: { limit: 'pool(2)' } } }, { threads: 4 }),
-    b: service(['wait 10ms']),
-  };
-  const faults = [{ at: '3s', for: '4s', slow: 'b', by: 9.8 }];
-  const { timeline } = followed(nodes, { arrivals: 'constant(50/s)' }, { faults });
-  // 50/s × 100 ms
-  expect(
-    Number(
-      /the usual rate of \S+, the mean number of connections needed is (\d+(?:\.\d+)?)/.exec(
-        firstFull(timeline)!.text,
-      )![1],
-    ),
-  ).toBeCloseTo(5, 0);
 });
 
 test('with several faults, the recovery entry names the fault that it follows', () => {

@@ -7,7 +7,7 @@ import { formatCount } from '../../format.js';
 import type { DeliveryName } from '../../history/counting-names.js';
 import { fateOf, firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
 import type { Json, Operation } from '../../history/history.js';
-import type { Setting } from '../delivery/checker.js';
+import type { Setting, Violation } from '../delivery/checker.js';
 import { lagUpTo } from '../delivery/lag.js';
 import { DELIVERY_CHECKERS, summaryOf } from '../delivery.js';
 import { when } from '../explain.js';
@@ -44,7 +44,8 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
     if (summary !== undefined) {
       const window = [...new Set(summary.first.messages.flatMap((each) => messages.get(each)!))];
       window.sort((a, b) => a.start - b.start);
-      return { verdict: 'fail', checked, map, failures: [{ explanation: summary.reason, window }] };
+      const explanation = summary.reason + faultsAround(summary.first, options);
+      return { verdict: 'fail', checked, map, failures: [{ explanation, window }] };
     }
     const open = [...messages].filter(
       ([each, own]) => firstOk(each.publishes) && fateOf(each) === 'held' && !own.some(isListing),
@@ -153,20 +154,19 @@ function transferOf(operation: Operation, options: CountingOptions): Transfer {
   };
 }
 
+/** The history does not record which events begin or end a fault, so the text names the fault events on both sides. */
+function faultsAround({ moment }: Violation, { faults = [] }: CountingOptions): string {
+  const count = faultsBefore(faults, moment.position);
+  const [before, next] = [faults[count - 1], faults[count]];
+  const parts = [before && `"${before.text}" came before`, next && `"${next.text}" followed`];
+  return faults.length === 0 ? '' : ` Fault events: ${parts.filter(Boolean).join(', ')}.`;
+}
+
 function settingOf(operations: readonly Operation[], options: CountingOptions): Setting {
-  const { faults = [] } = options;
   const acks = new Set(operations.filter((each) => ackOf(each, options) === true).map(({ end }) => end));
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   return {
     when: ({ at, position }) => when(at, position, timed),
     earliest: ({ sent, response }) => (acks.has(response!.position) ? response! : sent).position,
-    // The history does not record which events begin or end a fault, so the text names the fault events on both sides.
-    fault(from, to) {
-      const count = faultsBefore(faults, from.position);
-      const [before, next] = [faults[count - 1], faults[count]];
-      const isBetween = next !== undefined && next.position < (to?.position ?? Infinity);
-      const parts = [before && `"${before.text}" came before`, isBetween && `"${next.text}" followed`];
-      return parts.filter(Boolean).join(', ') || undefined;
-    },
   };
 }

@@ -6,8 +6,6 @@ import { showJson } from '../objects/value.js';
 export interface Setting {
   /** Formats a moment, for example as `at 1.2 s` or `at event 17`. */
   when(moment: Moment): string;
-  /** Describes the fault that most likely affected these nodes between the two moments. */
-  fault(from: Moment, to: Moment | undefined, nodes: readonly string[]): string | undefined;
   /** The earliest position at which an acknowledged delivery may have taken effect. */
   earliest(delivery: Transfer): number;
 }
@@ -16,8 +14,8 @@ export interface Violation {
   /** The messages involved, with the offending message first. */
   readonly messages: readonly MessageHistory[];
   readonly moment: Moment;
-  /** The time range and nodes in which to search for a fault. Set for a loss, because its exact time is unknown. */
-  readonly suspects?: Parameters<Setting['fault']> | undefined;
+  /** Set if the violation happened at an unknown time after `moment`. */
+  readonly isUndated?: boolean;
   explain(): string;
 }
 
@@ -40,9 +38,6 @@ export interface DeliveryChecker {
 /** Names a message, for example `message 17 of key 3`. */
 export const nameOf = ({ key, value }: MessageHistory): string =>
   `${value == null ? 'a message' : `message ${showJson(value)}`}${key == null ? '' : ` of key ${showJson(key)}`}`;
-
-export const faultSentence = (fault: string | undefined): string =>
-  fault === undefined ? '' : ` The likely cause: ${fault}.`;
 
 /** Describes the outcome of a delivery, as a phrase that follows the consumer's name. */
 export function outcomeOf({ receipts, status, response, error }: Transfer, { when }: Setting): string {

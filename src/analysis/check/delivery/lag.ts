@@ -5,32 +5,29 @@
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';
 import { fateOf, isGivenUp, type Wait, waitsOf } from '../../history/deliveries.js';
-import { type DeliveryChecker, faultSentence, nameOf, type Setting } from './checker.js';
+import { type DeliveryChecker, nameOf } from './checker.js';
 
 /** Creates the lag checker for a recorded history that ends at `end`. A lag equal to the limit passes. */
 export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
   offence: `waited longer than ${formatDuration(limit)}`,
   nothing: 'no confirmed message has left the queue',
-  check(messages, setting) {
+  check(messages) {
     const waits = waitsOf(messages);
     const violations = waits
       .filter(({ message, from, to }) => isGivenUp(message) || Math.min(to, end) - from > limit)
       .map((wait) => ({
         messages: [wait.message],
         moment: wait.message.publishes[0]!.sent,
-        explain: () => describeWait(wait, setting),
+        explain: () => describeWait(wait),
       }));
     const isTested = violations.length > 0 || waits.some(({ to }) => to < Infinity);
     return { checked: isTested ? waits.length : 0, violations };
   },
 });
 
-export function describeWait(wait: Wait, setting: Setting): string {
+export function describeWait(wait: Wait): string {
   const { message, from } = wait;
-  const { publishes, deliveries } = message;
-  const nodes = [...publishes, ...deliveries].map((each) => each.to);
-  const fault = setting.fault(publishes[0]!.sent, deliveries.at(-1)?.response, nodes);
-  return `${nameOf(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.${faultSentence(fault)}`;
+  return `${nameOf(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.`;
 }
 
 function endOf({ message, to }: Wait): string {

@@ -3,14 +3,7 @@
  * `total-queue`, except that the broker's final contents replace the final drain.
  */
 import { fateOf, firstOk, type MessageHistory } from '../../history/deliveries.js';
-import {
-  type DeliveryChecker,
-  faultSentence,
-  nameOf,
-  outcomeOf,
-  type Setting,
-  type Violation,
-} from './checker.js';
+import { type DeliveryChecker, nameOf, outcomeOf, type Setting, type Violation } from './checker.js';
 
 export const atLeastOnce: DeliveryChecker = {
   offence: 'lost',
@@ -38,14 +31,6 @@ function loss(message: MessageHistory, setting: Setting): Violation {
   const { from: producer, to: broker, response } = firstOk(publishes)!;
   const last = onward?.last ?? deliveries.at(-1) ?? unpublished?.at(-1);
   const moment = dropped ?? last?.sent ?? response!;
-  const isReturned = !unpublished && !onward && last?.response !== undefined;
-  const nodes =
-    last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
-  // A broker may lose a message at any time after a consumer returned the message, so the time range has no end. A
-  // producer loses a message when its last attempt fails.
-  const suspects: Violation['suspects'] = dropped
-    ? undefined
-    : [moment, unpublished && last?.response, nodes];
   const cause = () => {
     if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
     if (message.skipped !== undefined) return message.skipped;
@@ -58,9 +43,8 @@ function loss(message: MessageHistory, setting: Setting): Violation {
     return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker has it any more`;
   };
   const explain = () =>
-    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.` +
-    faultSentence(suspects && setting.fault(...suspects));
-  return { messages: [message], moment, suspects, explain };
+    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.`;
+  return { messages: [message], moment, isUndated: dropped === undefined, explain };
 }
 
 function unpublishedDelivery(message: MessageHistory, { when }: Setting): Violation {

@@ -5,14 +5,7 @@
 import { groupedBy } from '../../../kernel/collect.js';
 import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
 import { jsonKey } from '../objects/value.js';
-import {
-  type DeliveryChecker,
-  faultSentence,
-  nameOf,
-  outcomeOf,
-  type Setting,
-  type Violation,
-} from './checker.js';
+import { type DeliveryChecker, nameOf, outcomeOf, type Setting, type Violation } from './checker.js';
 
 /** An acknowledged message, with the positions of its events. */
 interface Done {
@@ -83,7 +76,7 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
     return (
       `${nameOf(message)} was confirmed ${when(confirmed)}, before ${nameOf(by.message)} was published. But ` +
       `${by.ack.to} acknowledged the later one ${when(by.ack.response!)}, and ${ack.to} the earlier one ${when(ack.response!)}. ` +
-      `${cause}.${faultSentence(setting.fault(confirmed, ack.response, [first.to, first.from]))}`
+      `${cause}.`
     );
   };
   return { messages: [message, by.message], moment: ack.response!, explain };

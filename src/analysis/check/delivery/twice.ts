@@ -3,7 +3,7 @@
  */
 import { sumOf } from '../../../kernel/collect.js';
 import type { MessageHistory, Transfer } from '../../history/deliveries.js';
-import { type DeliveryChecker, faultSentence, nameOf, outcomeOf, type Setting } from './checker.js';
+import { type DeliveryChecker, nameOf, outcomeOf, type Setting } from './checker.js';
 
 /** Two deliveries of a message. Both are the same delivery if the network duplicated it. */
 interface Repeat {
@@ -108,18 +108,7 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
     return `It had become a dead letter ${setting.when(dead)}, and was then requeued.`;
   if (!second.redelivered && one !== undefined && one.receipts > 1)
     return 'The network had duplicated the publish request.';
-  if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {
-    const fault = setting.fault(one!.sent, again.sent, [one!.from, one!.to]);
-    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', probably after a timeout' : ''}.${faultSentence(fault)}`;
-  }
-  const fault = faultSentence(
-    setting.fault(first.sent, second.response ?? second.sent, [first.to, first.from]),
-  );
-  const outcome = `The first time, ${first.to} ${outcomeOf(first, setting)}`;
-  const isLate = (first.response?.position ?? Infinity) > second.sent.position;
-  if (fault !== '') return `${outcome}.${fault}`;
-  if (isLate) return `${outcome}, but the broker had already timed out.`;
-  return first.status === 'ok'
-    ? `${outcome}, but the acknowledgement was lost or arrived after a timeout.`
-    : `${outcome}.`;
+  if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position)
+    return `${again.from} had published it again ${setting.when(again.sent)}.`;
+  return `The first time, ${first.to} ${outcomeOf(first, setting)}.`;
 }

@@ -4,7 +4,7 @@ import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
-import { groupOf, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
+import { groupOf, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues } from '../steadiness/clients.js';
@@ -37,14 +37,11 @@ export function behindBacklog(
   const reason = {
     kind: 'backlog',
     backlog: growingBacklogOf(backlog ?? steadiness),
-    isViolated: found.verdict === 'fail',
     observed: found.observed,
   } as const;
   const final = { ...found, test: undefined };
   const bound = innerOf(expectation);
-  // A failed checker, such as `lag`, would name a fault as the likely cause, so the backlog is named instead.
-  if (found.verdict === 'fail')
-    return isMetric(bound) || scenario.faults.length === 0 ? final : { ...final, reason };
+  if (found.verdict === 'fail') return final;
   const inTheEnd = expectation.kind === 'bound' && expectation.metric.kind === 'delayed' ? 1 : Infinity;
   if (holds(boundedBy(expectation)!, inTheEnd)) return final;
   if (grows) return { ...final, verdict: 'fail', observed: `${found.observed}, and growing`, reason };

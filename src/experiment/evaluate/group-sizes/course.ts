@@ -44,7 +44,7 @@ export function loadOf(clients: Scenario['clients'], metrics: Metrics) {
  * The latency and the error rate of clients, each with the first of `expectations` that bounds it. If the first bound
  * on a duration is not about clients (queue lag, for example), the longest queue is shown instead of the latency.
  */
-export function serviceLevelOf(
+function serviceLevelOf(
   { clients }: Scenario,
   expectations: readonly Expectation[],
   merged: Metrics,

@@ -54,7 +54,7 @@ const OVERLOAD: Symptom = {
 };
 
 /** Creates the symptom for a failed expectation. `original` is its evaluation in the run with all faults. */
-export const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
+const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
   text: expectation.text,
   absent: `${expectation.text} does not fail`,
   isIn(run) {

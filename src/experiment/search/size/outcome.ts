@@ -110,9 +110,7 @@ export function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tr
   const showsFailure = ({ verdict, metric }: BoundResult) =>
     verdict === 'fail' && (metric.succeeded === undefined || metric.value === null || isViolated(metric));
   const candidates = [
-    bounds.findIndex(
-      (each) => showsFailure(each) && (each.reason?.kind !== 'backlog' || each.reason.isViolated),
-    ),
+    bounds.findIndex((each) => showsFailure(each) && each.reason?.kind !== 'backlog'),
     bounds.findIndex(showsFailure),
     bounds.findIndex(({ metric }) => isViolated(metric)),
     bounds.findIndex(({ verdict }) => verdict === 'fail'),

@@ -107,7 +107,7 @@ export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name}
  * Describes the arrival and completion rates from the start of a period until the overload ends. Over a whole run, the
  * two rates could be equal.
  */
-export function ratesOf(
+function ratesOf(
   { windows, rejected }: ResourceMetrics,
   step: Duration,
   { warmUp, duration: end }: Period,

@@ -82,16 +82,6 @@ export class Detector {
     return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
   }
 
-  /**
-   * Returns the part of an episode that overlaps its trigger. If that part has too few values, returns the whole
-   * episode.
-   */
-  duringTrigger(series: Series, episode: Episode): Range {
-    const end = this.triggers.findLast(({ from }) => from <= episode.from)?.to ?? Infinity;
-    const part = { ...episode, last: Math.min(episode.last, Math.floor(end / series.width) - 1) };
-    return summaryOf(series, part).weight < USUAL_MIN ? episode : part;
-  }
-
   /** The windows before the first trigger. */
   private baselineRange(series: Series): Range {
     const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;

@@ -92,7 +92,6 @@ export function summaryOf({ windows, width }: Series, { first, last }: Range) {
     mean: ratio(sum, weight),
     rate: ratio(weight, (last + 1 - first) * width),
     peak,
-    peakWindow: windows.findLastIndex((window, i) => i <= last && window?.peak === peak),
     firstCause: [...causes.keys()][0],
     cause,
     causeShare: ratio(amount, explained),
