@@ -21,6 +21,18 @@ clients:
 expect:
   - linearizable(app)
 `;
+const STOPPING = `import { defineModel, duration } from 'foretell/model';
+const interrupt = process.emit.bind(process, 'SIGINT');
+export const slow = defineModel({
+  name: 'slow', about: 'Never answers.', source: 'none', leavesOut: 'everything',
+  params: { timeout: duration('1s', 'a value to change') },
+  init(_, ctx) {
+    if (ctx.params.timeout !== 1e9) interrupt();
+    return {};
+  },
+  on: { request() {} },
+});
+`;
 for (const place of ['.', '../project-2']) {
   write(`${place}/small.yaml`, SMALL);
   write(`${place}/times.txt`, '1s\n2s\n3s\n');
@@ -118,7 +130,7 @@ describe('the commands', () => {
   });
 
   test('a stop during the search for remedies does not cut the result short', async () => {
-    // A signal stops the command as its time budget does, but at a known point: when a second node starts.
+    // A signal stops the command as its time budget does, but at a known point: when the search changes the model.
     write('stopping.mjs', STOPPING);
     write('stopping.yaml', SMALL.replace('service', './stopping.mjs').replace(/ +params.*\n/, ''));
     const allowed = await connect(folder, '--allow-code');

@@ -19,7 +19,15 @@ expect: [ availability(users) > 90% ]
 
 async function untilRefined(text: string, advice: boolean) {
   const all: Reply[] = [];
-  for await (const reply of replies({ file: 'a.yaml', text, data: [], task: 'runs', fromLink: false, version: '0', advice })) {
+  for await (const reply of replies({
+    file: 'a.yaml',
+    text,
+    data: [],
+    task: 'runs',
+    fromLink: false,
+    version: '0',
+    advice,
+  })) {
     all.push(reply);
     if (reply.kind === 'metrics' && reply.stage === 'refined') break;
   }

@@ -297,7 +297,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
     await page.goto(pathToFileURL(path).href);
     await named(/^Apply.*timeout/).click();
     expect(await resultOfPage()).toMatch(/^PASS/);
-    expect(await page.innerText('#effects')).toMatch(/fail\s+pass\s+availability\S+(\s+[\d.]+\s%){2}/);
+    expect(await page.textContent('#effects')).toMatch(/fail → pass.*% → [\d.]+\s%/s);
     expect((await saved('Save YAML')).replace(/timeout: \w+/, 'timeout: 6ms')).toBe(text);
     await named('Revert').click();
     await stop();

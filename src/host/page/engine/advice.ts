@@ -33,9 +33,6 @@ export function withEarlierAdvice(report: ReportData, advised: ReportData | unde
   const { advice, diagnosis } = advised?.result ?? {};
   if (!advice || !diagnosis || result.verdict !== 'fail') return report;
   const [cause] = diagnosis.causes;
-  return {
-    ...report,
-    result: { ...result, advice, diagnosis },
-    ...(diagram && cause && { diagram: { ...diagram, failure: { ...diagram.failure, cause } } }),
-  };
+  const marked = diagram && cause && { diagram: { ...diagram, failure: { ...diagram.failure, cause } } };
+  return { ...report, ...marked, result: { ...result, advice, diagnosis } };
 }

@@ -21,7 +21,13 @@ test.each(Object.entries(suites))(
 );
 
 test('the failures of a run and of a hunt carry only the first remedy', () => {
-  const advice = ['1', '2'].map((n) => ({ set: { n }, label: 'a', verdict: 'pass' as const, givesUp: [], seeds: [] }));
+  const advice = ['1', '2'].map((n) => ({
+    set: { n },
+    label: 'a',
+    verdict: 'pass' as const,
+    givesUp: [],
+    seeds: [],
+  }));
   const run = staleRead();
   const options = (suite: object) => [...new Set(JSON.stringify(suite).match(/--set n=\d/g))];
   expect(options(suiteOfRun(FILE, { ...run, result: { ...run.result, advice } }))).toEqual(['--set n=1']);
