@@ -60,7 +60,7 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
     several('--set'),
   )
   .addOption(untilCi())
-  .addOption(sensitivity())
+  .option('--sensitivity', 'find the changes that gain most, and the capacity that can be given up')
   .addOption(noAdvice())
   .addOption(history())
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
@@ -120,6 +120,7 @@ searches(program.command('size'), precisionOption(' (default: 1%; integers are e
   )
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
   .addOption(sensitivity())
+  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
 searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
@@ -127,6 +128,7 @@ searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
+  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 common(program.command('hunt'))

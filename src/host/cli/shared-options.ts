@@ -123,10 +123,7 @@ export function history(): Option {
 }
 
 export function sensitivity(): Option {
-  return new Option(
-    '--sensitivity',
-    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three numbers that affect the result most',
-  );
+  return new Option('--sensitivity', 'test whether the answer holds if the load or an input is off by 20%');
 }
 
 export function junit(): Option {
@@ -161,9 +158,8 @@ export const estimates = (command: Command): Command =>
     )
     .option('--json', 'print the result as one JSON object');
 
-export function noAdvice(): Option {
-  return new Option(
-    '--no-advice',
-    'after a failure, do not simulate changes to find its cause and remedies',
-  ).env('FORETELL_NO_ADVICE');
+export function noAdvice(
+  help = 'after a failure, do not simulate changes to find its cause and remedies',
+): Option {
+  return new Option('--no-advice', help).env('FORETELL_NO_ADVICE');
 }

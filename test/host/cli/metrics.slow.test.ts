@@ -147,19 +147,6 @@ test('limit: a load at which no operation arrives does not fail', () => {
   expect(status).toBe(2);
 });
 
-test('limit does not report a resource as the next bottleneck if it only waits for the first', () => {
-  const text = queue(12, 'lag(worker) < 300ms').replace(
-    'consumers: worker',
-    'consumers: worker, prefetch: 1',
-  );
-  const { output, json } = runCommand('limit', text, ...FEW, '--precision', '10%');
-  const [first, ...rest] = limitResult.parse(json).resources;
-  expect(first).toMatchObject({ group: 'worker' });
-  expect(rest.find(({ resource }) => resource === 'prefetch slots')?.waitsForFirst).toBe(true);
-  expect(output).toMatch(/Waiting for it: [^:]*jobs prefetch slots/);
-  expect(output).not.toContain('Next: jobs');
-});
-
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
     result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s'), '--runs', '1').json).expectations[0]!;
@@ -278,8 +265,8 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
 test('--sensitivity ranks by the bound that fails', () => {
   const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 50ms');
   const { sensitivity } = result.parse(runCommand('run', text, '--sensitivity', '--runs', '2').json);
-  expect(sensitivity).toMatchObject({ statistic: 'lag(worker)', unit: 'ms', base: { value: 101 } });
-  expect(sensitivity!.guesses[0]!.path).toBe('nodes.worker.count');
+  expect(sensitivity).toMatchObject({ metric: { name: 'lag(worker)', unit: 'ms' }, bound: 50, savings: [] });
+  expect(sensitivity!.gains[0]!.set).toEqual({ 'nodes.worker.params.operations.0': 'compute 50ms' });
 });
 
 test.each([

@@ -2,7 +2,7 @@
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
-import { utilisationOf } from '../../../analysis/metrics/resource.js';
+import { queueLengthsOf, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
@@ -19,6 +19,8 @@ import { relevantResources } from '../../run/key-classes.js';
 export interface Observation extends Outcome {
   readonly seeds: readonly string[];
   readonly expectations: readonly ExpectationResult[];
+  /** For each expectation, its value in each run: in ns if it is a duration, and `NaN` if there is none. */
+  readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
   readonly operations: number;
@@ -26,8 +28,12 @@ export interface Observation extends Outcome {
   readonly failed: number;
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
+  /** The largest share of its work that a resource has left in its queue. */
+  readonly unfinished: number;
   readonly cost: { readonly unit: string; readonly value: number } | undefined;
   readonly pressures: readonly Pressure[];
+  /** The queue lengths of all resources, summed over time windows and runs. */
+  readonly queued: number;
   /** The mean number of events in a run. */
   readonly events: number;
 }
@@ -49,11 +55,13 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
   const operations = totalOf(windows, 'offered');
   const shareWithout = (what: keyof Goodput) =>
     operations === 0 ? 0 : 1 - totalOf(windows, what) / operations;
+  const queues = relevantResources(scenario, merged).flatMap((each) => queueLengthsOf(each, merged.step));
   const [cost] = costRows(scenario, runs);
   return {
     ...outcomeOf(scenario, expectations, runs, lost, others),
     seeds: runs.map(({ seed }) => seed),
     expectations,
+    valuesByRun: expectations.map((_, i) => runs.map((run) => run.evaluations[i]!.value ?? Number.NaN)),
     isUnsettled:
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||
@@ -61,8 +69,15 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     operations,
     failed: shareWithout('succeeded'),
     missed: shareWithout('good'),
+    unfinished: Math.max(
+      0,
+      ...relevantResources(scenario, merged).map(
+        ({ offered, completed, rejected }) => (offered - completed - rejected) / Math.max(1, offered),
+      ),
+    ),
     cost: cost && { unit: cost.unit, value: cost.value! },
     pressures: pressuresOf(scenario, merged, windows),
+    queued: sumOf(queues, (length) => length),
     events: sumOf(runs, ({ events }) => events) / runs.length,
   };
 }
