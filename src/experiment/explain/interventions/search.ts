@@ -121,17 +121,6 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       const found = await run(batch.map(({ moves }) => moves));
       for (const [i, { start, candidate }] of batch.entries()) {
         const parent = known.get(keyOf(start.moves)) ?? root;
-        if (process.env.DBG)
-          console.error(
-            '>>',
-            keyOf(batch[i]!.moves).replaceAll('\n', ' '),
-            found[i]?.isMet,
-            found[i]?.isHarmful,
-            found[i]?.distance.toFixed(2),
-            found[i]?.observation.reasons.map((r) =>
-              r.kind == 'expectation' ? r.expectation.observed : r.kind,
-            ),
-          );
         if (found[i] === undefined) continue;
         if (gainOf(found[i], parent) >= GAIN_MIN) credits.set(candidate, 1 + gainOf(found[i], parent));
         starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
