@@ -21,7 +21,7 @@ clients:
 expect:
   - linearizable(app)
 `;
-const STOPPING = `import { defineModel, duration } from 'foretell/model';
+const STOPPING = `import { defineModel, duration } from '${new URL('../../../dist/bundle/model.js', import.meta.url)}';
 const interrupt = process.emit.bind(process, 'SIGINT');
 export const slow = defineModel({
   name: 'slow', about: 'Never answers.', source: 'none', leavesOut: 'everything',
