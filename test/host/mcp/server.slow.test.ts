@@ -22,12 +22,14 @@ expect:
   - linearizable(app)
 `;
 const STOPPING = `import { defineModel, duration } from '${new URL('../../../dist/bundle/model.js', import.meta.url)}';
-const interrupt = process.emit.bind(process, 'SIGINT');
+const now = performance.now.bind(performance);
+let skippedMs = 0;
+performance.now = () => now() + skippedMs;
 export const slow = defineModel({
   name: 'slow', about: 'Never answers.', source: 'none', leavesOut: 'everything',
   params: { timeout: duration('1s', 'a value to change') },
   init(_, ctx) {
-    if (ctx.params.timeout !== 1e9) interrupt();
+    if (ctx.params.timeout !== 1e9) skippedMs = 1e6;
     return {};
   },
   on: { request() {} },
@@ -129,8 +131,8 @@ describe('the commands', () => {
     expect(onprogress.mock.calls[0]![0].message).toMatch(/of 1000000 runs/);
   });
 
-  test('a stop during the search for remedies does not cut the result short', async () => {
-    // A signal stops the command as its time budget does, but at a known point: when the search changes the model.
+  test('a budget that ends during the search for remedies does not cut the result short', async () => {
+    // The model moves the clock past the budget when the search changes its parameter.
     write('stopping.mjs', STOPPING);
     write('stopping.yaml', SMALL.replace('service', './stopping.mjs').replace(/ +params.*\n/, ''));
     const allowed = await connect(folder, '--allow-code');
