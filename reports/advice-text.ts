@@ -70,3 +70,7 @@ export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost
 /** The group or the edge to which a factor belongs, as the timeline and the diagram name it. */
 export const placeOfFactor = ({ group = '', callee }: Factor): string =>
   callee === undefined ? group : edgeName({ from: group, to: callee });
+
+/** Names a cause in a chart, as in `the bottleneck is the cores of db`. */
+export const causeClause = (cause: readonly Factor[]): string =>
+  `the ${isBottleneck(cause) ? 'bottleneck' : 'cause'} is ${listed(cause.map(({ subject }) => subject))}`;

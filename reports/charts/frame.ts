@@ -68,6 +68,19 @@ export function runFrame(data: ReportData, { span, oneRun, ...options }: RunFram
   return frame(result, { ...options, notes }, body);
 }
 
+/** Puts a remark under the title of a framed chart, and moves the line that stood there to the notes. */
+export function withSubtitle(spec: Spec, remark: string): Spec {
+  const { title, usermeta } = spec as { title?: { subtitle?: string[] }; usermeta?: { notes: string[] } };
+  if (title === undefined || usermeta === undefined) return spec;
+  if (textWidth(remark, LABEL_SIZE) > LINE_WIDTH)
+    return { ...spec, usermeta: { notes: [remark, ...usermeta.notes] } };
+  return {
+    ...spec,
+    title: { ...title, subtitle: [remark] },
+    usermeta: { notes: [...(title.subtitle ?? []), ...usermeta.notes] },
+  };
+}
+
 const present = (remarks: Remarks): string[] =>
   remarks.filter((remark) => remark !== false).filter((remark) => remark !== '');
 

@@ -6,7 +6,7 @@ import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
-import { isBottleneck } from '../advice-text.js';
+import { causeClause, isBottleneck } from '../advice-text.js';
 import { aborts } from './aborts.js';
 import { autoscaling, comparedAutoscaling, isDrawnIn } from './autoscaling.js';
 import { expectation } from './bounds.js';
@@ -14,6 +14,7 @@ import { cheapest } from './cheapest.js';
 import { comparison } from './comparison.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
 import { expectationByValue } from './expectation-by-value.js';
+import { withSubtitle } from './frame.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -172,13 +173,26 @@ export function chooseCharts(
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
   const always = [...(isProof ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
   const all = [...new Set([sensitivity, ...lead, ...cause, ...ordered])];
-  return choose(
+  const choice = choose(
     all,
     data,
     selected,
     families,
     data.result.sensitivity ? [sensitivity.name, ...always] : always,
   );
+  return {
+    ...choice,
+    drawn: choice.drawn.map((chart) => (chart === lead[0] ? withCause(chart, data) : chart)),
+  };
+}
+
+function withCause(chart: Chart, { result }: ReportData): Chart {
+  const [cause] = result.diagnosis?.causes ?? [];
+  if (cause === undefined) return chart;
+  return {
+    ...chart,
+    spec: (data) => withSubtitle(chart.spec(data), `Reruns show that ${causeClause(cause)}.`),
+  };
 }
 
 /** Whether a resource is the confirmed cause or, if no cause is known, was saturated. */

@@ -13,7 +13,7 @@ const TRIED_MAX = 4;
 
 const SHORTFALLS: Readonly<Record<NonNullable<Diagnosis['closest']>['shortfall'], string>> = {
   misses: 'That is not enough.',
-  harms: 'However, another expectation then fails, or fewer operations succeed.',
+  harms: 'However, it breaks another expectation, lowers the success rate or causes a warning.',
   unconfirmed: 'However, other seeds did not confirm a pass.',
   hunt: 'However, a hunt with random faults still finds a violation.',
 };

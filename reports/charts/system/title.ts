@@ -2,7 +2,7 @@
 
 import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagram.js';
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
-import { isBottleneck } from '../../advice-text.js';
+import { causeClause } from '../../advice-text.js';
 import { faultText } from '../fault-text.js';
 import { counted, listed, number, percent, seconds } from '../text.js';
 import { loadOf, time, wholePercent } from './labels.js';
@@ -17,8 +17,7 @@ export function titleOf(diagram: Diagram): string {
     const causes = faults.filter(({ isCause }) => isCause);
     const reasons = [
       causes.length > 0 && happened(causes),
-      failure.cause &&
-        `the ${isBottleneck(failure.cause) ? 'bottleneck' : 'cause'} is ${listed(failure.cause.map(({ subject }) => subject))}`,
+      failure.cause && causeClause(failure.cause),
     ].filter(Boolean);
     const what = failure.expectation ? `${failure.expectation} fails` : 'The system is overloaded';
     return reasons.length > 0 ? `${what}: ${reasons.join(', and ')}` : what;

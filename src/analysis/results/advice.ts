@@ -69,7 +69,7 @@ export const diagnosis = record('What the search for a remedy has found and trie
     {
       ...remedy.shape,
       shortfall: oneOf(
-        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, or fewer operations succeed. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
         ['misses', 'harms', 'unconfirmed', 'hunt'],
       ),
     },

@@ -120,7 +120,6 @@ searches(program.command('size'), precisionOption(' (default: 1%; integers are e
   )
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
   .addOption(sensitivity())
-  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
 searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
@@ -128,7 +127,6 @@ searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
-  .addOption(noAdvice('do not simulate changes to confirm the bottleneck'))
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 common(program.command('hunt'))

@@ -85,6 +85,8 @@ test('the overview and the diagram name the same cause, and none without a searc
   expect(labelsOf(report)).toContain('Bottleneck');
   for (const { subject } of report.result.diagnosis!.causes[0]!)
     expect(titleOf(report.diagram!)).toContain(subject);
+  const [lead] = chooseCharts(report, undefined, []).drawn;
+  expect(JSON.stringify(lead!.spec(report))).toContain('the cores of db');
   const plain = await advised(TWO_TIERS, {}, { advice: false, follow: 'system' });
   expect([plain.result.verdict, plain.result.digest]).toEqual(['fail', report.result.digest]);
   expect(labelsOf(plain)).not.toContain('Bottleneck');
@@ -151,7 +153,7 @@ test('the verdict is announced before the search, and survives its interruption'
   };
   const { result } = await advised(SHORT_TIMEOUT, {}, { onVerdict }, runner);
   expect(announced).toEqual([['fail', undefined]]);
-  expect([result.verdict, result.advice]).toEqual(['fail', undefined]);
+  expect([result.verdict, result.advice, result.diagnosis!.complete]).toEqual(['fail', [], false]);
 });
 
 test('a remedy for a lost write survives a hunt', async () => {

@@ -51,7 +51,8 @@ export async function withAdvice(
   const bench = createBench(design, 'searching for a remedy', runner);
   const clues = cluesOf(bench.load([])!, report);
   const screen = await screenOf(bench, clues, [...new Set([detail.seed, ...result.seeds])]);
-  if (screen === undefined) return report;
+  const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
+  if (screen === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const advised = await searchRemedies(
     candidatesOf(design),
     clues,

@@ -6,8 +6,9 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { ifMistake } from '../../../scenario/source.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { createEvaluator } from '../../evaluate/evaluator.js';
+import { trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { theoryOf } from '../../predict/theory.js';
-import type { Point } from '../../run/job.js';
+import type { Point, RunOutcome } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
 import { runVariants } from '../../run/variants.js';
@@ -69,7 +70,7 @@ export function createBench({ source, settings }: Editable, label: string, runne
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
-      const observation = observationOf(variant.scenario, collector.evaluator);
+      const observation = observationOf(variant.scenario, collector.evaluator, collector.notes());
       observations[variant.index] = observation;
       if (!isChanged) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
     }
@@ -96,9 +97,14 @@ function collectorOf(
   wanted?: (evaluator: Evaluator) => number,
 ) {
   const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, runsMax });
+  const families = trackFamilyNotes(scenario);
   return {
     evaluator,
-    add: evaluator.add,
+    notes: families.notes,
+    add(outcome: RunOutcome) {
+      evaluator.add(outcome);
+      if (outcome.kind === 'finished') families.add(outcome.summary);
+    },
     get wanted() {
       return wanted?.(evaluator);
     },

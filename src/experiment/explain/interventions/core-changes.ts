@@ -51,7 +51,7 @@ export function policyChanges({ callee, policy, isClient, isCache }: Edge): Chan
     breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'])],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
     limit: [change.limit(`connections to ${callee.name}`)],
-    keyLimit: [change.more('overload'), change.less('overload')],
+    keyLimit: [change.limit(`limit per key to ${callee.name}`), change.less('overload')],
     ...((callee.count > 1 || callee.lifecycle) && ROUTING_CHANGES),
     resolve: [change.to('ttl', 'faults')],
     fallback: isCache

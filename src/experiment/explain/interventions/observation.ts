@@ -4,6 +4,8 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
+import type { FamilyNote } from '../../../analysis/results/notes.js';
+import { warningsIn } from '../../../analysis/results/notes.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -23,6 +25,8 @@ export interface Observation extends Outcome {
   readonly valuesByRun: readonly (readonly number[])[];
   /** Whether a queue grows, or settles too slowly for runs of this length. */
   readonly isUnsettled: boolean;
+  /** The number of the families' warnings, such as that a release did not finish within the run. */
+  readonly warnings: number;
   readonly operations: number;
   /** The share of all client operations that did not succeed. */
   readonly failed: number;
@@ -46,7 +50,11 @@ export interface Pressure {
   readonly isUneven: boolean;
 }
 
-export function observationOf(scenario: Scenario, evaluator: Evaluator): Observation {
+export function observationOf(
+  scenario: Scenario,
+  evaluator: Evaluator,
+  notes: readonly FamilyNote[],
+): Observation {
   const { runs, lost, merged } = evaluator;
   const { steadiness } = evaluator.steadiness;
   const expectations = evaluator.expectations();
@@ -66,6 +74,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
       steadiness.kind === 'growing' ||
       steadiness.kind === 'unclear' ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
+    warnings: warningsIn(notes).length,
     operations,
     failed: shareWithout('succeeded'),
     missed: shareWithout('good'),

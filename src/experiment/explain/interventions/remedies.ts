@@ -94,12 +94,15 @@ export async function searchRemedies(
     .filter(provesCause)
     .sort(betterFirst)
     .map(({ moves }) => moves);
-  if (!proofs.some(isDirect))
-    proofs.unshift(...(await outsideCauses(candidates.filter(isOutside), clues, trials)));
+  // Less load or a faster network would repair most failures, so they count only if nothing else does.
+  const outside = candidates.filter(
+    (each) => isOutside(each) && (each.factor.group !== undefined || !proofs.some(isDirect)),
+  );
+  const [fact] = await outsideCauses(outside, clues, trials);
   return {
     advice: remedies().map(remedyOf),
     diagnosis: {
-      causes: causesIn(proofs),
+      causes: causesIn(proofs, fact),
       ...(closest && { closest: { ...remedyOf(closest), shortfall: closest.shortfall! } }),
       tried,
       runs: trials.runs(),
@@ -196,14 +199,19 @@ const betterFirst = (a: Tested, b: Tested): number =>
 const provesCause = ({ shortfall }: Confirmation): boolean =>
   shortfall !== 'unconfirmed' && shortfall !== 'misses';
 
-/** The most direct cause. A setting is only wrong for some work, so that work is named too if it was confirmed. */
-function causesIn(proofs: readonly (readonly Move[])[]): Diagnosis['causes'] {
+/** The most direct cause. A setting is wrong only for some work or `fact`, which is named too if it was confirmed. */
+function causesIn(
+  proofs: readonly (readonly Move[])[],
+  fact: readonly Move[] | undefined,
+): Diagnosis['causes'] {
   const first = mostDirect(proofs);
-  if (first === undefined) return [];
-  const work = first.every(({ candidate }) => addsCapacity(candidate)) ? undefined : proofs.find(isOfWork);
+  const isCapacity = first?.every(({ candidate }) => addsCapacity(candidate));
+  const given = fact ?? (isCapacity ? undefined : proofs.find(isOfWork));
   // A setting whose change gives something up is less plainly wrong.
-  const both = rankOf(first) === RANK.givesUp ? [work ?? first, first] : [first, work ?? first];
-  return [...new Set(both)].map((moves) => moves.map(({ candidate }) => candidate.factor));
+  const both = fact || (first && rankOf(first) === RANK.givesUp) ? [given, first] : [first, given];
+  return [...new Set(both)]
+    .filter((moves) => moves !== undefined)
+    .map((moves) => moves.map(({ candidate }) => candidate.factor));
 }
 
 /** Tests the few most likely facts about the environment. They can be a cause, but are never advice. */

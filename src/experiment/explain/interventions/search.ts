@@ -179,7 +179,11 @@ function startsAfter(
     ...(gain >= GAIN_MIN || found.isMet
       ? [startAt(found, ofWork * (0.3 + Math.max(0, gain)), candidates, clues)]
       : []),
-    ...(isRelief ? [startAt(found, 0.9, candidates.filter(addsCapacity), clues)] : []),
+    ...(isRelief && movesPressure(parent, found) ? [startAt(found, 0.9, candidates, clues)] : []),
+    // Two limits of the same size hide each other.
+    ...(isRelief && isNew
+      ? [startAt(found, 0.6 / found.moves.length, candidates.filter(addsCapacity), clues)]
+      : []),
     ...(isNew && isGuarantee(last)
       ? [startAt(found, 0.3 / found.moves.length, candidates.filter(isGuarantee), clues)]
       : []),
@@ -187,6 +191,15 @@ function startsAfter(
     startAt(found, isNew && gain >= 0 ? 0.4 : 0.1, [last], clues),
   ];
 }
+
+/** Whether a resource is under clearly more pressure than before, or is now loaded unevenly. */
+const movesPressure = (before: Score, after: Score): boolean =>
+  after.observation.pressures.some(({ group, resource, value, isUneven }) => {
+    const old = before.observation.pressures.find(
+      (each) => each.group === group && each.resource === resource,
+    );
+    return value >= PRESSED && (value > (old?.value ?? 0) + GAIN_MIN || (isUneven && !old?.isUneven));
+  });
 
 function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, number>, priorityMin: number) {
   const all = starts.flatMap((start) =>
