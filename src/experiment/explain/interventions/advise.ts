@@ -17,7 +17,7 @@ import { candidatesOf } from './candidates.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, searchRemedies, type Trials } from './remedies.js';
-import { failsMore, losesTooMany, scorerOf } from './score.js';
+import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
 import type { Screen } from './search.js';
 
 /** Hunts for violations in the changed scenario. Returns the number of runs, and whether all of them passed. */
@@ -128,14 +128,15 @@ function trialsOf(setup: Setup): Trials {
     expectations: result.expectations,
     cost: cost && { unit: cost.unit, value: cost.value! },
   };
-  let huntRuns = 0;
+  let [huntRuns, relapses] = [0, 0];
   return {
     ...screen,
     effectOf: (after) => effectOf(before, after, clues),
     async confirm(changes): Promise<Confirmation | undefined> {
-      const after = await observeFresh(changes, setup);
+      const after = await observeFresh(changes, relapses > 0, setup);
       if (after === undefined) return undefined;
       const [effect, shortfall] = [effectOf(before, after, clues), await shortfallOf(after, setup)];
+      relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
       if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall };
       const { runs, passes } = await hunt(changes);
       huntRuns += runs;
@@ -148,9 +149,14 @@ function trialsOf(setup: Setup): Trials {
   };
 }
 
-/** Runs a change as `foretell run` would, but often enough that the failure would have recurred several times. */
+/**
+ * Runs a change as `foretell run` would, but often enough that the failure would have recurred several times.
+ *
+ * @param isErratic whether another change passed with one seed and failed by far with others
+ */
 async function observeFresh(
   changes: readonly Setting[],
+  isErratic: boolean,
   { bench, clues, result }: Setup,
 ): Promise<Observation | undefined> {
   const { min, usual, max } = CONFIRMATION_RUNS;
@@ -162,7 +168,7 @@ async function observeFresh(
         : [],
   );
   const failures = Math.min(...failing.map(({ length }) => length || result.seeds.length));
-  const least = Math.ceil((min * result.seeds.length) / failures);
+  const least = Math.ceil(((isErratic ? 3 * min : min) * result.seeds.length) / failures);
   const wanted = (evaluator: Evaluator) => {
     const { length } = evaluator.runs;
     if (length < min) return min;

@@ -9,6 +9,7 @@ import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import {
   type Attempt,
+  canJoin,
   createSearch,
   extended,
   GAIN_MIN,
@@ -48,6 +49,7 @@ interface Tested extends Confirmation {
 }
 
 const REMEDIES_MAX = 3;
+const STRENGTHENING = { factor: 10, variantsMax: 6 };
 /** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
 const OVERDRAFT = { first: 2, further: 1.25 };
 /** After the first pass, the search looks for better remedies among this many likely variants. */
@@ -64,27 +66,15 @@ export async function searchRemedies(
     clues,
     trials,
   );
-  const tested: Tested[] = [];
-  const remedies = () => tested.filter(({ shortfall }) => shortfall === undefined).sort(betterFirst);
   let runsToFirst: number | undefined;
-  const onPass = () => {
+  const tested = await testPassing(search, trials, () => {
     runsToFirst ??= trials.runs();
-  };
-  while (remedies().length === 0) {
-    const passed = await nextPassing(search, trials, onPass);
-    if (passed.length === 0) break;
-    for (const attempt of inOrderOfTesting(passed)) {
-      const { length } = remedies();
-      if (length === REMEDIES_MAX || trials.spent() >= (length === 0 ? OVERDRAFT.first : OVERDRAFT.further))
-        break;
-      if (!remedies().some(({ moves }) => isWithin(moves, attempt.moves)))
-        tested.push(...(await test(attempt, search, trials)));
-    }
-  }
+  });
+  if (!tested.some(isRemedy))
+    tested.push(...(await strengthen(tested.filter(failsOnlyHunt), candidates, trials)));
+  const remedies = tested.filter(isRemedy).sort(betterFirst);
   const closest =
-    remedies().length === 0
-      ? closestOf(tested, search.attempts, trials)
-      : tested.find(({ shortfall }) => shortfall === 'hunt');
+    remedies.length === 0 ? closestOf(tested, search.attempts, trials) : tested.find(failsOnlyHunt);
   const tried = [
     ...new Set(
       search.attempts.flatMap(({ moves }) => moves.map(({ candidate }) => candidate.factor.subject)),
@@ -100,7 +90,7 @@ export async function searchRemedies(
   );
   const [fact] = await outsideCauses(outside, clues, trials);
   return {
-    advice: remedies().map(remedyOf),
+    advice: remedies.map(remedyOf),
     diagnosis: {
       causes: causesIn(proofs, fact),
       ...(closest && { closest: { ...remedyOf(closest), shortfall: closest.shortfall! } }),
@@ -112,12 +102,34 @@ export async function searchRemedies(
   };
 }
 
+const isRemedy = ({ shortfall }: Confirmation): boolean => shortfall === undefined;
+const failsOnlyHunt = ({ shortfall }: Confirmation): boolean => shortfall === 'hunt';
+
+/** Tests the variants that pass. If fresh seeds refute all of them, the search goes on. */
+async function testPassing(search: Search, trials: Trials, onPass: () => void): Promise<Tested[]> {
+  const tested: Tested[] = [];
+  while (!tested.some((each) => isRemedy(each) || failsOnlyHunt(each))) {
+    const passed = await nextPassing(search, trials, onPass);
+    if (passed.length === 0) break;
+    for (const attempt of inOrderOfTesting(passed)) {
+      const remedies = tested.filter(isRemedy);
+      const allowed = remedies.length === 0 ? OVERDRAFT.first : OVERDRAFT.further;
+      if (remedies.length === REMEDIES_MAX || trials.spent() >= allowed) break;
+      if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
+        tested.push(...(await test(attempt, search, trials)));
+    }
+  }
+  return tested;
+}
+
 /** Advances the search until variants pass and their alternatives have been tried, or until the budget is spent. */
 async function nextPassing(search: Search, trials: Trials, onPass: () => void): Promise<readonly Attempt[]> {
   const passed: Attempt[] = [];
+  // A design may be close to its bound for other reasons. A narrow pass then counts if the change did most of the work.
+  const isConvincing = (each: Attempt) => isClear(each) || gainOf(each, trials.base) >= 0.5;
   let sinceFirst = 0;
   while (trials.spent() < 1 && !trials.isStopped()) {
-    const hasClear = passed.some(isClear);
+    const hasClear = passed.some(isConvincing);
     const found = await search.advance(hasClear ? ALTERNATIVES.priorityMin : 0);
     if (found === undefined) break;
     if (passed.length > 0) sinceFirst += found.length;
@@ -128,16 +140,18 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
       onPass();
       passed.push(await search.withoutNeedless(fitting));
     }
-    const hasSetting = passed.some((each) => isClear(each) && rankOf(each.moves) < RANK.givesUp);
+    const hasSetting = passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.givesUp);
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
     if (hasSetting && sinceFirst > 0 && trials.spent() > ALTERNATIVES.spentMax) break;
   }
-  return [...new Set(passed.some(isClear) ? passed.filter(isClear) : passed)];
+  return [...new Set(passed.some(isConvincing) ? passed.filter(isConvincing) : passed)];
 }
 
 /** The best variants come first. Faster code gets the last place among the remedies, because it also names a cause. */
 function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
-  const sorted = passed.toSorted((a, b) => simplerFirst(a.moves, b.moves));
+  const sorted = passed.toSorted(
+    (a, b) => simplerFirst(a.moves, b.moves) || Number(isClear(b)) - Number(isClear(a)),
+  );
   const work = sorted.filter(({ moves }) => isOfWork(moves)).slice(0, 1);
   const direct = mostDirect(sorted.map(({ moves }) => moves));
   const leading = new Set([sorted[0]!, ...sorted.filter(({ moves }) => moves === direct), ...sorted]);
@@ -147,10 +161,11 @@ function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
 async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
   const { moves: least } = await search.smallest(generous);
-  const enlarged = (by: number) =>
-    least.reduce((moves, { candidate }) => extended(moves, candidate, trials, by) ?? moves, least);
   const sizes = new Map(
-    [least, enlarged(1.3), enlarged(3)].map((moves) => [JSON.stringify(settingsOf(moves)), moves]),
+    [least, enlarged(least, 1.3, trials), enlarged(least, 3, trials)].map((moves) => [
+      JSON.stringify(settingsOf(moves)),
+      moves,
+    ]),
   );
   let last: Tested[] = [];
   for (const moves of sizes.values()) {
@@ -160,6 +175,41 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
   }
   return last;
 }
+
+/**
+ * Repairs changes that remove a violation from these runs, but not from a hunt. Other faults may need a much larger
+ * value, or one more guarantee in the same group.
+ */
+async function strengthen(
+  hunted: readonly Tested[],
+  candidates: readonly Candidate[],
+  trials: Trials,
+): Promise<Tested[]> {
+  const variants = hunted.flatMap(({ moves }) => {
+    const larger = moves.every(({ candidate }) => candidate.direction === 'more')
+      ? enlarged(moves, STRENGTHENING.factor, trials)
+      : moves;
+    const isNear = ({ factor }: Candidate) =>
+      moves.some(({ candidate }) => candidate.factor.group === factor.group);
+    const guarantees = candidates.filter(
+      (each) => each.against.includes('safety') && isNear(each) && canJoin(moves, each),
+    );
+    return [
+      ...(larger === moves ? [] : [larger]),
+      ...guarantees.map((candidate) => [...larger, { candidate, step: 0 }]),
+    ];
+  });
+  for (const moves of variants
+    .filter((each) => trials.accepts(settingsOf(each)))
+    .slice(0, STRENGTHENING.variantsMax)) {
+    const confirmation = trials.spent() < OVERDRAFT.first && (await trials.confirm(settingsOf(moves)));
+    if (confirmation && confirmation.shortfall === undefined) return [{ ...confirmation, moves }];
+  }
+  return [];
+}
+
+const enlarged = (moves: readonly Move[], by: number, trials: Trials): readonly Move[] =>
+  moves.reduce((all, { candidate }) => extended(all, candidate, trials, by) ?? all, moves);
 
 const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environment: 4 };
 

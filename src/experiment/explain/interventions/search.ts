@@ -134,6 +134,11 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
 
 const pathOf = ({ steps }: Candidate): string => steps[0]!.settings[0]!.path;
 
+/** Whether a variant has room for the candidate, and changes none of its values yet. */
+export const canJoin = (moves: readonly Move[], { steps }: Candidate): boolean =>
+  moves.length < MOVES_MAX &&
+  !settingsOf(moves).some(({ path }) => steps[0]!.settings.some((own) => own.path === path));
+
 /** Whether the whole changes every value that the part changes. */
 export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean =>
   part.every((move) =>
@@ -151,8 +156,7 @@ function startAt(
 ): Start {
   const priorityOf = priorityIn(clues, observation);
   const isOpen = (candidate: Candidate) =>
-    moves.some((move) => move.candidate === candidate) ||
-    (moves.length < MOVES_MAX && moves.every((move) => pathOf(move.candidate) !== pathOf(candidate)));
+    moves.some((move) => move.candidate === candidate) || canJoin(moves, candidate);
   return {
     moves,
     weight,
