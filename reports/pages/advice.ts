@@ -39,7 +39,12 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   if (diagnosis === undefined) return [];
   const { closest, tried, runs, complete } = diagnosis;
   const partial = closest
-    ? [remark('Partial', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`)]
+    ? [
+        {
+          ...remark('Partial', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`),
+          ...(closest.shortfall === 'hunt' && { options: setOptions(closest) }),
+        },
+      ]
     : [];
   const remedies = advice.map((each, i) => {
     const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';

@@ -112,6 +112,8 @@ export interface Proposal extends Pick<Change, 'role' | 'against' | 'givesUp'> {
   readonly subject: string;
   /** The change as an imperative, such as `move the primary of db to eu`. */
   readonly label: string;
+  /** If one subject is proposed in several sizes, smallest first: the factor by which this one changes it. */
+  readonly factor?: number;
   /** Values by path, as for `--set`. A proposal that makes the file invalid is skipped. */
   readonly set: Readonly<Record<string, string>>;
 }

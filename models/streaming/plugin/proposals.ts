@@ -3,7 +3,7 @@ import { groupsNamed, type Proposer } from '../../../src/plugin.js';
 import { consumer } from '../consumer.js';
 import { type Params, topicsOf } from '../log/params.js';
 
-const FACTORS = [2, 4];
+const FACTORS = [1.25, 1.5, 2, 3, 4, 6, 8];
 
 export const morePartitions: Proposer = ({ nodes }) =>
   nodes.flatMap(({ name, model, count, params }) => {
@@ -14,12 +14,13 @@ export const morePartitions: Proposer = ({ nodes }) =>
     const topic = topics.find((each) => each.name === valueIn<string[]>(params.subscribe)?.[0]) ?? topics[0]!;
     const path = `nodes.${log.name}.params.${given === undefined ? 'partitions' : `topics.${topic.name}`}`;
     return FACTORS.map((factor) => {
-      const partitions = factor * topic.partitions;
-      const consumers = Math.min(factor * count, partitions);
+      const partitions = Math.ceil(factor * topic.partitions);
+      const consumers = Math.min(Math.ceil(factor * count), partitions);
       const grows = consumers > count;
       return {
         group: name,
         role: 'hardware',
+        factor,
         against: ['overload'],
         subject: `the number of partitions that ${name} processes in parallel`,
         label: `give ${name} ${partitions} partitions${grows ? ` and ${consumers} consumers` : ''}`,

@@ -6,7 +6,7 @@ import { numbersFrom } from '../../kernel/collect.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { ifMistake } from '../../scenario/source.js';
-import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/advise.js';
+import { effectOf, type ShortHunt } from '../explain/interventions/advise.js';
 import { createBench } from '../explain/interventions/bench.js';
 import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
@@ -59,13 +59,13 @@ async function huntSeeds(
 const seedsFrom = (first: string, count: number): string[] =>
   numbersFrom(0, count).map((i) => seedAt(first, i));
 
-/** The hunt that the remedy for a violation in an ordinary run must survive. It checks only safety, and varies no values. */
+/** The hunt that the remedy for a violation in an ordinary run must survive. It varies no values. */
 export const shortHuntOf =
   (design: Editable, runner: Runner): ShortHunt =>
-  (changes) => {
+  (changes, violated) => {
     const { scenario, hunting, models } = design.source.loadAgain([...design.settings, ...changes]);
     // The file's faults have been tested, and together with random ones they could exceed what the models tolerate.
-    const variant = { ...scenario, faults: [], expect: scenario.expect.filter(isSafety) };
+    const variant = { ...scenario, faults: [], expect: violated.map((i) => scenario.expect[i]!) };
     const cases = createCases([variant], { ...hunting, vary: [], progress: undefined }, models);
     return huntSeeds(design, cases, seedsFrom('confirm', HUNT_RUNS.min), runner, SHORT_HUNT.events);
   };

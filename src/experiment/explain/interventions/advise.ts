@@ -20,9 +20,10 @@ import { type Confirmation, type Effect, searchRemedies, type Trials } from './r
 import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
 import type { Screen } from './search.js';
 
-/** Hunts for violations in the changed scenario. Returns the number of runs, and whether all of them passed. */
+/** Hunts for violations of the invariants and of the expectations with these indexes. */
 export type ShortHunt = (
   changes: readonly Setting[],
+  violated: readonly number[],
 ) => Promise<{ readonly runs: number; readonly passes: boolean }>;
 
 /** The budget counts simulated work, so that it is the same on every machine. */
@@ -138,7 +139,10 @@ function trialsOf(setup: Setup): Trials {
       const [effect, shortfall] = [effectOf(before, after, clues), await shortfallOf(after, setup)];
       relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
       if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall };
-      const { runs, passes } = await hunt(changes);
+      const { runs, passes } = await hunt(
+        changes,
+        clues.failed.filter((i) => isSafety(clues.scenario.expect[i]!)),
+      );
       huntRuns += runs;
       if (runner.stopped) return undefined;
       return passes ? { effect: { ...effect, huntRuns: runs } } : { effect, shortfall: 'hunt' };
@@ -230,5 +234,5 @@ export function effectOf(
 }
 
 /** A recovery or an outage that takes too long is no violation of safety, although hunts check it. */
-export const isSafety = (expectation: Expectation): boolean =>
+const isSafety = (expectation: Expectation): boolean =>
   isCorrectness(expectation) && expectation.kind !== 'recovers' && expectation.kind !== 'progress';

@@ -1,5 +1,6 @@
 /** Lists everything that a search may change in a scenario, from what parameters and families declare. */
 
+import { groupedBy } from '../../../kernel/collect.js';
 import type { Proposal } from '../../../model/change.js';
 import { type Change, change } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
@@ -26,15 +27,19 @@ import { ofSite, statedIn } from './site.js';
 export function candidatesOf(design: Editable): readonly Candidate[] {
   const { scenario, models } = design.source.loadAgain(design.settings);
   const stated = statedIn(design);
+  const proposed = scenario.families.flatMap(({ proposals }) =>
+    proposals.flatMap((propose) => propose(scenario)),
+  );
   return [
     ...scenario.nodes.flatMap((group) => [
       ...ofParams(group, models.get(group.model)!, stated),
       ...ofGroup(group, scenario, models, stated),
     ]),
     ...ofPolicies(scenario, models, stated),
-    ...scenario.families
-      .flatMap(({ proposals }) => proposals.flatMap((propose) => propose(scenario)))
-      .map(ofProposal),
+    ...Array.from(
+      groupedBy(proposed, (each) => (each.factor === undefined ? each : each.subject)).values(),
+      ofProposals,
+    ),
     ...ofEnvironment(scenario, stated),
   ];
 }
@@ -184,12 +189,18 @@ const POLICY_NOUNS: Readonly<Record<string, string>> = {
   resolve: 'name resolution',
 };
 
-function ofProposal({ subject, role, group, label, set, ...declared }: Proposal): Candidate {
-  const settings = Object.entries(set).map(([path, value]) => ({ path, value }));
+function ofProposals(sizes: readonly Proposal[]): Candidate {
+  const { subject, role, group, against, givesUp } = sizes[0]!;
+  const steps = sizes.map(({ label, set, factor = 1 }) => ({
+    label,
+    settings: Object.entries(set).map(([path, value]) => ({ path, value })),
+    factor,
+  }));
   return {
-    ...declared,
     factor: { subject, role, group },
-    steps: [{ label, settings, factor: 1 }],
+    against,
+    ...(givesUp && { givesUp }),
+    steps,
     direction: 'other',
     isStated: true,
     weight: 1,

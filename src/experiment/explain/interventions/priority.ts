@@ -91,7 +91,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
 }
 
 function kindsOf(
-  { failed, isOfSafety, faulted }: Clues,
+  { failed, isOfSafety, faulted, system }: Clues,
   { expectations, failed: errors, missed, pressures }: Observation,
 ): Record<FailureKind, number> {
   const metrics = failed.flatMap((i) => expectations[i]!.metric ?? []);
@@ -100,7 +100,11 @@ function kindsOf(
   const ofErrors = missed === 0 ? 0 : errors / missed;
   return {
     latency: isOfTime ? Math.max(DEFAULT, 1 - ofErrors) : DEFAULT,
-    errors: Math.max(UNLIKELY, ofErrors),
+    // Calls behind a queue or a retry can fail although no operation of a client does.
+    errors: Math.max(
+      system?.timeline.some(({ kind }) => kind === 'failing') ? NEIGHBOUR : UNLIKELY,
+      ofErrors,
+    ),
     overload: 1,
     imbalance: 2,
     retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),

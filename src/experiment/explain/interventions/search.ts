@@ -134,10 +134,12 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
 
 const pathOf = ({ steps }: Candidate): string => steps[0]!.settings[0]!.path;
 
+const overlap = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
+
 /** Whether a variant has room for the candidate, and changes none of its values yet. */
 export const canJoin = (moves: readonly Move[], { steps }: Candidate): boolean =>
   moves.length < MOVES_MAX &&
-  !settingsOf(moves).some(({ path }) => steps[0]!.settings.some((own) => own.path === path));
+  !settingsOf(moves).some(({ path }) => steps[0]!.settings.some((own) => overlap(own.path, path)));
 
 /** Whether the whole changes every value that the part changes. */
 export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean =>
@@ -178,10 +180,10 @@ function startsAfter(
   // A violation is no measure of progress, so guarantees are combined blindly.
   const isGuarantee = ({ against }: Candidate) => clues.isOfSafety && against.includes('safety');
   const isNew = found.moves.length > parent.moves.length;
-  const ofWork = last.factor.role === 'work' ? 0.5 : 1;
+  const appeal = last.factor.role === 'work' || (found.isMet && found.isHarmful) ? 0.4 : 1;
   return [
     ...(gain >= GAIN_MIN || found.isMet
-      ? [startAt(found, ofWork * (0.3 + Math.max(0, gain)), candidates, clues)]
+      ? [startAt(found, appeal * (0.3 + Math.max(0, gain)), candidates, clues)]
       : []),
     ...(isRelief && movesPressure(parent, found) ? [startAt(found, 0.9, candidates, clues)] : []),
     // Two limits of the same size hide each other.
@@ -189,7 +191,7 @@ function startsAfter(
       ? [startAt(found, 0.6 / found.moves.length, candidates.filter(addsCapacity), clues)]
       : []),
     ...(isNew && isGuarantee(last)
-      ? [startAt(found, 0.3 / found.moves.length, candidates.filter(isGuarantee), clues)]
+      ? [startAt(found, 0.15 / found.moves.length, candidates.filter(isGuarantee), clues)]
       : []),
     // A threshold, such as a timeout, may have no effect until it is much larger.
     startAt(found, isNew && gain >= 0 ? 0.4 : 0.1, [last], clues),
