@@ -2,7 +2,7 @@
 
 import { currencyOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { Reason } from '../../../analysis/results/reason.js';
-import type { ReportData, Result } from '../../../analysis/results/result.js';
+import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -69,7 +69,13 @@ export async function withAdvice(
 
 export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }: ReportData): Clues {
   const { expectations, reasons, cause, system } = result;
-  const failed = [...expectations.keys()].filter((i) => expectations[i]!.verdict === 'fail');
+  // A growing backlog can leave a bound undecided that it would violate in the end.
+  const isAtRisk = ({ verdict, metric }: ExpectationResult) =>
+    verdict === 'inconclusive' &&
+    result.steadiness.kind === 'growing' &&
+    metric?.unit === 'ms' &&
+    metric.missing !== 'too few';
+  const failed = expectations.flatMap((each, i) => (each.verdict === 'fail' || isAtRisk(each) ? i : []));
   const needed = [...(cause?.faults ?? []), ...(cause?.alternatives ?? [])];
   // A repeated fault has another text in the cause than in the run.
   const named = detail.faults.filter(({ text }) => needed.includes(text));

@@ -13,6 +13,8 @@ import { sumOf } from '../../../kernel/collect.js';
 import type { FailureKind } from '../../../model/change.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
+import { modelOf } from '../../../scenario/model-of.js';
+import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Candidate } from './candidate.js';
 import { addsCapacity } from './candidate.js';
@@ -49,6 +51,9 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
         each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
       ),
     );
+  const isWorker = (group: string) =>
+    pressureOf(group) > UNLIKELY ||
+    clues.scenario.nodes.some((each) => each.name === group && stepsOf(each).length > 0);
   const subjects = clues.failed.map((i) => groupOf(clues.scenario.expect[i]!));
   const ownWeight = (group: string, kind: FailureKind): number => {
     if (kind === 'safety' || kind === 'cost') return 1;
@@ -69,7 +74,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   const placeWeight = ({ group, callee, role }: Factor, kind: FailureKind): number => {
     if (group === undefined) return DEFAULT;
     const near =
-      role === 'work' || (role === 'hardware' && pressures.some((each) => each.group === group))
+      role === 'work' || (role === 'hardware' && isWorker(group))
         ? []
         : neighboursOf(clues.scenario, callee ?? group);
     const passedOn = near.map((each) => (callee === undefined ? NEIGHBOUR : DEFAULT) * ownWeight(each, kind));
@@ -94,7 +99,12 @@ function kindsOf(
   { failed, isOfSafety, faulted, system }: Clues,
   { expectations, failed: errors, missed, pressures }: Observation,
 ): Record<FailureKind, number> {
-  const metrics = failed.flatMap((i) => expectations[i]!.metric ?? []);
+  // A change can uncover another failure, which the next change must then repair.
+  const open = expectations.filter(({ verdict }, i) => verdict === 'fail' || failed.includes(i));
+  const metrics = open.flatMap(({ metric }) => metric ?? []);
+  const isUncovered = open.some(
+    (each) => each.metric === undefined && !failed.includes(expectations.indexOf(each)),
+  );
   const isOfSize = metrics.some(({ unit }) => unit === 'count' || currencyOf(unit) !== undefined);
   const isOfTime = metrics.some(({ unit }) => unit === 'ms');
   const ofErrors = missed === 0 ? 0 : errors / missed;
@@ -109,7 +119,7 @@ function kindsOf(
     imbalance: 2,
     retries: 2 * Math.max(0, ...pressures.map(({ value }) => value)),
     faults: faulted === undefined ? UNLIKELY : 1,
-    safety: isOfSafety ? 2 : 0,
+    safety: isOfSafety || isUncovered ? 2 : 0,
     cost: Number(isOfSize),
   };
 }
@@ -141,7 +151,13 @@ function retryShare({ system }: Clues, group: string): number {
   return edges ? Math.min(1, 5 * Math.max(0, ...edges.map(({ retriesPerCall }) => retriesPerCall))) : DEFAULT;
 }
 
-const neighboursOf = cached(({ nodes }: Scenario, name: string): readonly string[] => {
-  const group = nodes.find((each) => each.name === name);
-  return group === undefined ? [] : groupsCalledBy(group);
+/** The groups that a group calls, feeds or controls. A cache also shields the other callees of its callers. */
+const neighboursOf = cached((scenario: Scenario, name: string): readonly string[] => {
+  const group = scenario.nodes.find((each) => each.name === name);
+  if (group === undefined) return [];
+  const shielded =
+    modelOf(scenario, group)?.kind === 'cache'
+      ? scenario.nodes.map(groupsCalledBy).filter((callees) => callees.includes(name))
+      : [];
+  return [...groupsCalledBy(group), ...shielded.flat()];
 });

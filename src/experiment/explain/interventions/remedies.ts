@@ -135,7 +135,11 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
     if (passed.length > 0) sinceFirst += found.length;
     for (const attempt of found.filter(({ isMet }) => isMet)) {
       // A generous change may break a bound, such as that on cost, which a smaller one keeps.
-      const fitting = attempt.isHarmful ? await search.smallest(attempt) : attempt;
+      const extendsPass = search.attempts.some(
+        (each) =>
+          each.isMet && each.moves.length < attempt.moves.length && isWithin(each.moves, attempt.moves),
+      );
+      const fitting = attempt.isHarmful && !extendsPass ? await search.smallest(attempt) : attempt;
       if (fitting.isHarmful) continue;
       onPass();
       passed.push(await search.withoutNeedless(fitting));
@@ -241,7 +245,9 @@ const isOfWork = (moves: readonly Move[]): boolean =>
   moves.every(({ candidate }) => candidate.factor.role === 'work');
 
 const simplerFirst = (a: readonly Move[], b: readonly Move[]): number =>
-  rankOf(a) - rankOf(b) || a.length - b.length || Number(isDirect(b)) - Number(isDirect(a));
+  rankOf(a) - rankOf(b) ||
+  settingsOf(a).length - settingsOf(b).length ||
+  Number(isDirect(b)) - Number(isDirect(a));
 
 const betterFirst = (a: Tested, b: Tested): number =>
   simplerFirst(a.moves, b.moves) || (a.effect.cost?.after ?? 0) - (b.effect.cost?.after ?? 0);

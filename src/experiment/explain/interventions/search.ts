@@ -132,8 +132,6 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
   };
 }
 
-const pathOf = ({ steps }: Candidate): string => steps[0]!.settings[0]!.path;
-
 const overlap = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
 /** Whether a variant has room for the candidate, and changes none of its values yet. */
@@ -145,8 +143,9 @@ export const canJoin = (moves: readonly Move[], { steps }: Candidate): boolean =
 export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean =>
   part.every((move) =>
     whole.some(
-      ({ candidate }) =>
-        pathOf(candidate) === pathOf(move.candidate) && candidate.givesUp === move.candidate.givesUp,
+      (other) =>
+        other.candidate.givesUp === move.candidate.givesUp &&
+        settingsOf([move]).every(({ path }) => settingsOf([other]).some((own) => own.path === path)),
     ),
   );
 

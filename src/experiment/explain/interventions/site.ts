@@ -84,7 +84,8 @@ export function ofSite(site: Site, declared: Change, stated: Stated): Candidate[
     steps,
     direction: typeof to === 'string' ? to : 'other',
     isStated: inFile !== undefined,
-    weight,
+    // One of the other values may be enough, so that is tried first.
+    weight: others.length > 0 ? 0.4 * weight : weight,
   };
   const opposite =
     role === 'hardware' && to === 'more' ? ofSite(site, { role, to: 'less', against: ['cost'] }, stated) : [];
