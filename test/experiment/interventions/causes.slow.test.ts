@@ -136,3 +136,36 @@ test('threads that fill up while their store is cut off are not the bottleneck',
   expect(result.system!.timeline).toContainEqual(expect.objectContaining({ kind: 'full', at: 'a' }));
   expect([result.cause!.faults.length, result.diagnosis!.causes, result.advice]).toEqual([1, [], []]);
 });
+
+const queue = (prefetch: number, threads: number): System => [
+  {
+    a: { model: 'messaging/queue', params: { consumers: 'w', prefetch } },
+    w: service(['wait 200ms'], {}, { threads }),
+  },
+  { arrivals: 'constant(19.5/s)', operations: { publish: '100%' } },
+  { expect: ['lag(w) < 2s'] },
+];
+
+test('two limits of the same size are raised together, and far enough to leave headroom', async () => {
+  // The workers hold 3.9 messages, so 4 would pass at 98 % utilisation.
+  expect((await search(queue(2, 2))).result.advice![0]!.set).toEqual({
+    'nodes.a.params.prefetch': '5',
+    'nodes.w.params.threads': '5',
+  });
+});
+
+test.each([
+  [{}, true],
+  [{ upstream: 'db' }, false],
+])('a fallback is advice only if the data has a way around the cache: %j', async (params, isAdvice) => {
+  const report = await search([
+    {
+      a: service(['call cache.read', { 'if missing': ['call db'] }]),
+      cache: { model: 'caching/cache', params },
+      db: { model: 'database' },
+    },
+    { arrivals: 'constant(20/s)' },
+    { faults: [{ at: '3s', for: '6s', crash: 'cache' }] },
+  ]);
+  expect(remedyPaths(report).flat().includes('nodes.a.calls.cache.fallback')).toBe(isAdvice);
+});

@@ -8,7 +8,7 @@ import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
-import { groupsInSteps } from '../../../scenario/called-groups.js';
+import { groupsCalledBy, groupsInSteps } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
 import { resizerOf } from '../../../scenario/resized.js';
@@ -83,8 +83,10 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
     const key = path.slice(site.section.length + 1);
     const [, operation = '0'] = key.split('.');
     const owner = /^\d+$/.test(operation) ? site.group : `${site.group}.${operation}`;
-    if (FAILING_STEP.test(text))
-      return ofSite({ ...site, key, subject: `the errors of ${owner}` }, FEWER_FAILURES, stated);
+    const errors = { ...site, key, subject: `the errors of ${owner}` };
+    if (FAILING_STEP.test(text)) return ofSite(errors, FEWER_FAILURES, stated);
+    if (text === 'fail' && key.includes('.by chance.'))
+      return ofSite(errors, { ...FEWER_FAILURES, to: { value: 'wait 0s' } }, stated);
     if (kind === 'steps' && !TIMED_STEP.test(text)) return [];
     const subject = `the ${kind === 'steps' ? 'work' : `${site.key} time`} of ${owner}`;
     return ofSite({ ...site, key, subject, weight: totalDuration(text) / longest }, declared, stated);
@@ -116,6 +118,9 @@ function ofGroup(
     key: 'count',
     subject: `the node count of ${name}`,
     byDefault: count,
+    lossIfLess: scalable.of(models.get(model))
+      ? 'some tolerance of node failures'
+      : 'copies of the data, and with them durability and failover',
     ...(isReplicated && { weight: 0.7, factorMax: 3 }),
   };
   const disk = { ...site, key: 'disk.sync', subject: `the disk sync time of ${name}`, isDistribution: true };
@@ -152,6 +157,7 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
         policy,
         isClient,
         isCache: modelOf(callee)?.kind === 'cache',
+        hasOtherCallees: nodes.some((each) => each.name === group && groupsCalledBy(each).length > 1),
       }),
       siteOf,
       stated,

@@ -3,6 +3,7 @@
 import { type Change, change } from '../../../model/change.js';
 import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
+import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 
 export type Changes = Readonly<Record<string, readonly Change[]>>;
@@ -20,9 +21,10 @@ interface Edge {
   readonly policy: Policy;
   readonly isClient: boolean;
   readonly isCache: boolean;
+  readonly hasOtherCallees: boolean;
 }
 
-export function policyChanges({ callee, policy, isClient, isCache }: Edge): Changes {
+export function policyChanges({ callee, policy, isClient, isCache, hasOtherCallees }: Edge): Changes {
   const longer = isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
   const retries = policy.attempts > 1;
   const ifRetrying = (...changes: Change[]) => (retries ? changes : []);
@@ -51,17 +53,25 @@ export function policyChanges({ callee, policy, isClient, isCache }: Edge): Chan
     breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'])],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
     limit: [change.limit(`connections to ${callee.name}`)],
-    keyLimit: [change.limit(`limit per key to ${callee.name}`), change.less('overload')],
+    keyLimit: [
+      change.limit(`limit per key to ${callee.name}`, {
+        givesUp: 'some protection of the callee from a busy key',
+      }),
+      change.less('overload'),
+    ],
     ...((callee.count > 1 || callee.lifecycle) && ROUTING_CHANGES),
     resolve: [change.to('ttl', 'faults')],
-    fallback: isCache
-      ? [
-          change.to('value(null)', 'faults', {
-            ...OFF,
-            givesUp: 'complete responses while the cache is down, unless the caller handles a miss',
-          }),
-        ]
-      : [],
+    // A fallback for a call that has no other way to the data would only relabel failures as successes.
+    fallback:
+      isCache && groupsCalledBy(callee).length === 0 && hasOtherCallees
+        ? [
+            change.to('value(null)', 'faults', {
+              ...OFF,
+              givesUp:
+                'the writes and invalidations that fail to reach the cache; failed reads count as misses',
+            }),
+          ]
+        : [],
     idempotencyKeys: [change.to(true, 'safety')],
   };
 }

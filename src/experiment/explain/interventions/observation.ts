@@ -48,6 +48,8 @@ export interface Pressure {
   readonly resource: string;
   readonly value: number;
   readonly isUneven: boolean;
+  /** The mean over the whole run. */
+  readonly utilisation: number;
 }
 
 export function observationOf(
@@ -112,6 +114,7 @@ function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goo
     return {
       group,
       resource: name,
+      utilisation: utilisationOf(resource) ?? 0,
       isUneven: resource.busiestNode !== undefined || utilisation < PEAK_WEIGHT * byQueue,
       value: Math.max(value, rejected > 0 ? PRESSURE_WITHOUT_QUEUE : 0),
     };

@@ -1,12 +1,13 @@
 /** Drives a search until it has the best few remedies, confirms them, and derives the causes from what was confirmed. */
 
 import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
-import { greatest } from '../../../kernel/collect.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Candidate } from './candidate.js';
 import { addsCapacity } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
+import { usedBy } from './score.js';
 import {
   type Attempt,
   canJoin,
@@ -220,7 +221,7 @@ const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environme
 const rankOf = (moves: readonly Move[]): number =>
   Math.max(
     ...moves.map(({ candidate: { factor, givesUp } }) =>
-      Math.max(RANK[factor.role], givesUp ? RANK.givesUp : 0),
+      Math.max(RANK[factor.role], givesUp && factor.role !== 'limit' ? RANK.givesUp : 0),
     ),
   );
 
@@ -290,8 +291,17 @@ function closestOf(
   trials: Trials,
 ): Tested | undefined {
   if (tested.length > 0) return tested.find(provesCause) ?? tested[0];
+  const movesMetric = ({ observation }: Attempt) => {
+    const [before, after] = [trials.base.observation, observation].map(({ expectations }) =>
+      sumOf(expectations, (each) => Math.max(0, usedBy(each) - 1)),
+    );
+    return (
+      after! <= (1 - GAIN_MIN) * before! ||
+      observation.missed < (1 - GAIN_MIN) * trials.base.observation.missed
+    );
+  };
   const helpful = attempts.filter(
-    (each) => each.isMet || (!each.isHarmful && gainOf(each, trials.base) >= GAIN_MIN),
+    (each) => each.isMet || (!each.isHarmful && movesMetric(each) && gainOf(each, trials.base) >= GAIN_MIN),
   );
   const best = greatest(helpful, (each) => gainOf(each, trials.base) - GAIN_MIN * each.moves.length);
   if (best === undefined) return undefined;

@@ -56,7 +56,7 @@ const GENEROUS = 4;
 /** A variant helps if it covers this share of the distance to a pass. */
 export const GAIN_MIN = 0.1;
 /** Relieving a resource with this priority is progress even if the queue only moves to the next tier. */
-const PRESSED = 0.55;
+const PRESSED = 0.4;
 /** Each trial lowers the priority of further trials from the same variant, at the same place, and of the same candidate. */
 const DECAY = { variant: 0.96, place: 0.88, candidate: 0.65 };
 
@@ -106,7 +106,9 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     attempts,
     attempt,
     async advance(priorityMin = 0) {
-      const batch = [];
+      const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
+      const batch =
+        limits.length > 1 ? [{ start: starts[0]!, candidate: limits[0]!.candidate, moves: limits }] : [];
       while (batch.length < BATCH) {
         const next = takeNext(starts, credits, priorityMin);
         if (next === undefined) break;
@@ -197,12 +199,35 @@ function startsAfter(
   ];
 }
 
+const pressureIn = ({ observation }: Score, group: string, resource: string) =>
+  observation.pressures.find((each) => each.group === group && each.resource === resource);
+
+/** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
+const UTILISATION_MAX = 0.9;
+
+const losesHeadroom = (before: Score, after: Score): boolean =>
+  after.observation.pressures.some(
+    ({ group, resource, utilisation }) =>
+      utilisation > Math.max(UTILISATION_MAX, 0.05 + (pressureIn(before, group, resource)?.utilisation ?? 0)),
+  );
+
+/** Limits cost nothing and hide each other, so those under pressure are also raised all at once. */
+function pressedLimits({ open }: Start, screen: Screen): readonly Move[] {
+  const limits = open.filter(
+    ({ candidate, priority }) => candidate.factor.role === 'limit' && priority >= PRESSED,
+  );
+  return limits
+    .sort((a, b) => b.priority - a.priority)
+    .reduce<readonly Move[]>(
+      (moves, { candidate }) => (canJoin(moves, candidate) && extended(moves, candidate, screen)) || moves,
+      [],
+    );
+}
+
 /** Whether a resource is under clearly more pressure than before, or is now loaded unevenly. */
 const movesPressure = (before: Score, after: Score): boolean =>
   after.observation.pressures.some(({ group, resource, value, isUneven }) => {
-    const old = before.observation.pressures.find(
-      (each) => each.group === group && each.resource === resource,
-    );
+    const old = pressureIn(before, group, resource);
     return value >= PRESSED && (value > (old?.value ?? 0) + GAIN_MIN || (isUneven && !old?.isUneven));
   });
 
@@ -253,6 +278,7 @@ export function extended(
 function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is Attempt {
   if (smaller === undefined || !smaller.isMet || (smaller.isHarmful && !generous.isHarmful)) return false;
   if (smaller.observation.isUnsettled && !generous.observation.isUnsettled) return false;
+  if (losesHeadroom(generous, smaller)) return false;
   return smaller.tightness <= Math.max(1, 1.02 * generous.tightness);
 }
 

@@ -27,6 +27,8 @@ export interface Site extends Pick<Factor, 'subject' | 'group' | 'callee'> {
   readonly isDistribution?: boolean;
   readonly weight?: number;
   readonly factorMax?: number;
+  /** What less of this hardware gives up, besides capacity. */
+  readonly lossIfLess?: string;
   /** Returns the whole value at the path, if the site is only a part of it. */
   embed?(text: string): string;
 }
@@ -88,7 +90,13 @@ export function ofSite(site: Site, declared: Change, stated: Stated): Candidate[
     weight: others.length > 0 ? 0.4 * weight : weight,
   };
   const opposite =
-    role === 'hardware' && to === 'more' ? ofSite(site, { role, to: 'less', against: ['cost'] }, stated) : [];
+    role === 'hardware' && to === 'more'
+      ? ofSite(
+          site,
+          { role, to: 'less', against: ['cost'], ...(site.lossIfLess && { givesUp: site.lossIfLess }) },
+          stated,
+        )
+      : [];
   return steps.length === 0 ? opposite : [candidate, ...opposite];
 }
 
