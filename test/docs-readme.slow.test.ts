@@ -46,7 +46,7 @@ describe('the README', () => {
 
   test('its console blocks match the real output, and its property test passes only with the fix', () => {
     const ran = runAll('README.md', project, { hasReports: true });
-    expect(ran.map(({ code }) => code)).toEqual([0, 0, 1]);
+    expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1]);
     for (const { output, printed } of ran)
       expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
     expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // negative control

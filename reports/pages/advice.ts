@@ -7,7 +7,7 @@ import { firstFew, listed } from '../../src/kernel/text.js';
 import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
 import { type Remark, remark } from './overview.js';
 import type { Block } from './page.js';
-import { note, only, paragraph, titled } from './page.js';
+import { note, paragraph, titled } from './page.js';
 
 const TRIED_MAX = 4;
 
@@ -71,7 +71,7 @@ export function adviceBlocks(advised: Partial<Advised>): Block[] {
   const confirmed =
     advice.length === 0 ? '' : ' Each remedy was confirmed on seeds that the search did not use.';
   return titled('Search for a remedy', 'remedies', [
-    ...only('terminal', lines),
+    ...lines,
     note(
       `In ${formatCount(diagnosis.runs, 'run')}, the search changed ${listed(diagnosis.tried)}.${confirmed}`,
     ),

@@ -25,7 +25,9 @@ const CUTS = [
   ['findings', 3],
   ['checks', 6],
   ['findings', 2],
+  ['steps', 2],
   ['checks', 3],
+  ['steps', 1],
   ['findings', 1],
   ['checks', 1],
 ] as const;

@@ -1,5 +1,7 @@
 /** The search for causes and remedies, on small systems in which the busiest resource misleads. */
+
 import { expect, test } from 'vitest';
+import { chooseCharts } from '../../../reports/charts/index.js';
 import { titleOf } from '../../../reports/charts/system/title.js';
 import { runOverview } from '../../../reports/pages/run-overview.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';

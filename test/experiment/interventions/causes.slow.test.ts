@@ -55,6 +55,20 @@ const twoPaths = (client: string): System => [
   },
 ];
 
+const locked = (steps: unknown[], count: number): System => [
+  { a: service(steps, {}, { threads: count }), locks: { model: 'coordination/locks' } },
+  { arrivals: 'constant(15/s)' },
+];
+
+const queue = (prefetch: number, threads: number): System => [
+  {
+    a: { model: 'messaging/queue', params: { consumers: 'w', prefetch } },
+    w: service(['wait 200ms'], {}, { threads }),
+  },
+  { arrivals: 'constant(19.5/s)', operations: { publish: '100%' } },
+  { expect: ['lag(w) < 2s'] },
+];
+
 const GATEWAY: System = [
   {
     a: { model: 'traffic/gateway', params: { upstream: 'api', limit: 40 } },
@@ -118,6 +132,22 @@ test.each<[string, System, string]>([
     ],
     'nodes.a.calls.b.limit',
   ],
+  [
+    'threads that wait for a busy lock',
+    locked([{ 'with lock(locks, name=x)': 'wait 100ms' }], 4),
+    'nodes.a.params.operations.0.with lock(locks, name=x)',
+  ],
+  [
+    'threads beside a free lock',
+    locked([{ 'with lock(locks, name=x)': 'wait 1ms' }, 'wait 100ms'], 1),
+    'nodes.a.params.threads',
+  ],
+  [
+    'shards that all receive each request',
+    [{ a: service(['call every b']), b: service(['compute 25ms'], { count: 2 }, { cores: 1 }) }],
+    'nodes.b.params.cores',
+  ],
+  ['a prefetch that starves idle consumers', queue(1, 8), 'nodes.a.params.prefetch'],
   ['the first of two busy paths', twoPaths('users'), 'nodes.a.params.threads'],
   ['the second of two busy paths', twoPaths('batch'), 'nodes.b.params.threads'],
 ])('the best remedy for %s', async (_, system, path) => {
@@ -136,15 +166,6 @@ test('threads that fill up while their store is cut off are not the bottleneck',
   expect(result.system!.timeline).toContainEqual(expect.objectContaining({ kind: 'full', at: 'a' }));
   expect([result.cause!.faults.length, result.diagnosis!.causes, result.advice]).toEqual([1, [], []]);
 });
-
-const queue = (prefetch: number, threads: number): System => [
-  {
-    a: { model: 'messaging/queue', params: { consumers: 'w', prefetch } },
-    w: service(['wait 200ms'], {}, { threads }),
-  },
-  { arrivals: 'constant(19.5/s)', operations: { publish: '100%' } },
-  { expect: ['lag(w) < 2s'] },
-];
 
 test('two limits of the same size are raised together, and far enough to leave headroom', async () => {
   // The workers hold 3.9 messages, so 4 would pass at 98 % utilisation.

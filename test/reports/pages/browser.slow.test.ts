@@ -101,7 +101,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     await page.setViewportSize(SCREEN);
     expect(await page.evaluate(BELOW_THE_FIRST_SCREEN)).toEqual([]);
     expect(await page.locator('.remarks dt').allTextContents()).toEqual(
-      expect.arrayContaining(['Cause', 'Next']),
+      expect.arrayContaining(['Cause', 'Replay']),
     );
     const figures = await page.evaluate("[...document.querySelectorAll('figure')].map((e) => e.id)");
     expect((figures as string[]).slice(0, 2)).toEqual(['latency-over-time', 'system-graph']);

@@ -1,5 +1,3 @@
-/** Runs a small system, and returns its report and the findings of its overview by label. */
-import { titleOf } from '../../../reports/charts/system/title.js';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -18,5 +16,6 @@ export async function diagnose(seeds: readonly string[], ...parts: Parameters<ty
   const { report } = await experiment.concludeWithCause();
   const { findings, steps, numbers } = composePage(report, { charts: [], missing: [] }).overview;
   const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
-  return { report, lines, table: JSON.stringify(numbers), diagram: titleOf(report.diagram!) };
+  const backlog = report.result.system?.timeline.find(({ kind }) => kind === 'backlog')?.text;
+  return { report, lines, backlog, table: JSON.stringify(numbers) };
 }

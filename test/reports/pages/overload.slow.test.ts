@@ -72,23 +72,23 @@ describe('a queue whose consumer completes ten messages a second', () => {
   });
 
   test('is overloaded for as long as it rejects messages, and not only until it is full', async () => {
-    const linesOf = async (arrivals: string) =>
-      (await run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 })).lines;
+    const limited = (arrivals: string) =>
+      run(arrivals, { expect: ['availability(users) > 99%'] }, { queueLimit: 30 });
     const [always, once] = [
-      await linesOf('constant(20/s)'),
-      await linesOf('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)'),
+      await limited('constant(20/s)'),
+      await limited('profile(0s 2/s, 5s 2/s, 5s 20/s, 20s 20/s, 20s 2/s)'),
     ];
-    expect(always.Bottleneck).toContain('Until the end of the run, items arrive');
-    expect(always.Impact).toMatch(/^From [\d.]+ s, /);
-    expect(once.Bottleneck).toContain('Until 20 s, items arrive');
-    expect(once.Impact).toMatch(/^From [\d.]+ s to (19\.\d|20(\.\d)?) s, /);
+    expect(always.backlog).toContain('Until the end of the run, items arrive');
+    expect(always.lines.Impact).toMatch(/^From [\d.]+ s, /);
+    expect(once.backlog).toContain('Until 20 s, items arrive');
+    expect(once.lines.Impact).toMatch(/^From [\d.]+ s to (19\.\d|20(\.\d)?) s, /);
   });
 
   test('says so if the overload ended in the warm-up', async () => {
-    const bottleneckOf = async (warmUp: string) =>
-      (await run('profile(0s 60/s, 3s 60/s, 3s 5/s)', { warmUp, expect: ['lag(w) < 1s'] })).lines.Bottleneck;
-    expect(await bottleneckOf('5s')).toMatch(/In the warm-up, until [\d.]+ s, items arrive/);
-    expect(await bottleneckOf('1s')).toMatch(/\. Until [\d.]+ s, items arrive/);
+    const backlogOf = async (warmUp: string) =>
+      (await run('profile(0s 60/s, 3s 60/s, 3s 5/s)', { warmUp, expect: ['lag(w) < 1s'] })).backlog;
+    expect(await backlogOf('5s')).toMatch(/In the warm-up, until [\d.]+ s, items arrive/);
+    expect(await backlogOf('1s')).toMatch(/\. Until [\d.]+ s, items arrive/);
   });
 });
 

@@ -92,7 +92,7 @@ describe('the answer', () => {
   test('of a failing run has the value and the bound, with enough digits to tell them apart', () => {
     const { answer, steps } = overviewOf(failing(bounded('p99(app)', 'ms', 100.2, 100)));
     expect(answer).toBe('p99(app) is 100.2 ms, above its bound of 100 ms.');
-    expect(steps.map(({ label }) => label)).toEqual(['Next', 'Replay']);
+    expect(steps.map(({ label }) => label)).toEqual(['Replay']);
   });
 
   test('of a sweep says where the expectation fails', () => {
@@ -210,7 +210,7 @@ describe('the default output in a terminal', () => {
   test('of a failure has the evidence, the next step and the command that replays it', () => {
     const text = flat(summary(stale, plain));
     expect(text).toMatch(
-      /^FAIL .* linearizable\(app\) fails.* ✗ linearizable\(app\) .* Evidence: .* Next: .* Replay: foretell run /,
+      /^FAIL .* linearizable\(app\) fails.* ✗ linearizable\(app\) .* Evidence: .* Replay: foretell run /,
     );
   });
 

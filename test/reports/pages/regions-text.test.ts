@@ -51,6 +51,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
       budget: [],
       reasons: [],
       unevaluated: [],
+      busiest: [],
     };
     const tried = [
       { number: 1, evaluation: { verdict: 'fail', ...rest, warnings: ['rejected'] } },
