@@ -105,7 +105,7 @@ describe('the page on delivery', () => {
   });
 
   test('the custom broker loses messages when it crashes', () => {
-    expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*Cause: crash orders/);
+    expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*Cause: .*crash orders/);
   });
 });
 

@@ -47,7 +47,9 @@ export function sensitivityRemarks(sensitivity: Sensitivity | undefined, max = 3
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (!sensitivity?.base) return [];
   return titled('Sensitivity to inputs', 'sensitivity', [
-    paragraph(`With the original inputs, ${sensitivity.statistic} is ${sensitivity.base.text}.`),
+    paragraph(
+      `With the original inputs, ${sensitivity.statistic} is ${[sensitivity.base.text, sensitivity.base.verdict].filter(Boolean).join(', ')}.`,
+    ),
     { kind: 'list', texts: sensitivityRemarks(sensitivity, Infinity).map(({ text }) => text) },
   ]);
 }

@@ -39,6 +39,7 @@ function limitOf(system: System) {
   const { stdout, stderr } = spawnSync('node', [`${ROOT}dist/bundle/cli.js`, ...args], {
     cwd: folder,
     encoding: 'utf8',
+    env: { ...process.env, FORETELL_NO_ADVICE: undefined },
   });
   expect(stdout, `${system.title}: ${stderr}`).not.toBe('');
   const { load, bottleneck = [] } = JSON.parse(stdout) as LimitResult;

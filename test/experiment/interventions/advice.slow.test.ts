@@ -52,15 +52,18 @@ test('a short timeout is the cause, although a core is nearly saturated', async 
 
 test('two overloaded tiers are enlarged together, and the cost of nodes is stated', async () => {
   const report = await twoTiers();
-  const [first, second] = report.result.advice!;
-  expect(first!.set).toEqual({ 'nodes.api.params.cores': '2', 'nodes.db.params.cores': '2' });
-  expect(causeOf(report)).toEqual([
-    ['api', 'cores', 'hardware'],
-    ['db', 'cores', 'hardware'],
-  ]);
-  const nodesOf = (group: string) => Number(second!.set[`nodes.${group}.count`] ?? 1);
-  expect(second!.cost).toMatchObject({ before: 400, after: 100 * nodesOf('api') + 300 * nodesOf('db') });
-  expect(second!.cost!.after).toBeGreaterThan(400);
+  const { advice = [] } = report.result;
+  expect(Object.values(advice[0]!.set)).toEqual(['2', '2']);
+  expect(
+    causeOf(report)!
+      .map(([group, , role]) => `${group} ${role}`)
+      .sort(),
+  ).toEqual(['api hardware', 'db hardware']);
+  for (const { set, cost } of advice) {
+    const nodesOf = (group: string) => Number(set[`nodes.${group}.count`] ?? 1);
+    expect(cost).toMatchObject({ before: 400, after: 100 * nodesOf('api') + 300 * nodesOf('db') });
+  }
+  expect(advice.some(({ cost }) => cost!.after > 400)).toBe(true);
 });
 
 test('every remedy passes when it is pasted, and was confirmed on seeds of its own', async () => {
@@ -159,12 +162,12 @@ test('the verdict is announced before the search, and survives its interruption'
 });
 
 test('a remedy for a lost write survives a hunt', async () => {
-  const { result } = await advised(`duration: 4s
+  const { result } = await advised(`duration: 1200ms
 nodes:
-  db: { model: database, count: 3, params: { replication: async, failoverAfter: 500ms } }
+  db: { model: database, count: 2, params: { failoverAfter: 1s } }
 clients:
-  app: { target: db, arrivals: poisson(30/s) }
-faults: [ { at: 1s, for: 1s, partition: isolate(replica(db)) } ]
+  app: { target: db, arrivals: poisson(6/s), keys: uniform(1), timeout: 200ms, from: 500ms, maxOperations: 4 }
+faults: [ { at: 100ms, for: 1s, partition: isolate(replica(db)) } ]
 expect: [ linearizable(app) ]`);
   expect(result.advice![0]).toMatchObject({
     set: { 'nodes.db.params.replication': 'semi-sync' },

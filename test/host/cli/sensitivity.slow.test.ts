@@ -78,7 +78,7 @@ test.each([
 });
 
 test('spare capacity keeps a margin, and has its price', async () => {
-  // Two cores are busy. Five would pass at 40 %, but without a margin.
+  // Two cores are busy. Five would pass at 40 %, but the margin allows only 85 % of 45 %.
   const report = await studied(SUM, {
     'nodes.api':
       '{ model: service, params: { cores: 12, operations: [ compute 40ms ] }, price: { core: $10/month } }',
@@ -86,9 +86,9 @@ test('spare capacity keeps a margin, and has its price', async () => {
   });
   expect(report.result.sensitivity!.savings).toMatchObject([
     {
-      set: { 'nodes.api.params.cores': '7' },
+      set: { 'nodes.api.params.cores': '6' },
       verdict: 'pass',
-      cost: { before: expect.closeTo(120), after: expect.closeTo(70) },
+      cost: { before: expect.closeTo(120), after: expect.closeTo(60) },
     },
   ]);
 });

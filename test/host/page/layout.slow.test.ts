@@ -125,7 +125,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.waitForSelector('#lead img');
     expect(await problemsAt(390, 800)).toEqual([]);
     expect(await problemsAt(1440, 900)).toEqual([]);
-    const heights = (await boxes('#graph text')).map(({ top, bottom }) => bottom - top);
+    // The browser reports positions in single precision.
+    const heights = (await boxes('#graph text')).map(({ top, bottom }) => Number((bottom - top).toFixed(3)));
     expect(Math.min(...heights)).toBeGreaterThanOrEqual(7);
     expect(await page.isVisible('#editor')).toBe(false);
 

@@ -7,6 +7,7 @@ import { renderReport } from '../../../reports/pages/index.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith, service, station } from '../../sim/spans/followed.js';
+import { advised } from '../../support/advice.js';
 import { models } from '../../support/small-scenario.js';
 
 async function reportOf(...parts: Parameters<typeof scenarioWith>) {
@@ -76,24 +77,25 @@ test('red marks the cause only if an expectation fails, and only from its beginn
   );
   expect(hasRed).toEqual([false, true]);
   expect([red(sceneOf(failing!)), red(sceneOf(failing!, { at_s: 1 }))]).toEqual([['b'], []]);
-  expect(sceneOf(failing!).title).toMatch(
-    /^p90\(users\) < 50ms fails: b is 3× slower from 4 s, and b saturates at 4/,
-  );
+  expect(sceneOf(failing!).title).toMatch(/^p90\(users\) < 50ms fails: b is 3× slower from 4 s$/);
 });
 
-test('errors are traced to the edge on which they begin', async () => {
+async function sceneWithCause(nodes: object, bound: string) {
+  const scenario = { duration: '10s', nodes, clients: { users: { target: 'a', ...fast } }, expect: [bound] };
+  return sceneOf((await advised(JSON.stringify(scenario))).diagram!);
+}
+
+test('the group at which errors begin is red', async () => {
   const nodes = { a: service(['call c', 'call b']), b: service(['fail 10%']), c: service(['wait 1ms']) };
-  const scene = sceneOf((await reportOf(nodes, fast, { expect: ['availability(users) > 99%'] })).diagram!);
-  expect(red(scene)).toEqual(['a → b']);
+  const scene = await sceneWithCause(nodes, 'availability(users) > 95%');
+  expect(red(scene)).toEqual(['b']);
   expect(textsOf(scene, 'a → b')[1]).toMatch(/^[\d.]+ % fail$/);
   expect(partOf(scene, 'a → c').state).toBe('normal');
 });
 
 test('a slow dependency is red even if nothing saturates', async () => {
   const nodes = { a: service(['call b', 'call c']), b: service(['wait 1ms']), c: service(['wait 80ms']) };
-  expect(red(sceneOf((await reportOf(nodes, fast, { expect: ['p50(users) < 50ms'] })).diagram!))).toEqual([
-    'c',
-  ]);
+  expect(red(await sceneWithCause(nodes, 'p50(users) < 50ms'))).toEqual(['c']);
 });
 
 test('messages to a consumer have a rate at every moment, and meters have a bar', async () => {

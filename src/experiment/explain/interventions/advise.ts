@@ -217,7 +217,8 @@ export function effectOf(
   after: Observation,
   { failed, isOfSafety }: Pick<Clues, 'failed' | 'isOfSafety'>,
 ): Effect {
-  const index = failed.find((i) => before.expectations[i]!.metric !== undefined) ?? -1;
+  const bounds = failed.filter((i) => before.expectations[i]!.metric !== undefined);
+  const index = bounds.find((i) => before.expectations[i]!.verdict === 'fail') ?? bounds[0] ?? -1;
   const [old, now] = [before, after].map(({ expectations }) => expectations[index]?.metric);
   return {
     verdict: after.verdict,

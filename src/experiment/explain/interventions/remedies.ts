@@ -304,7 +304,7 @@ function closestOf(
     (each) => each.isMet || (!each.isHarmful && movesMetric(each) && gainOf(each, trials.base) >= GAIN_MIN),
   );
   const best = greatest(helpful, (each) => gainOf(each, trials.base) - GAIN_MIN * each.moves.length);
-  if (best === undefined) return undefined;
+  if (best === undefined || trials.isStopped()) return undefined;
   const shortfall = best.isHarmful ? 'harms' : best.isMet ? 'unconfirmed' : 'misses';
   return { moves: best.moves, effect: trials.effectOf(best.observation), shortfall };
 }
