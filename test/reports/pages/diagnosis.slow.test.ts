@@ -119,11 +119,13 @@ test('a run that passes describes the clients that have a bound, and does not le
   expect(leadBound(report)!.text).toBe('p50(users) < 1s');
 });
 
-test('bursts from a schedule have a backlog, with the rates of one burst, and need no steady state', async () => {
+test('bursts from a schedule saturate their consumers, and need no steady state', async () => {
   const a = service([{ 'repeat 60': ['publish q'] }], {}, { schedule: { tick: '5s' } });
   const rest = { clients: undefined, duration: '24s', expect: ['mean(q.wait) < 100ms'] };
-  const { report, backlog } = await diagnose(['1'], { ...workers, a }, {}, rest);
-  expect(backlog).toMatch(/Until 5(\.\d+)? s, items arrive/);
+  const { report } = await diagnose(['1'], { ...workers, a }, {}, rest);
+  expect(report.result.system!.timeline).toContainEqual(
+    expect.objectContaining({ kind: 'full', at: 'w', resource: 'threads' }),
+  );
   expect(report.result.steadiness.kind).toBe('changing');
 });
 
