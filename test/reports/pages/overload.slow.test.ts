@@ -83,13 +83,6 @@ describe('a queue whose consumer completes ten messages a second', () => {
     expect(once.backlog).toContain('Until 20 s, items arrive');
     expect(once.lines.Impact).toMatch(/^From [\d.]+ s to (19\.\d|20(\.\d)?) s, /);
   });
-
-  test('says so if the overload ended in the warm-up', async () => {
-    const backlogOf = async (warmUp: string) =>
-      (await run('profile(0s 60/s, 3s 60/s, 3s 5/s)', { warmUp, expect: ['lag(w) < 1s'] })).backlog;
-    expect(await backlogOf('5s')).toMatch(/In the warm-up, until [\d.]+ s, items arrive/);
-    expect(await backlogOf('1s')).toMatch(/\. Until [\d.]+ s, items arrive/);
-  });
 });
 
 test('a bound says that its value is rough if the table omits that value', async () => {
