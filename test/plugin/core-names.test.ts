@@ -18,6 +18,8 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/experiment/predict/estimate/spread.ts': 'the balancing algorithm in-order',
+  'src/experiment/explain/interventions/core-changes.ts': 'the balancing algorithm in-order',
+  'src/experiment/explain/interventions/remedies.ts': 'the moves of a search',
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/sim/steps/respond.ts': 'the step respond',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
