@@ -1,6 +1,6 @@
 /** Puts confirmed causes and remedies into words. Every command, chart and page takes these sentences from here. */
 
-import { currencyOf, formatMoney } from '../src/analysis/cost.js';
+import { costDifference, currencyOf, formatMoney } from '../src/analysis/cost.js';
 import { edgeName, formatCount } from '../src/analysis/format.js';
 import type { Factor, Remedy } from '../src/analysis/results/advice.js';
 import type { NoValue } from '../src/analysis/results/result.js';
@@ -58,12 +58,9 @@ export function metricChangeText({
   return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
 }
 
-/** Costs that depend on the traffic differ by about this share between seeds. */
-const COST_NOISE = 0.005;
-
 export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {
-  const difference = Math.abs(after - before);
-  if (difference <= COST_NOISE * before) return same;
+  const difference = Math.abs(costDifference(after, before));
+  if (difference === 0) return same;
   return `${formatMoney(difference, currencyOf(unit)!)}/month ${after > before ? 'more' : 'less'}`;
 }
 

@@ -10,7 +10,7 @@ import type {
 } from '../src/analysis/results/steadiness.js';
 import { SECOND } from '../src/kernel/time.js';
 
-const IF_BOUNDED = 'If this queue has a limit, a longer run shows what happens once it is full.';
+const IF_BOUNDED = 'If this queue has a limit or waits for a failover, a longer run shows what happens then.';
 const ONCE_FULL = 'A longer run shows what happens once the queue is full.';
 const AFTER_PEAK =
   'To see how large it gets and whether it drains after the peak, simulate a whole day (see day= in daily).';

@@ -7,12 +7,12 @@ import { machine } from './machine.js';
 import { nodeController } from './node-controller.js';
 import { scalingNotes } from './plugin/notes.js';
 import { products } from './plugin/products.js';
-import { furtherMetrics } from './plugin/proposals.js';
+import { furtherMetrics, higherBounds } from './plugin/proposals.js';
 
 export const scaling = defineFamily({
   name: 'scaling',
   models: [autoscaler, machine, nodeController, serverless],
   products,
-  proposals: [furtherMetrics],
+  proposals: [furtherMetrics, higherBounds],
   notes: [scalingNotes],
 });

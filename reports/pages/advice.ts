@@ -42,7 +42,7 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
     ? [
         {
           ...remark('Partial', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`),
-          ...(closest.shortfall === 'hunt' && { options: setOptions(closest) }),
+          ...(closest.shortfall !== 'harms' && { options: setOptions(closest) }),
         },
       ]
     : [];

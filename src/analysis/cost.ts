@@ -50,3 +50,9 @@ export const formatCost =
   (currency: Currency) =>
   (perMonth: number, digits?: number): string =>
     `${formatMoney(perMonth, currency, digits)}/month`;
+
+/** Costs that depend on the traffic differ by about this share between seeds. */
+const COST_NOISE = 0.005;
+
+/** Returns `a - b`, or 0 if chance explains the difference. */
+export const costDifference = (a = 0, b = 0): number => (Math.abs(a - b) <= COST_NOISE * b ? 0 : a - b);

@@ -90,7 +90,7 @@ export const change = {
 /**
  * Adds changes to the definitions of parameters, as in `withChanges(params, { cores: change.hardware('cores') })`.
  *
- * A parameter without changes is a fact, and is never changed. If no parameter of a model has any, its numbers, switches
+ * The search never varies a parameter without changes. If no parameter of a model has any, its numbers, switches
  * and enumerations are all tried.
  */
 export function withChanges<P extends Readonly<Record<string, object>>>(

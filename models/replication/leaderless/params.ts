@@ -102,8 +102,18 @@ const definitions = {
 } as const;
 
 export const params = withChanges(definitions, {
-  r: [change.more('safety'), change.less(['latency', 'faults'], { givesUp: 'the consistency of reads' })],
-  w: [change.more('safety'), change.less(['latency', 'faults'], { givesUp: 'durability and consistency' })],
+  r: [
+    change.more('safety'),
+    change.less(['latency', 'faults'], {
+      givesUp: 'consistent reads, unless r + w still exceeds the number of replicas',
+    }),
+  ],
+  w: [
+    change.more('safety'),
+    change.less(['latency', 'faults'], {
+      givesUp: 'some durability; reads stay consistent only if r + w still exceeds the number of replicas',
+    }),
+  ],
   sendTo: [change.to('all', 'latency'), change.to('quorum', 'overload', { from: ['all'] })],
   conflicts: change.to('version-vector', 'safety'),
   context: change.to('quorum', 'safety'),

@@ -1,10 +1,34 @@
-/** Proposes a further metric for an autoscaler: the length of a queue that feeds the group, or its busy threads. */
+/** Proposes changes to an autoscaler that involve several of its parameters. */
 import { groupsNamed, type Proposer, queuesBefore } from '../../../src/plugin.js';
 import { autoscaler } from '../autoscaler.js';
 
 const QUEUE_TARGET = '5 per node';
 const THREADS_TARGET = '70%';
 
+const FACTORS = [1.1, 1.25, 1.5, 2, 3, 4];
+
+/** A minimum beyond the present maximum, which has to rise with it. */
+export const higherBounds: Proposer = ({ nodes }) =>
+  nodes.flatMap(({ name, model, params }) => {
+    const max = Number(params.max);
+    if (model !== autoscaler.name || !Number.isFinite(max)) return [];
+    const group = groupsNamed(params.group!)[0]!;
+    return [...new Set(FACTORS.map((factor) => Math.ceil(factor * max)))].map((size) => ({
+      group,
+      role: 'hardware',
+      factor: size / max,
+      against: ['overload'],
+      subject: `the number of nodes that ${name} keeps for ${group}`,
+      label: `raise the min and the max of ${name} to ${size}`,
+      set: {
+        [`nodes.${name}.params.min`]: `${size}`,
+        [`nodes.${name}.params.max`]: `${size}`,
+        [`nodes.${group}.count`]: `${size}`,
+      },
+    }));
+  });
+
+/** A further metric: the length of a queue that feeds the group, or its busy threads. */
 export const furtherMetrics: Proposer = (scenario) =>
   scenario.nodes.flatMap(({ name, model, params }) => {
     if (model !== autoscaler.name || writtenIn(params.target) === undefined) return [];

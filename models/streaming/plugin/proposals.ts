@@ -1,4 +1,4 @@
-/** Proposes more partitions together with the consumers for them, because neither helps without the other. */
+/** Proposes more partitions together with the handlers or consumers for them, because neither helps without the other. */
 import { groupsNamed, type Proposer } from '../../../src/plugin.js';
 import { consumer } from '../consumer.js';
 import { type Params, topicsOf } from '../log/params.js';
@@ -13,19 +13,35 @@ export const morePartitions: Proposer = ({ nodes }) =>
     const topics = topicsOf({ topics: given, partitions: Number(log.params.partitions) });
     const topic = topics.find((each) => each.name === valueIn<string[]>(params.subscribe)?.[0]) ?? topics[0]!;
     const path = `nodes.${log.name}.params.${given === undefined ? 'partitions' : `topics.${topic.name}`}`;
-    return FACTORS.map((factor) => {
+    const handlers = Number(params.handlers);
+    return FACTORS.flatMap((factor) => {
       const partitions = Math.ceil(factor * topic.partitions);
-      const consumers = Math.min(Math.ceil(factor * count), partitions);
-      const grows = consumers > count;
-      return {
+      const common = {
         group: name,
-        role: 'hardware',
         factor,
         against: ['overload'],
+        givesUp: 'the order of each key’s records at the moment when an existing topic is repartitioned',
+      } as const;
+      const perNode = Math.ceil(partitions / Math.max(1, count));
+      const consumers = Math.min(Math.ceil(factor * count), partitions);
+      const withHandlers = {
+        ...common,
+        role: 'limit',
         subject: `the number of partitions that ${name} processes in parallel`,
-        label: `give ${name} ${partitions} partitions${grows ? ` and ${consumers} consumers` : ''}`,
-        set: { [path]: `${partitions}`, ...(grows && { [`nodes.${name}.count`]: `${consumers}` }) },
-      };
+        label: `give ${name} ${partitions} partitions${perNode > handlers ? ` and ${perNode} handlers per node` : ''}`,
+        set: {
+          [path]: `${partitions}`,
+          ...(perNode > handlers && { [`nodes.${name}.params.handlers`]: `${perNode}` }),
+        },
+      } as const;
+      const withConsumers = {
+        ...common,
+        role: 'hardware',
+        subject: `the number of nodes of ${name} that have a partition`,
+        label: `give ${name} ${partitions} partitions and ${consumers} consumers`,
+        set: { [path]: `${partitions}`, [`nodes.${name}.count`]: `${consumers}` },
+      } as const;
+      return consumers > count ? [withHandlers, withConsumers] : [withHandlers];
     });
   });
 

@@ -145,14 +145,14 @@ const tags = ({ zones, kind }: SceneNode) =>
     thickness: 0.8,
   }));
 
-function bars({ bar, kind, state }: SceneNode): Row[] {
+function bars({ bar, kind }: SceneNode): Row[] {
   if (bar === undefined) return [];
   const { track, utilisation } = bar;
   return [
     { ...corners(track), fill: '#dde1e8' },
     {
       ...corners({ ...track, width: track.width * utilisation }),
-      fill: state === 'cause' ? FAILING : KINDS[kind].ink,
+      fill: bar.isBottleneck ? FAILING : KINDS[kind].ink,
     },
   ].map((row) => ({ ...row, stroke: null, thickness: 0 }));
 }

@@ -11,6 +11,7 @@ import type {
   DiagramGroup,
 } from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
+import { isBottleneck } from '../../advice-text.js';
 import { textWidth } from '../theme.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
 import { KINDS, type Kind } from './kinds.js';
@@ -54,7 +55,9 @@ export interface SceneNode {
   readonly icon: Point & { readonly path: string };
   readonly texts: readonly SceneText[];
   /** The bar for the busiest resource. `track` is filled from the left in proportion to the utilisation (0 to 1). */
-  readonly bar: { readonly track: Box; readonly utilisation: number } | undefined;
+  readonly bar:
+    | { readonly track: Box; readonly utilisation: number; readonly isBottleneck: boolean }
+    | undefined;
   /** The backgrounds of the texts that count the nodes in each zone. */
   readonly zones: readonly { readonly box: Box; readonly isHit: boolean }[];
 }
@@ -228,7 +231,7 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
   const fault = cause ?? active[0];
   const [left, right, room] = [x + PADDING, x + width - PADDING, width - 2 * PADDING];
   const share = wholePercent(busiest?.utilisation ?? 0);
-  const blamed = factorAt(diagram, name) !== undefined;
+  const blamed = factorAt(diagram, name);
   const why = blamed ? causeLine(diagram, group) : undefined;
   const texts = [
     textAt(x + TEXT_LEFT, y + 19, fitted(name, right - x - TEXT_LEFT, NAME_SIZE, 'bold'), 'ink', {
@@ -267,6 +270,8 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
     bar: busiest && {
       track: { x: left, y: below + 13, width: room, height: 5 },
       utilisation: busiest.utilisation,
+      isBottleneck:
+        blamed !== undefined && isBottleneck([blamed]) && busiest.name === (blamed.resource ?? busiest.name),
     },
   };
 }

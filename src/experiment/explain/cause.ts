@@ -79,7 +79,7 @@ async function explain(setup: Setup, run: ShownRun, symptom: Symptom): Promise<E
     if (seen === undefined) return undefined;
     runs++;
     if (symptom.isIn(seen)) return false;
-    return ranToEnd(seen) ? true : undefined;
+    return ranToEnd(seen) && !seen.mayBeOverloaded ? true : undefined;
   });
   const textsOf = (some: Suspects) => some.map((i) => suspects[i]!.text);
   const network = complete ? await neededNetwork(setup, symptom, removed.length === 0) : [];
@@ -146,7 +146,7 @@ function describe(
   if (faults.length === 0)
     return complete
       ? `No fault is the cause: with seed ${seed}, this failure also occurs without faults.`
-      : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
+      : `The cause is unknown: with seed ${seed}, the run without faults ended too early to decide.`;
   const [one, several] = network.length === 0 ? ['it', 'them'] : ['the fault', 'the faults'];
   const them = faults.length === 1 ? one : several;
   const others =

@@ -76,6 +76,8 @@ export class Spans implements Observer {
     const { ledger } = this;
     const gauge = servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period);
     if (gauge !== undefined) ledger.group(node).resources.push(gauge);
+    // A node that joins later is not idle before that.
+    gauge?.downtimes.push({ from: 0, to: this.world.kernel.now });
     const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
     return new Jobs(this.world.kernel, this.requests, hops, gauge);
   }

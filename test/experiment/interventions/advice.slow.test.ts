@@ -53,12 +53,11 @@ test('a short timeout is the cause, although a core is nearly saturated', async 
 test('two overloaded tiers are enlarged together, and the cost of nodes is stated', async () => {
   const report = await twoTiers();
   const { advice = [] } = report.result;
-  expect(Object.values(advice[0]!.set)).toEqual(['2', '2']);
-  expect(
-    causeOf(report)!
-      .map(([group, , role]) => `${group} ${role}`)
-      .sort(),
-  ).toEqual(['api hardware', 'db hardware']);
+  expect(advice[0]!.set).toEqual({ 'nodes.api.params.cores': '2', 'nodes.db.params.cores': '2' });
+  expect(causeOf(report)!.sort()).toEqual([
+    ['api', 'cores', 'hardware'],
+    ['db', 'cores', 'hardware'],
+  ]);
   for (const { set, cost } of advice) {
     const nodesOf = (group: string) => Number(set[`nodes.${group}.count`] ?? 1);
     expect(cost).toMatchObject({ before: 400, after: 100 * nodesOf('api') + 300 * nodesOf('db') });

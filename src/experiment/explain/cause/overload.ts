@@ -22,7 +22,8 @@ export function withOverload<Run extends Findings>(
     { loads: theoryOf(scenario, models, []).loads },
   );
   evaluator.add({ kind: 'finished', summary: { ...summary, evaluations: run.evaluations } });
-  if (evaluator.steadiness.steadiness.kind !== 'growing') return run;
+  const { kind } = evaluator.steadiness.steadiness;
+  if (kind !== 'growing') return kind === 'unclear' ? { ...run, mayBeOverloaded: true } : run;
   const evaluations = evaluator.expectations().map(({ verdict }, index) => {
     const own = run.evaluations[index]!;
     return own.verdict === 'pass' && verdict === 'fail' ? { ...own, verdict } : own;

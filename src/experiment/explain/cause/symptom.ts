@@ -11,6 +11,8 @@ export interface Findings extends Pick<RunRecord, 'violations'> {
   readonly evaluations: readonly Evaluation[];
   /** Set if a backlog is known to grow in this run. */
   readonly isOverloaded?: true;
+  /** Set if the run is too short to show whether a backlog grows. */
+  readonly mayBeOverloaded?: true;
 }
 
 export interface Symptom {

@@ -30,8 +30,8 @@ export type ShortHunt = (
 const SEARCH_BUDGET = { events: 20_000_000, runsMin: 28, runsMax: 120 };
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
-/** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `usual`. */
-const CONFIRMATION_RUNS = { min: 3, usual: 6, max: 24 };
+/** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
+const CONFIRMATION_RUNS = { min: 3, usual: 6, close: 12, max: 24 };
 
 /** Whether the design failed. A fault without effect, an exception or an empty check is a mistake in the scenario instead. */
 export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'reasons'>): boolean {
@@ -139,8 +139,8 @@ function trialsOf(setup: Setup): Trials {
   return {
     ...screen,
     effectOf: (after) => effectOf(before, after, clues),
-    async confirm(changes): Promise<Confirmation | undefined> {
-      const after = await observeFresh(changes, relapses > 0, setup);
+    async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
+      const after = await observeFresh(changes, relapses > 0, hasLarger, setup);
       if (after === undefined) return undefined;
       const [effect, shortfall] = [effectOf(before, after, clues), await shortfallOf(after, setup)];
       relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
@@ -167,9 +167,10 @@ function trialsOf(setup: Setup): Trials {
 async function observeFresh(
   changes: readonly Setting[],
   isErratic: boolean,
+  hasLarger: boolean,
   { bench, clues, result }: Setup,
 ): Promise<Observation | undefined> {
-  const { min, usual, max } = CONFIRMATION_RUNS;
+  const { min, usual, close, max } = CONFIRMATION_RUNS;
   const failing = result.reasons.map((reason) =>
     reason.kind === 'expectation'
       ? reason.expectation.seeds
@@ -184,11 +185,11 @@ async function observeFresh(
     if (length < min) return min;
     const results = evaluator.expectations();
     if (results.some(({ verdict }) => verdict === 'fail')) return length;
-    const isClose = results.some(({ reason }) => reason?.kind === 'close' || reason?.kind === 'too short');
-    return Math.max(
-      least,
-      isClose && length >= usual ? length : Math.min(evaluator.wanted, clues.scenario.runs ?? max),
-    );
+    const isClose = ({ reason }: ExpectationResult) =>
+      reason?.kind === 'close' || reason?.kind === 'too short';
+    const isTooSmall = hasLarger && clues.failed.some((i) => isClose(results[i]!));
+    const most = isTooSmall ? usual : results.some(isClose) ? close : max;
+    return Math.max(least, Math.min(evaluator.wanted, most, Math.max(usual, clues.scenario.runs ?? max)));
   };
   return (await bench.observe([changes], bench.freshSeeds(max), wanted))[0];
 }

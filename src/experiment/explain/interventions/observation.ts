@@ -93,6 +93,15 @@ export function observationOf(
   };
 }
 
+/** The pressure on a resource or, without one, the highest pressure in the group. */
+export const pressureAt = ({ pressures }: Observation, group?: string, resource?: string): number =>
+  Math.max(
+    0,
+    ...pressures.flatMap((each) =>
+      each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
+    ),
+  );
+
 /** The pressure on a resource that rejects work, or on a saturated one without a queue. */
 const PRESSURE_WITHOUT_QUEUE = 0.7;
 

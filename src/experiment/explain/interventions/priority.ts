@@ -19,6 +19,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Candidate } from './candidate.js';
 import { addsCapacity } from './candidate.js';
 import type { Observation } from './observation.js';
+import { pressureAt } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
 export interface Clues {
@@ -44,13 +45,7 @@ const GIVING_UP = 0.7;
 export function priorityIn(clues: Clues, observation: Observation): (candidate: Candidate) => number {
   const { pressures } = observation;
   const kinds = kindsOf(clues, observation);
-  const pressureOf = (group?: string, resource?: string) =>
-    Math.max(
-      0,
-      ...pressures.flatMap((each) =>
-        each.group === group && each.resource === (resource ?? each.resource) ? each.value : [],
-      ),
-    );
+  const pressureOf = (group?: string, resource?: string) => pressureAt(observation, group, resource);
   const isWorker = (group: string) =>
     pressureOf(group) > UNLIKELY ||
     clues.scenario.nodes.some((each) => each.name === group && stepsOf(each).length > 0);

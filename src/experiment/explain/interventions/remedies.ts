@@ -1,5 +1,6 @@
 /** Drives a search until it has the best few remedies, confirms them, and derives the causes from what was confirmed. */
 
+import { costDifference } from '../../../analysis/cost.js';
 import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -7,7 +8,7 @@ import type { Candidate } from './candidate.js';
 import { addsCapacity } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
-import { usedBy } from './score.js';
+import { compareCosts, usedBy } from './score.js';
 import {
   type Attempt,
   canJoin,
@@ -25,8 +26,12 @@ import {
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {
-  /** Tests changes on seeds that the search has not used. Returns `undefined` if the runs do not finish. */
-  confirm(changes: readonly Setting[]): Promise<Confirmation | undefined>;
+  /**
+   * Tests changes on seeds that the search has not used. Returns `undefined` if the runs do not finish.
+   *
+   * @param hasLarger whether a larger change can be tested instead of deciding a narrow pass
+   */
+  confirm(changes: readonly Setting[], hasLarger?: boolean): Promise<Confirmation | undefined>;
   /** Describes the effect of a change on the failure. */
   effectOf(observation: Observation): Effect;
   /** The number of runs so far. */
@@ -143,7 +148,8 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
       const fitting = attempt.isHarmful && !extendsPass ? await search.smallest(attempt) : attempt;
       if (fitting.isHarmful) continue;
       onPass();
-      passed.push(await search.withoutNeedless(fitting));
+      const needed = await search.withoutNeedless(fitting);
+      passed.push(await search.cheapest(needed), needed);
     }
     const hasSetting = passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.givesUp);
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
@@ -155,7 +161,7 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
 /** The best variants come first. Faster code gets the last place among the remedies, because it also names a cause. */
 function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
   const sorted = passed.toSorted(
-    (a, b) => simplerFirst(a.moves, b.moves) || Number(isClear(b)) - Number(isClear(a)),
+    (a, b) => simplerFirst(a.moves, b.moves, compareCosts(a, b)) || Number(isClear(b)) - Number(isClear(a)),
   );
   const work = sorted.filter(({ moves }) => isOfWork(moves)).slice(0, 1);
   const direct = mostDirect(sorted.map(({ moves }) => moves));
@@ -173,8 +179,8 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
     ]),
   );
   let last: Tested[] = [];
-  for (const moves of sizes.values()) {
-    const confirmation = await trials.confirm(settingsOf(moves));
+  for (const [i, moves] of [...sizes.values()].entries()) {
+    const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     if (confirmation?.shortfall !== 'unconfirmed' || trials.spent() >= OVERDRAFT.first) break;
   }
@@ -220,8 +226,8 @@ const RANK = { setting: 0, limit: 0, hardware: 1, givesUp: 2, work: 3, environme
 
 const rankOf = (moves: readonly Move[]): number =>
   Math.max(
-    ...moves.map(({ candidate: { factor, givesUp } }) =>
-      Math.max(RANK[factor.role], givesUp && factor.role !== 'limit' ? RANK.givesUp : 0),
+    ...moves.map(({ candidate }) =>
+      Math.max(RANK[candidate.factor.role], candidate.givesUp && !addsCapacity(candidate) ? RANK.givesUp : 0),
     ),
   );
 
@@ -245,13 +251,14 @@ function mostDirect(sorted: readonly (readonly Move[])[]): readonly Move[] | und
 const isOfWork = (moves: readonly Move[]): boolean =>
   moves.every(({ candidate }) => candidate.factor.role === 'work');
 
-const simplerFirst = (a: readonly Move[], b: readonly Move[]): number =>
+const simplerFirst = (a: readonly Move[], b: readonly Move[], extraCost: number): number =>
   rankOf(a) - rankOf(b) ||
+  extraCost ||
   settingsOf(a).length - settingsOf(b).length ||
   Number(isDirect(b)) - Number(isDirect(a));
 
 const betterFirst = (a: Tested, b: Tested): number =>
-  simplerFirst(a.moves, b.moves) || (a.effect.cost?.after ?? 0) - (b.effect.cost?.after ?? 0);
+  simplerFirst(a.moves, b.moves, costDifference(a.effect.cost?.after, b.effect.cost?.after));
 
 const provesCause = ({ shortfall }: Confirmation): boolean =>
   shortfall !== 'unconfirmed' && shortfall !== 'misses';

@@ -1,5 +1,6 @@
 /** Scores a variant against the failure that a search is to remove. */
 
+import { costDifference } from '../../../analysis/cost.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isViolated, usedShare } from '../../../analysis/results/subject.js';
@@ -78,3 +79,7 @@ export function failsMore(before: Observation, after: Observation): boolean {
 /** A safe system may have to refuse operations that an unsafe one accepts wrongly, but it must still do its work. */
 export const losesTooMany = (before: Observation, after: Observation, isOfSafety: boolean): boolean =>
   isOfSafety ? 1 - after.failed < (1 - before.failed) / 2 : failsMore(before, after);
+
+/** Negative if the first variant costs less than the second, and 0 if they cost about the same. */
+export const compareCosts = (a: Score, b: Score): number =>
+  costDifference(a.observation.cost?.value, b.observation.cost?.value);

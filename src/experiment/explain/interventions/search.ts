@@ -11,9 +11,11 @@ import { greatest, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Candidate } from './candidate.js';
 import { addsCapacity } from './candidate.js';
+import { pressureAt } from './observation.js';
 import type { Clues } from './priority.js';
 import { priorityIn } from './priority.js';
 import type { Score } from './score.js';
+import { compareCosts } from './score.js';
 
 /** A candidate at one of its sizes. */
 export interface Move {
@@ -44,6 +46,8 @@ export interface Search {
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
   /** Takes back the moves that a variant does not need. */
   withoutNeedless(passed: Attempt): Promise<Attempt>;
+  /** Replaces the moves that cost money by other capacity of the same group, where that passes and costs less. */
+  cheapest(passed: Attempt): Promise<Attempt>;
   /** Makes each move as small as it can be. */
   smallest(passed: Attempt): Promise<Attempt>;
 }
@@ -58,11 +62,22 @@ export const GAIN_MIN = 0.1;
 /** Relieving a resource with this priority is progress even if the queue only moves to the next tier. */
 const PRESSED = 0.4;
 /** Each trial lowers the priority of further trials from the same variant, at the same place, and of the same candidate. */
-const DECAY = { variant: 0.96, place: 0.88, candidate: 0.65 };
+const DECAY = { variant: 0.96, place: 0.88, candidate: 0.65, useless: 0.4 };
+/** A change with a smaller gain has no effect. */
+const GAIN_NOTICEABLE = 0.005;
+
+/** What the trials of a candidate in any variant have shown: a factor on its priority, and the least priority. */
+interface Credit {
+  readonly factor: number;
+  readonly floor: number;
+}
+
+const UNTRIED: Credit = { factor: 1, floor: 0 };
 
 /** A variant from which the search may go on. */
 interface Start {
   readonly moves: readonly Move[];
+  readonly distance: number;
   weight: number;
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }
@@ -85,8 +100,11 @@ const keyOf = (moves: readonly Move[]): string =>
 export function createSearch(candidates: readonly Candidate[], clues: Clues, screen: Screen): Search {
   const known = new Map<string, Attempt | undefined>();
   const attempts: Attempt[] = [];
-  /** A factor on the priority of each candidate, from its results in any variant. */
-  const credits = new Map<Candidate, number>();
+  const credits = new Map<Candidate, Credit>();
+  const discredit = (candidate: Candidate, by: number) => {
+    const { factor, floor } = credits.get(candidate) ?? UNTRIED;
+    credits.set(candidate, { factor: by * Math.min(1, factor), floor });
+  };
   const root = { ...screen.base, moves: [] };
   const starts = [startAt(root, 1, candidates, clues)];
   const run = async (variants: readonly (readonly Move[])[]) => {
@@ -116,7 +134,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
         if (moves === undefined || isRedundant(moves)) continue;
         known.set(keyOf(moves), undefined);
         decay(next.start, next.candidate);
-        credits.set(next.candidate, DECAY.candidate * Math.min(1, credits.get(next.candidate) ?? 1));
+        discredit(next.candidate, DECAY.candidate);
         batch.push({ ...next, moves });
       }
       if (batch.length === 0) return undefined;
@@ -124,12 +142,17 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       for (const [i, { start, candidate }] of batch.entries()) {
         const parent = known.get(keyOf(start.moves)) ?? root;
         if (found[i] === undefined) continue;
-        if (gainOf(found[i], parent) >= GAIN_MIN) credits.set(candidate, 1 + gainOf(found[i], parent));
+        const gain = gainOf(found[i], parent);
+        if (gain >= GAIN_MIN)
+          credits.set(candidate, { factor: 1 + gain, floor: Math.min(PRESSED, 2 * gain) });
+        else if (gain < GAIN_NOTICEABLE && !clues.isOfSafety && !relieves(candidate, parent))
+          discredit(candidate, DECAY.useless);
         starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
       }
       return found.filter((each) => each !== undefined);
     },
     withoutNeedless: (passed) => withoutNeedless(passed, attempt),
+    cheapest: (passed) => cheapest(passed, candidates, screen, attempt),
     smallest: (passed) => smallest(passed, attempt),
   };
 }
@@ -152,7 +175,7 @@ export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean
   );
 
 function startAt(
-  { moves, observation }: Attempt,
+  { moves, observation, distance }: Attempt,
   weight: number,
   candidates: readonly Candidate[],
   clues: Clues,
@@ -162,6 +185,7 @@ function startAt(
     moves.some((move) => move.candidate === candidate) || canJoin(moves, candidate);
   return {
     moves,
+    distance,
     weight,
     open: candidates.filter(isOpen).map((candidate) => ({ candidate, priority: priorityOf(candidate) })),
   };
@@ -177,16 +201,18 @@ function startsAfter(
 ): Start[] {
   if (isClear(found)) return [];
   const gain = gainOf(found, parent);
-  const isRelief = addsCapacity(last) && priorityIn(clues, parent.observation)(last) >= PRESSED;
+  const isRelief = relieves(last, parent);
   // A violation is no measure of progress, so guarantees are combined blindly.
   const isGuarantee = ({ against }: Candidate) => clues.isOfSafety && against.includes('safety');
   const isNew = found.moves.length > parent.moves.length;
   const appeal = last.factor.role === 'work' || (found.isMet && found.isHarmful) ? 0.4 : 1;
   return [
     ...(gain >= GAIN_MIN || found.isMet
-      ? [startAt(found, appeal * (0.3 + Math.max(0, gain)), candidates, clues)]
+      ? [startAt(found, appeal * (0.3 * found.moves.length + Math.max(0, gain)), candidates, clues)]
       : []),
-    ...(isRelief && movesPressure(parent, found) ? [startAt(found, 0.9, candidates, clues)] : []),
+    ...(isRelief && movesPressure(parent, found)
+      ? [startAt(found, (gain > 0 ? 0.9 : 0.6) / Math.sqrt(found.moves.length), candidates, clues)]
+      : []),
     // Two limits of the same size hide each other.
     ...(isRelief && isNew
       ? [startAt(found, 0.6 / found.moves.length, candidates.filter(addsCapacity), clues)]
@@ -197,6 +223,12 @@ function startsAfter(
     // A threshold, such as a timeout, may have no effect until it is much larger.
     startAt(found, isNew && gain >= 0 ? 0.4 : 0.1, [last], clues),
   ];
+}
+
+/** Whether the candidate enlarges a resource that is under pressure in this variant. */
+function relieves(candidate: Candidate, { observation }: Score): boolean {
+  const { group, resource } = candidate.factor;
+  return addsCapacity(candidate) && pressureAt(observation, group, resource) >= PRESSED;
 }
 
 const pressureIn = ({ observation }: Score, group: string, resource: string) =>
@@ -231,13 +263,19 @@ const movesPressure = (before: Score, after: Score): boolean =>
     return value >= PRESSED && (value > (old?.value ?? 0) + GAIN_MIN || (isUneven && !old?.isUneven));
   });
 
-function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, number>, priorityMin: number) {
+function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, Credit>, priorityMin: number) {
+  // Combinations that lag behind the best one are dropped gradually. Single changes keep their turn.
+  const least = Math.min(...starts.map(({ distance }) => distance));
+  const leadOf = ({ moves, distance }: Start) => (moves.length === 0 ? 1 : (1 + least) / (1 + distance));
   const all = starts.flatMap((start) =>
-    start.open.map((entry) => ({
-      start,
-      entry,
-      priority: start.weight * entry.priority * (credits.get(entry.candidate) ?? 1),
-    })),
+    start.open.map((entry) => {
+      const { factor, floor } = credits.get(entry.candidate) ?? UNTRIED;
+      return {
+        start,
+        entry,
+        priority: leadOf(start) * start.weight * Math.max(floor, entry.priority) * factor,
+      };
+    }),
   );
   const best = greatest(all, ({ priority }) => priority);
   if (best === undefined || best.priority <= priorityMin) return undefined;
@@ -288,6 +326,32 @@ async function withoutNeedless(passed: Attempt, attempt: Search['attempt']): Pro
     const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
     const smaller = rest.length === 0 ? undefined : await attempt(rest);
     if (suffices(smaller, passed)) best = smaller;
+  }
+  return best;
+}
+
+async function cheapest(
+  passed: Attempt,
+  candidates: readonly Candidate[],
+  screen: Screen,
+  attempt: Search['attempt'],
+): Promise<Attempt> {
+  let best = passed;
+  for (const { candidate: bought } of passed.moves) {
+    const rest = best.moves.filter(({ candidate }) => candidate !== bought);
+    if (bought.factor.role !== 'hardware' || compareCosts(best, screen.base) <= 0) continue;
+    const without = rest.length === 0 ? screen.base : await attempt(rest);
+    const substitutes = candidates.filter(
+      (each) =>
+        each.factor.group === bought.factor.group &&
+        canJoin(rest, each) &&
+        without &&
+        relieves(each, without),
+    );
+    for (const moves of substitutes.map((each) => extended(rest, each, screen))) {
+      const other = moves && (await attempt(moves));
+      if (suffices(other, passed) && compareCosts(other, best) < 0) best = other;
+    }
   }
   return best;
 }

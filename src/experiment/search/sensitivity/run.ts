@@ -59,7 +59,7 @@ export async function sensitivityOfRun(
     .sort((a, b) => costOf(b) - costOf(a));
   const savings: Remedy[] = [];
   while (open.length > 0 && bench.runs < budget.runs) savings.push(...(await savingOf(open.shift()!, study)));
-  savings.sort((a, b) => (a.cost?.after ?? 0) - (b.cost?.after ?? 0));
+  savings.sort((a, b) => a.givesUp.length - b.givesUp.length || (a.cost?.after ?? 0) - (b.cost?.after ?? 0));
   const { name, unit, better, missing } = screen.expectations[index]!.metric!;
   const notes = [
     runner.stopped && interrupted,

@@ -118,13 +118,7 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector) {
     const start = episode.first * gauge.full.width;
     const down = gauge.downtime(start, start + weight);
     const mean = down > 0 ? ratio(overall * weight, weight - down) : overall;
-    const others = hit.length > 1 ? ` and ${hit.length - 1} more` : '';
-    const where =
-      gauges.length === 1
-        ? ''
-        : hit.length === gauges.length
-          ? ' on every node'
-          : ` on ${gauge.node}${others}`;
+    const where = gauges.length === 1 ? '' : nodesText(gauge.node, fullIn(episode), episode, gauges.length);
     if (gauge.sizes !== undefined) {
       const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
       return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
@@ -172,3 +166,22 @@ function share(series: Series, episode: Episode, what: string): string {
 
 const longer = (series: Series, episode: Episode, detector: Detector): string =>
   `${formatDuration(summaryOf(series, episode).mean)} on average instead of ${formatDuration(detector.usual(series)!.mean)}`;
+
+/** Says on which of a group's nodes a resource is saturated. Load that moves, as in a rollout, hits them in turn. */
+function nodesText(
+  busiest: string,
+  hit: readonly { readonly episodes: readonly Episode[] }[],
+  whole: Episode,
+  nodes: number,
+): string {
+  const periods = hit
+    .flatMap(({ episodes }) => episodes)
+    .filter(({ from, to }) => from < whole.to && to > whole.from);
+  const atOnce = Math.max(
+    ...periods.map((own) => periods.filter(({ from, to }) => from <= own.from && to > own.from).length),
+  );
+  if (atOnce < hit.length)
+    return atOnce > 1 ? ` on up to ${atOnce} nodes at a time` : ' on one node at a time';
+  if (hit.length === nodes) return ' on every node';
+  return ` on ${busiest}${hit.length > 1 ? ` and ${hit.length - 1} more` : ''}`;
+}
