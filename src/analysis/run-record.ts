@@ -116,6 +116,8 @@ export interface ClientRecord {
    * name.
    */
   readonly unseenWriters?: readonly { readonly name: string; readonly store: string }[];
+  /** In place of a whole history: the start and then the latency of each operation, which is `Infinity` if it failed. */
+  readonly timings?: readonly number[];
 }
 
 /** See `metrics/outages.ts` for the definition. */
@@ -134,6 +136,8 @@ export interface Outages {
    * longest outages are kept.
    */
   readonly outages: readonly Outage[] | undefined;
+  /** If no history was recorded, the measured time before the first success. It is an outage only after a fault. */
+  readonly startUp?: Outage | undefined;
   /** The number of successes. */
   readonly responses: number;
   /** The start and end of the first successes, in the order of completion. They define the usual latency and gap. */

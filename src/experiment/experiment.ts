@@ -1,13 +1,14 @@
 /**
  * An experiment: runs one scenario with many seeds and aggregates the results.
  *
- * Runs are added in the order of seeds, so that results are reproducible to the last bit. The run shown in the report
- * is repeated with a trace or a journal, and must give the same digest. The repetition is skipped if the run was kept and needs no trace.
+ * Runs are added in the order of seeds, so that results are reproducible to the last bit. The first run is
+ * traced, because the report usually shows it. Otherwise the run to show is repeated, and must give the same digest.
  */
 
 import type { ReportData, Result } from '../analysis/results/result.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
+import { isCorrectness } from '../scenario/expectations/bounded.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
@@ -17,7 +18,7 @@ import { type Aggregate, createAggregate } from './explain/aggregate.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
 import { reportWithDatasets } from './explain/datasets.js';
-import { secondHalf, windowRows } from './explain/detail/window.js';
+import { aroundFault, secondHalf, windowRows } from './explain/detail/window.js';
 import { detailOf } from './explain/detail.js';
 import { diagramOf } from './explain/diagram.js';
 import { createLocalRunner } from './local-runner.js';
@@ -28,6 +29,7 @@ import { isSystem } from './run/is-system.js';
 import type { FinishedRun, RunOptions, RunOutcome, Span } from './run/job.js';
 import type { Runner } from './run/runs.js';
 import { withClockListener } from './run/simulate/clock-listener.js';
+import { firstFaultAt } from './run/simulate/needs.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './run/simulate.js';
 import { metricsOfRun, type RunSummary } from './run/summary.js';
 
@@ -84,6 +86,8 @@ type Inputs = Parameters<Aggregate['result']>[0];
 /** What is kept of each run, in case the report shows that run. */
 interface Kept extends Pick<FinishedRun, 'span' | 'subject'> {
   readonly summary: Pick<RunSummary, 'evaluations' | 'informational' | 'digest'>;
+  /** Whether a correctness check failed, so that the history is written. */
+  readonly isIncorrect: boolean;
 }
 
 /** The run that the report shows, with what was recorded. */
@@ -110,19 +114,16 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   /** Index at which the next seed is expected. */
   let next = 0;
   let following = options.follow;
-  const follow = (seed: string, recording?: Pick<SimulateOptions, 'trace' | 'journal'>) =>
-    simulateAndFollow(
-      scenario,
-      models,
-      // A traced run shows a failure or a fault, so its history may be written.
-      { seed, queue, shuffleTies, ...(recording ?? { histories, watchesDisturbances: true }) },
-      following,
-    );
+  const common = { queue, shuffleTies, histories };
+  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
+    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
   const repeat = (seed: string): Repeated<ReturnType<typeof follow>> => {
-    const { span, subject } = kept.get(seed)!;
-    if (subject === undefined) return traced(span, (trace) => follow(seed, trace && { trace }));
+    const { span, subject, isIncorrect } = kept.get(seed)!;
+    const recording = { histories: isIncorrect ? 'all' : histories } as const;
+    if (subject === undefined)
+      return traced(span, (trace) => follow(seed, { ...recording, ...(trace && { trace }) }));
     const journal = journalFor(subject);
-    return { again: follow(seed, { journal }), shown: undefined, journal };
+    return { again: follow(seed, { histories: 'all', journal }), shown: undefined, journal };
   };
   const explain = createCauseFinder();
   /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
@@ -197,11 +198,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       return kept.size;
     },
     simulate(seed) {
-      // A run with faults is repeated in any case, to trace the messages around a fault.
-      if (seed !== seeds[0] || scenario.faults.length > 0)
-        return simulate(scenario, models, { seed, queue, shuffleTies, histories, watchesDisturbances: true })
+      if (seed !== seeds[0])
+        return simulate(scenario, models, { ...common, seed, watchesDisturbances: true, isShown: false })
           .record;
-      repeated = { again: follow(seed), shown: undefined };
+      const at = firstFaultAt(scenario.faults);
+      const trace = at !== undefined && { trace: aroundFault(at) };
+      repeated = { again: follow(seed, { watchesDisturbances: true, ...trace }), shown: undefined };
       return repeated.again.record;
     },
     add(outcome) {
@@ -211,8 +213,22 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if (outcome.kind === 'lost') return aggregate.lose(outcome);
       const { seed, span, subject, summary } = outcome;
       const { evaluations, informational, digest } = summary;
-      kept.set(seed, { summary: { evaluations, informational, digest }, span, ...(subject && { subject }) });
-      if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
+      const isIncorrect =
+        summary.violations.length > 0 ||
+        scenario.expect.some((each, i) => isCorrectness(each) && evaluations[i]!.verdict === 'fail');
+      kept.set(seed, {
+        summary: { evaluations, informational, digest },
+        span,
+        isIncorrect,
+        ...(subject && { subject }),
+      });
+      if (repeated?.again.record.seed === seed) {
+        const isTraced =
+          span === undefined ||
+          (!span.leadsUp && span.from === repeated.again.trace?.from && span.to <= repeated.again.trace.to);
+        repeated =
+          isTraced && !isIncorrect && subject === undefined ? { ...repeated, shown: span } : undefined;
+      }
       aggregate.add(summary);
     },
     conclude: () => present(replay()),

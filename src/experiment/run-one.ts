@@ -50,7 +50,7 @@ export function runOne(
   const { record, system } = simulateAndFollow(
     scenario,
     models,
-    { ...options, seed, watchesDisturbances: true },
+    { ...options, seed, watchesDisturbances: true, isShown: false },
     follow,
   );
   const run = evaluateRecord(scenario, models, record, options);

@@ -129,7 +129,10 @@ interface Runs extends Collector {
   readonly nominal: readonly RunSummary[];
 }
 
-/** `reached` is the latest simulated time that a long run has reported. */
+/** A long run reports its time ten times a second. This much of it can be repeated after an interrupt. */
+const REPORTS_REPEATED = 15;
+
+/** `reached` is the simulated time that a long run covered in those reports. */
 async function runSeeds(
   file: string,
   loaded: LoadedScenario,
@@ -143,9 +146,9 @@ async function runSeeds(
   // A run with the user's own code is not kept, because repeating it shows whether that code is deterministic.
   const isBuiltIn = codeOf(loaded.modelFiles).length === 0;
   const simulateHere = isBuiltIn ? (seed: string) => runs!.experiment.simulate(seed) : undefined;
-  let reached = 0;
+  let [reached, reports] = [0, 0];
   const advanced: ClockListener = ({ now }) => {
-    reached = Math.max(reached, now);
+    if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   await runVariant({ ...loaded, name: file, simulateHere }, { seeds, collect, advanced }, runner);
   return { ...runs!, reached };

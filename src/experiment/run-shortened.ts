@@ -8,7 +8,7 @@ import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
 
 /** The shortened run covers this share of the time that was measured, so that the user does not wait long for it. */
-const SHARE = 0.25;
+const SHARE = 0.75;
 
 const soFar = <T extends { readonly observed: string }>(each: T): T => ({
   ...each,
@@ -21,7 +21,7 @@ const soFar = <T extends { readonly observed: string }>(each: T): T => ({
  * Returns `undefined` if the run had hardly left its warm-up, or if the scenario has faults, because a shorter run
  * would miss them.
  *
- * @param reached the simulated time at which the run was abandoned
+ * @param reached the simulated time that the abandoned run covered in its first second or two
  */
 export function runShortened(
   full: Scenario,

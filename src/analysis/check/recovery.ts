@@ -86,8 +86,13 @@ function latenciesOf(
   from: Instant,
   to: Instant,
 ): readonly Duration[] {
-  const operations = clients.find(({ name }) => name === client)?.operations ?? [];
+  const { operations = [], timings } = clients.find(({ name }) => name === client) ?? {};
   const latencies: Duration[] = [];
+  if (timings !== undefined) {
+    for (let i = 0; i < timings.length; i += 2)
+      if (timings[i]! >= from && timings[i]! < to) latencies.push(timings[i + 1]!);
+    return latencies;
+  }
   for (const each of operations) {
     const { invokedAt, intendedAt = invokedAt, completedAt = Infinity } = each;
     if (intendedAt < from || intendedAt >= to || each.restarted) continue;

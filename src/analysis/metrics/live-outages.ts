@@ -1,5 +1,5 @@
 /**
- * Finds outages during a run without faults, so that no history has to be stored. The definitions are in `outages.ts`.
+ * Finds outages during a run, so that no history has to be stored. The definitions are in `outages.ts`.
  *
  * Operations must begin at their intended times. Only those that can still determine an outage stay in memory.
  */
@@ -26,6 +26,7 @@ export class LiveOutages {
   /** The number of operations that began within the duration and did not end during the warm-up. */
   private measured = 0;
   private responses = 0;
+  private startUp: Outage | undefined = undefined;
   private readonly sample: Outage[] = [];
 
   constructor(private readonly period: { readonly warmUp: Instant; readonly duration: Instant }) {}
@@ -44,16 +45,21 @@ export class LiveOutages {
     if (now <= this.period.warmUp) this.measured--;
     if (!isResponse) return;
     if (this.last >= 0) this.endOutage(now);
+    else
+      this.startUp = {
+        from: Math.max(this.head!.from, this.period.warmUp),
+        to: Math.min(now, this.period.duration),
+      };
     this.last = now;
     this.overtaken = Math.max(this.overtaken, operation.from);
     if (this.responses++ < SAMPLED_RESPONSES) this.sample.push({ from: operation.from, to: now });
   }
 
-  finish(endedAt: Instant): Pick<Outages, 'outages' | 'responses' | 'sample'> {
+  finish(endedAt: Instant): Pick<Outages, 'outages' | 'startUp' | 'responses' | 'sample'> {
     this.endOutage(endedAt);
     const hasOperations = this.measured > 0 && endedAt > this.period.warmUp;
-    const { responses, sample } = this;
-    return { outages: hasOperations ? longestOf(this.outages) : undefined, responses, sample };
+    const { startUp, responses, sample } = this;
+    return { outages: hasOperations ? longestOf(this.outages) : undefined, startUp, responses, sample };
   }
 
   private endOutage(now: Instant): void {

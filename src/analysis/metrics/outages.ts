@@ -45,7 +45,7 @@ export function outagesOf(
     Infinity,
   );
   return record.clients.flatMap(({ name: client, operations, outages: found }) => {
-    if (found !== undefined) return found;
+    if (found !== undefined) return found.map((each) => withStartUp(each, firstFaultAt));
     const names = [...new Set(operations.map(({ f, name = f }) => name))];
     return [undefined, ...names].map((operation): Outages => {
       const own =
@@ -69,6 +69,12 @@ export function outagesOf(
   });
 }
 
+function withStartUp({ startUp, ...found }: Outages, firstFaultAt: Instant): Outages {
+  const from = Math.max(startUp?.from ?? 0, firstFaultAt);
+  if (startUp === undefined || found.outages === undefined || from >= startUp.to) return found;
+  return { ...found, outages: [{ from, to: startUp.to }, ...found.outages] };
+}
+
 /** Length of the longest outage, 0 if there was none; `undefined` without operations. */
 export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration | undefined {
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
@@ -80,8 +86,8 @@ export function findOutages(
   endedAt: Instant,
   startUpUntil: Instant = Infinity,
 ): readonly Outage[] {
-  const from = Float64Array.from(operations, (operation) => startOf(operation));
-  const to = Float64Array.from(operations, (operation) => endOf(operation, endedAt));
+  const from = new Float64Array(operations.map(startOf));
+  const to = new Float64Array(operations.map((operation) => endOf(operation, endedAt)));
   const witnesses = orderBy(from);
   const successes = orderBy(to).filter((i) => hasResponse(operations[i]!));
   const outages: Outage[] = [];

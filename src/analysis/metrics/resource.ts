@@ -3,6 +3,8 @@
  *
  * The data can be merged over runs. Times are in ns, and counts exclude the warm-up.
  */
+
+import { sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import {
   busiestNodeOf,
@@ -12,6 +14,7 @@ import {
   type StationMetrics,
   type VersionUsage,
 } from './station.js';
+import { wholeWindows } from './windows.js';
 
 export interface ResourceWindow {
   waiting: number;
@@ -142,4 +145,15 @@ export const queueLengthsOf = ({ windows }: ResourceMetrics, step: Duration): re
 export function utilisationOf({ capacity, time, busy, busiest }: ResourceMetrics): number | undefined {
   if (capacity === Infinity || time === 0) return undefined;
   return Math.min(1, (busiest > IMBALANCE_FACTOR * busy ? busiest : busy) / time);
+}
+
+/** Estimates the utilisation of the busiest node in each time window, from that of the whole run. */
+export function utilisationsOf(
+  resource: ResourceMetrics,
+  timing: Parameters<typeof wholeWindows>[0],
+): number[] {
+  const overall = utilisationOf(resource) ?? 0;
+  const busy = wholeWindows(timing, resource.windows).map((each) => each.busy / (each.capacity ?? 1) || 0);
+  const total = sumOf(busy, (each) => each);
+  return total === 0 ? [] : busy.map((each) => Math.min(1, (overall * each * busy.length) / total));
 }

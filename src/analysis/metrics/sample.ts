@@ -41,7 +41,7 @@ export function addToBins(bins: Map<number, Bin>, value: number): void {
 }
 
 export const pooled = (samples: readonly Sample[]): Sample => ({
-  values: samples.flatMap(({ values }) => values),
+  values: joined(samples.map(({ values }) => values)),
   bins: samples.flatMap(({ bins = [] }) => bins),
   unfinished: samples.reduce((total, { unfinished = 0 }) => total + unfinished, 0),
   ...(samples.some(({ undecided }) => undecided) && {
@@ -50,7 +50,7 @@ export const pooled = (samples: readonly Sample[]): Sample => ({
 });
 
 export const sorted = ({ values, bins = [], unfinished = 0 }: Sample): Sample => ({
-  values: values.toSorted((a, b) => a - b),
+  values: ascendingOf(values),
   bins: bins.toSorted((a, b) => a.max - b.max),
   unfinished,
 });
@@ -108,4 +108,19 @@ export function finishedQuantile(ascending: Sample, q: number): number | undefin
   const size = sizeOf(finished);
   const isEnough = q === 1 ? size > 0 : size * Math.min(q, 1 - q) >= BEYOND_MIN;
   return isEnough ? orderStatistic(finished, q) : undefined;
+}
+
+/** Many times as fast as `flat` for long lists. */
+function joined(lists: readonly (readonly number[])[]): readonly number[] {
+  if (lists.length <= 1) return lists[0] ?? [];
+  const half = lists.length >> 1;
+  return joined(lists.slice(0, half)).concat(joined(lists.slice(half)));
+}
+
+/** Typed arrays sort without a callback. */
+function ascendingOf(values: readonly number[]): readonly number[] {
+  const typed = new Float64Array(values).sort();
+  const ascending = values.slice();
+  for (let i = 0; i < typed.length; i++) ascending[i] = typed[i]!;
+  return ascending;
 }

@@ -11,6 +11,7 @@ import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
+import { MILLISECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
@@ -89,11 +90,12 @@ export function createAggregate(
   const sizes = trackSizes(scenario);
 
   const traffic = describeTraffic(scenario);
+  let measures: ReportData['measures'] | undefined;
   const measured = () =>
-    measureRows(
-      runs.map(({ measures }) => measures),
+    (measures ??= measureRows(
+      runs.map((run) => run.measures),
       isSteady(steadiness),
-    );
+    ));
 
   const estimates = () => estimate(statistics, readings, { merged, tails, shares, steadiness });
 
@@ -179,6 +181,7 @@ export function createAggregate(
       tails.add(run.metrics);
       shares.add(run.metrics);
       evaluator.add({ kind: 'finished', summary: run });
+      measures = undefined;
       sizes.add(run);
       families.add(run);
       readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
@@ -230,6 +233,9 @@ function withTheory(row: Row, { predict, holds }: ScenarioTheory): Row {
   return how === undefined ? { ...row, theory } : { ...row, theory, theory_is: how };
 }
 
+/** An outage must exceed that of the first run by this much to be worth repeating its run. */
+const LONGER = { factor: 1.05, extra: 20 * MILLISECOND };
+
 /**
  * Chooses the run to show. In order of priority, it is the first run with: a violated invariant or history, a fault
  * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
@@ -254,7 +260,8 @@ function mostInformative(expectations: readonly Expectation[], runs: readonly Ke
   const [first] = runs;
   if (runs.length === 1) return { seed: first!.seed, why: 'the only one' };
   const slowest = runs.reduce((worst, run) => (longestOf(run) > longestOf(worst) ? run : worst));
-  const hadOutage = slowest.faults.length > 0 && longestOf(slowest) > 0;
+  const hadOutage =
+    slowest.faults.length > 0 && longestOf(slowest) > LONGER.factor * longestOf(first!) + LONGER.extra;
   return hadOutage
     ? { seed: slowest.seed, why: 'the one with the longest outage' }
     : { seed: first!.seed, why: 'the first' };

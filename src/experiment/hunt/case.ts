@@ -77,7 +77,7 @@ export function runCase(
   options: CaseOptions & Pick<SimulateOptions, 'steer'> = {},
 ): CaseOutcome {
   const { seed } = scenario;
-  const { record } = simulate(scenario, models, { seed, ...options });
+  const { record } = simulate(scenario, models, { seed, ...options, histories: 'all' });
   const needsDisturbance = scenario.expect.some(({ kind }) => kind === 'recovers' || kind === 'own');
   return evaluated(
     scenario,

@@ -33,7 +33,7 @@ export function disturbanceOf(
     ...clients.map((group) => lastOfPeak(group, scenario)).filter(({ over }) => over > 0),
   ];
   const [last] = all.toSorted((a, b) => b.over - a.over);
-  const without = () => baselineOf(calmed(scenario), models, { ...options, histories: 'all', seed });
+  const without = () => baselineOf(calmed(scenario), models, { ...options, isShown: false, seed });
   return last && { ...last, without };
 }
 
@@ -74,7 +74,8 @@ function calmed(scenario: Scenario): Scenario {
   // Permanent faults stay in the baseline, because the system can recover from a peak only to its degraded level.
   const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
-  return { ...scenario, clients, faults, expect: [], observe: [] };
+  const observe = [...scenario.expect, ...scenario.observe].filter(({ kind }) => kind === 'recovers');
+  return { ...scenario, clients, faults, expect: [], observe };
 }
 
 /**

@@ -26,7 +26,7 @@ import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
-import { PrefixRecorder } from '../../sim/workload/prefix-recorder.js';
+import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
 import { createRecorder, StreamingRecorder, type Watch } from '../../sim/workload/recorder.js';
 import { ScriptedClients } from '../../sim/workload/script.js';
 import { keyspacesOf } from '../../sim/workload/transactions.js';
@@ -46,7 +46,7 @@ import { billingOf } from './simulate/costs.js';
 import { countersOf, rulesOf } from './simulate/counts.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { momentsOf } from './simulate/moments.js';
-import { needsHistory, needsOf } from './simulate/needs.js';
+import { excerptOf, needsHistory, needsOf } from './simulate/needs.js';
 import { recordOrders } from './simulate/orders.js';
 import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
@@ -65,6 +65,8 @@ export interface SimulateOptions {
   readonly shuffleTies?: boolean;
   /** With `needed`, client groups keep a whole history only if an expectation needs it. The default is `all`. */
   readonly histories?: 'all' | 'needed';
+  /** If false, a group without a whole history keeps no operations for a report either. */
+  readonly isShown?: boolean;
   /** Also measures the bounds during faults and bursts; see `disturbed-bounds.ts`. */
   readonly watchesDisturbances?: boolean;
   /** Freezes messages and disk records, to detect models that share state. */
@@ -135,7 +137,13 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       !group.history || watcher !== undefined
         ? streaming()
         : options.histories === 'needed' && !needsHistory(scenario, group)
-          ? new PrefixRecorder(name, positions, scenario, streaming(), world.kinds)
+          ? new ExcerptRecorder(
+              name,
+              positions,
+              excerptOf(scenario, options.isShown ?? true),
+              streaming(),
+              world.kinds,
+            )
           : createRecorder(name, positions, digest, world.kinds);
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     const active = group.until >= scenario.duration ? endless(group) : group;

@@ -1,8 +1,10 @@
 /** Shows progress on stderr: as one changing line on a terminal, or as a log with a line every ten seconds. */
+
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
 import type { Runner, WorkEstimate } from '../../experiment/run/runs.js';
 import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
+import { formatDuration } from '../../kernel/format.js';
 import { isConfined } from '../files/confinement.js';
 import { send } from '../mcp/messages.js';
 
@@ -76,6 +78,22 @@ export function progressText(
   ].join(', ');
 }
 
+/** The speed of a run is measured after this time, when most of its code has been compiled. */
+const NOTICE_AFTER_MS = 1500;
+const LONG_RUN_MS = 3_600_000;
+
+/** Says so if the first run would take more than an hour. That is more often a mistyped value than an intention. */
+export function longRunNotice(
+  done: number,
+  ms: number,
+  [clock]: readonly RunClock[] = [],
+): string | undefined {
+  if (done > 0 || !clock?.now || ms < NOTICE_AFTER_MS) return undefined;
+  const wholeMs = (ms * clock.duration) / clock.now;
+  if (wholeMs < LONG_RUN_MS) return undefined;
+  return `at its present speed, one run would take about ${timeText(wholeMs / 1000)} (${formatDuration(0 + clock.now)} of ${formatDuration(0 + clock.duration)} simulated so far). Check the arrival rates and the duration`;
+}
+
 function simulatedText({ now, duration }: RunClock): string {
   const [size, unit] = duration < 10e9 ? [1e6, 'ms'] : [1e9, 's'];
   return `${formatCount(Math.floor(now / size))} of ${formatCount(Math.round(duration / size))} ${unit} simulated`;
@@ -83,6 +101,7 @@ function simulatedText({ now, duration }: RunClock): string {
 
 export function timeText(seconds: number): string {
   if (seconds < 120) return `${seconds.toFixed(0)} s`;
+  if (seconds > 2 * 86_400) return formatCount(Math.round(seconds / 86_400), 'day');
   return seconds < 7200 ? `${(seconds / 60).toFixed(0)} min` : `${(seconds / 3600).toFixed(1)} h`;
 }
 

@@ -4,6 +4,7 @@
  * The first Ctrl-C, like the time limit of `--for`, abandons long runs and keeps the results so far. The second Ctrl-C
  * exits immediately.
  */
+
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { Verdict } from '../../analysis/verdict.js';
@@ -12,7 +13,7 @@ import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createInProcess } from '../executors/in-process.js';
 import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';
-import { type ProgressOptions, progressLine, progressText, WIPE } from './progress.js';
+import { longRunNotice, type ProgressOptions, progressLine, progressText, WIPE } from './progress.js';
 
 export interface RunnerOptions extends RunOptions, ProgressOptions {
   /** The number of concurrent runs. The default is one per core, or 1 if there are too few runs to justify threads. */
@@ -87,6 +88,7 @@ export async function withRunner<T>(
   const deadline = performance.now() + limitMs;
   const isStopped = () => interrupted || performance.now() >= deadline;
   const line = progressLine({ logProgress });
+  let isWarned = false;
   const onInterrupt = () => {
     interrupted = true;
     // Under npx, one Ctrl-C arrives twice: from the terminal and from npm. Wait for the duplicate, and discard it.
@@ -139,19 +141,16 @@ export async function withRunner<T>(
           limitMs: Math.min(work.limitMs ?? Infinity, isStopped() ? Infinity : deadline - began),
         };
         return {
-          update: (done, before = '', clocks, estimate) =>
+          update(done, before = '', clocks, estimate) {
+            const ms = performance.now() - began;
+            const notice = isWarned ? undefined : longRunNotice(done, ms, clocks);
+            if (notice !== undefined) printLine(`${work.label}: ${notice}`);
+            isWarned ||= notice !== undefined;
             line.show(
               work.label,
-              () =>
-                before +
-                progressText(
-                  { ...limited, estimate },
-                  done,
-                  performance.now() - began,
-                  others?.workers,
-                  clocks,
-                ),
-            ),
+              () => before + progressText({ ...limited, estimate }, done, ms, others?.workers, clocks),
+            );
+          },
           end: line.end,
         };
       },

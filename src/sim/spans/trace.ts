@@ -46,18 +46,24 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
 export function prune(root: Span): Span {
   let critical: ReadonlySet<Span> | undefined;
   const thin = (span: Span): void => {
-    const children = childrenOf(span);
-    if (children.length > WIDE && span.to <= root.to) {
+    if (isWide(span) && span.to <= root.to) {
+      const children = childrenOf(span);
       critical ??= criticalSpans(root);
       const kept = children.filter((child, i) => i < FIRST || child.kind !== 'call' || critical!.has(child));
       span.omitted += children.length - kept.length;
       span.last = undefined;
       for (const child of kept) span.append(child);
     }
-    for (const child of childrenOf(span)) thin(child);
+    for (let child = span.last; child !== undefined; child = child.before) thin(child);
   };
   thin(root);
   return root;
+}
+
+function isWide({ last }: Span): boolean {
+  let children = 0;
+  for (let child = last; child !== undefined; child = child.before) children++;
+  return children > WIDE;
 }
 
 function criticalSpans(root: Span): ReadonlySet<Span> {

@@ -60,11 +60,17 @@ export function createRecorder(
   positions: Positions,
   digest: Digest,
   kinds: OperationKinds,
-): Recorder {
+): Recorder & { forget(count: number): void } {
   const operations = objectList<Recording>();
+  let forgotten = 0;
   return {
+    /** Drops this many of the oldest operations. */
+    forget(count) {
+      operations.splice(0, count);
+      forgotten += count;
+    },
     invoke(process, request, now, intendedAt) {
-      const id = operations.length;
+      const id = forgotten + operations.length;
       digestRequest(digest, request);
       const f = kinds.kindOf(request.f);
       operations.push({
@@ -82,11 +88,12 @@ export function createRecorder(
         completedAt: undefined,
         node: undefined,
       });
-      if (f !== request.f) operations[id]!.name = request.f;
+      if (f !== request.f) operations[id - forgotten]!.name = request.f;
       return id;
     },
     complete(id, reported, value, now, node, error, code) {
-      const operation = operations[id]!;
+      if (id < forgotten) return;
+      const operation = operations[id - forgotten]!;
       const outcome = outcomeOf(reported);
       operation.outcome = outcome;
       if (reported === 'no') operation.no = true;

@@ -1,7 +1,9 @@
 /** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
+
 import type { Message, Reply } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
+import type { NetworkPort } from './network.js';
 import { type CompiledLink, type LinkRule, Network } from './network.js';
 import type { Node } from './node.js';
 
@@ -20,7 +22,7 @@ export function networkOf(
   { link, linkRules = [] }: { readonly link: CompiledLink; readonly linkRules?: readonly LinkRule[] },
 ): Network {
   const { kernel, trace, nodes } = world;
-  const port = {
+  const port: NetworkPort = {
     kernel,
     deliver,
     topology: world.topology,
@@ -29,16 +31,9 @@ export function networkOf(
     meter: (from: number, to: number) =>
       world.meters.of(nodes[from]!, { name: `link to ${nodes[to]!.group.name}`, capacity: 1 }, to),
     giveUp: (reason: string) => world.giveUp(reason),
+    trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
   };
-  if (trace === undefined) return new Network(port, link, linkRules);
-  return new Network(
-    {
-      ...port,
-      trace: (from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate),
-    },
-    link,
-    linkRules,
-  );
+  return new Network(port, link, linkRules);
 }
 
 /**

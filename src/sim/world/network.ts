@@ -139,7 +139,7 @@ export class Network {
     private readonly byDefault: CompiledLink,
     private readonly linkRules: readonly LinkRule[],
   ) {
-    const plain = linkRules.length === 0 && port.trace === undefined && isPlain(byDefault);
+    const plain = linkRules.length === 0 && isPlain(byDefault);
     this.distances = port.topology?.distances;
     this.siteCount = (port.topology?.sites.size ?? 0) + 1;
     this.always = plain ? byDefault.fixed : -1;
@@ -150,6 +150,7 @@ export class Network {
     if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0) {
       const { kernel, deliver } = this.port;
       const latency = this.always + this.distance(from, to);
+      this.port.trace?.(from, to, message, kernel.now + latency, 'delivered');
       if (latency === 0) kernel.postNow(deliver, to, from, message);
       else kernel.post(kernel.now + latency, deliver, to, from, message);
     } else this.pass(from, to, message);

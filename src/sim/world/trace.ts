@@ -61,6 +61,7 @@ export function createTrace(from: Instant, to: Instant, max = MAX_TRACED): Trace
     { readonly to: NodeId; readonly sentAt: Instant; readonly place: number }[]
   >();
   let left = 0;
+  let lastArrival = -1;
   const within = (at: Instant) => at >= from && at <= to;
   const keep = <T>(kept: T[], one: T): boolean => {
     if (kept.length < max) kept.push(one);
@@ -83,6 +84,7 @@ export function createTrace(from: Instant, to: Instant, max = MAX_TRACED): Trace
       return left;
     },
     message(sender, receiver, message, now, at, fate) {
+      if (held.size === 0 && fate !== 'held' && (now > to || (at ?? now) < from)) return;
       const before = held.size === 0 ? undefined : letGo(receiver, message);
       const sentAt = before?.sentAt ?? now;
       let place = before?.place ?? -1;
@@ -90,9 +92,11 @@ export function createTrace(from: Instant, to: Instant, max = MAX_TRACED): Trace
       if (place >= 0) messages[place] = traced;
       else if ((within(sentAt) || (at !== undefined && within(at))) && keep(messages, traced))
         place = messages.length - 1;
+      if (place >= 0) lastArrival = Math.max(lastArrival, at ?? -1);
       if (fate === 'held') held.set(message, [...(held.get(message) ?? []), { to: receiver, sentAt, place }]);
     },
     missed(sender, receiver, message, now) {
+      if (now > lastArrival) return;
       const i = messages.findLastIndex(
         (m) => m.from === sender && m.to === receiver && m.message === message && m.receivedAt === now,
       );

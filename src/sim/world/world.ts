@@ -11,6 +11,7 @@ import { numbersFrom, objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { createKernel, type Kernel } from '../../kernel/kernel.js';
 import { createStreams, type Stream, type Streams } from '../../kernel/random.js';
+import { runInSlices } from '../../kernel/slices.js';
 import { describeThrown } from '../../kernel/thrown.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { createWatchedKernel } from '../../kernel/watched.js';
@@ -163,13 +164,14 @@ export class World implements WorldCore {
 
   /**
    * Runs until the time `until`. Returns false if the run stopped early. An exception in a model's code ends the run
-   * with a violation. `eventsMax` limits the events of the whole run.
+   * with a violation. `eventsMax` limits the events of the whole run. `onProgress` is called between events.
    */
-  run(until: Instant, eventsMax: number): boolean {
+  run(until: Instant, eventsMax: number, onProgress?: () => void): boolean {
     try {
       this.boot();
       if (this.stopped !== undefined) return false;
-      const ended = (this.programs ?? this.kernel).run(until, eventsMax - this.kernel.events);
+      const left = eventsMax - this.kernel.events;
+      const ended = this.programs?.run(until, left) ?? runInSlices(this.kernel, until, left, onProgress);
       if (ended === 'event limit') this.stopped = `reached its limit of ${eventsMax} events`;
       return ended === 'done';
     } catch (error) {

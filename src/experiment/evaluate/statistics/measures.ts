@@ -39,7 +39,7 @@ const NS_PER_MS = 1e6;
  */
 export function measureRows(runs: readonly Measured[], isSteady = true): readonly MeasureRow[] {
   return series(runs).flatMap(({ of, key, measure, unit, isShare, perRun, theory, after }) => {
-    const all = sorted(pooled(perRun));
+    const all = isShare ? pooled(perRun) : sorted(pooled(perRun));
     const size = sizeOf(all);
     if (size === 0) return [];
     const some = perRun.filter(({ values }) => values.length > 0);
@@ -67,7 +67,7 @@ export function measureRows(runs: readonly Measured[], isSteady = true): readonl
       isUnfinished(all, q) ? TABLE.includes(q) : size * Math.min(q, 1 - q) >= BEYOND;
     const quantiles = unit === 'ratio' ? [] : CURVE.filter(isShown);
     const whole = { ...row(null, sampleMean), ...(theory === undefined ? {} : { theory }) };
-    const ascending = quantiles.length === 0 ? [] : some.map(sorted);
+    const ascending = quantiles.length === 0 ? [] : perRun.length === 1 ? [all] : some.map(sorted);
     return [whole, ...quantiles.map((q) => row(q, (values) => orderStatistic(values, q), ascending))];
   });
 }

@@ -21,6 +21,9 @@ const AFTERMATH: Duration = 600 * MILLISECOND;
 /** The maximum number of message arrows in a diagram. A window with more messages is shortened. */
 const MAX_ARROWS = 300;
 
+/** The window around a fault that begins at this instant. */
+export const aroundFault = (at: Instant) => ({ from: Math.max(0, at - MARGIN), to: at + AFTERMATH });
+
 /** Chooses the time window to show. Returns `undefined` if the run has no failure and no effective fault. */
 export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]): Span | undefined {
   const late = evaluations.find(({ at }) => at !== undefined)?.at;
@@ -31,10 +34,8 @@ export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]
   const fault = record.faults.find(({ affected }) => affected > 0);
   if (fault === undefined) return undefined;
   const why = `the first fault begins: ${fault.text}`;
-  return {
-    ...span(record, fault.from - MARGIN, fault.from + AFTERMATH, why, false),
-    focus: fault.nodes,
-  };
+  const { from, to } = aroundFault(fault.from);
+  return { ...span(record, from, to, why, false), focus: fault.nodes };
 }
 
 function span(record: RunRecord, from: number, to: number, why: string, leadsUp: boolean): Span {

@@ -2,7 +2,7 @@
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
-import { queueLengthsOf, utilisationOf } from '../../../analysis/metrics/resource.js';
+import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import type { FamilyNote } from '../../../analysis/results/notes.js';
 import { warningsIn } from '../../../analysis/results/notes.js';
@@ -135,10 +135,7 @@ const PEAK_WEIGHT = 0.8;
 
 function utilisationWhileBad(resource: ResourceMetrics, metrics: Metrics, misses: readonly number[]): number {
   const overall = utilisationOf(resource) ?? 0;
-  const busy = wholeWindows(metrics, resource.windows).map((each) => each.busy / (each.capacity ?? 1) || 0);
-  const total = sumOf(busy, (each) => each);
-  if (total === 0) return overall;
-  const utilisations = busy.map((each) => Math.min(1, (overall * each * busy.length) / total));
+  const utilisations = utilisationsOf(resource, metrics);
   const weighted = sumOf([...misses.entries()], ([i, count]) => count * (utilisations[i] ?? 0));
   return Math.max(
     overall,

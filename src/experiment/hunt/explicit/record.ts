@@ -39,6 +39,7 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const { record, trace, nodes } = simulate(scenario, models, {
     seed: scenario.seed,
     ...options,
+    histories: 'all',
     trace: whole,
     steer(world) {
       pin(world, undefined, armed);

@@ -4,7 +4,8 @@ import { explainersOf } from '../../../analysis/check/explainer.js';
 import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import { keyOf, type Recording } from '../../../analysis/observed.js';
 import { cached } from '../../../kernel/cached.js';
-import type { Duration } from '../../../kernel/time.js';
+import { greatest } from '../../../kernel/collect.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
 import { DATA_LOSS } from '../../../model/data-loss.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import {
@@ -19,6 +20,7 @@ import { stepsOf } from '../../../scenario/node-group.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { measuredBy } from '../../../sim/steps/measures.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import type { Excerpt } from '../../../sim/workload/excerpt-recorder.js';
 import type { Wanted } from '../../../sim/world/family-observers.js';
 
 export interface Needs {
@@ -43,23 +45,35 @@ export const needsOf = ({ expect, observe: evaluate, clients, nodes, report, fam
   derived(expect, evaluate, clients, nodes, report, families);
 
 /**
- * Whether the results depend on the whole history of a client group. Checkers read it, plugins may read it, and reports
- * show the operations around a fault. Transactions and scripts have operations that do not begin at their intended times.
+ * Whether the results depend on the whole history of a client group. Checkers read it, and plugins may read it.
+ * Transactions and scripts have operations that do not begin at their intended times.
  */
-export const needsHistory = (
-  { expect, observe, faults, plugins, clients }: Scenario,
-  group: ClientGroup,
-): boolean =>
-  faults.length + plugins.length > 0 ||
+export const needsHistory = ({ expect, observe, plugins, clients }: Scenario, group: ClientGroup): boolean =>
+  plugins.length > 0 ||
   group.transactions !== undefined ||
   group.script !== undefined ||
   [...expect, ...observe].some((expectation) => {
+    if (expectation.kind === 'recovers') return false;
     const [keyword] = keywordAndDataOf(expectation) ?? [];
     const subject = clients.find(({ name }) => name === groupOf(expectation));
     // The subject has private keys, so the histories of other groups cannot affect it.
     if (subject?.name !== group.name && isOwnKeys(subject?.keys)) return false;
     return keyword?.groups === 'clients' || keyword?.needs.some((need) => typeof need === 'string');
   });
+
+/** What is kept of the operations of a group that needs no history. */
+export const excerptOf = (
+  { expect, observe, faults, warmUp, duration }: Scenario,
+  isShown: boolean,
+): Excerpt => ({
+  warmUp,
+  duration,
+  around: isShown ? (firstFaultAt(faults) ?? 0) : undefined,
+  hasTimings: [...expect, ...observe].some(({ kind }) => kind === 'recovers'),
+});
+
+export const firstFaultAt = (faults: Scenario['faults']): Instant | undefined =>
+  greatest(faults, ({ at }) => -at)?.at;
 
 const derived = cached(
   (

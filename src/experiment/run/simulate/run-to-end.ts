@@ -19,10 +19,9 @@ const CHECKPOINTS_WITHIN = 20;
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
-/** With a clock listener, a run advances in this many steps. It reports after a step if enough events have passed. */
-const LISTENED_STEPS = 2000;
 const EVENTS_PER_REPORT = 10_000;
-/** With programs, each step starts a thread that watches for endless loops. */
+/** A run with programs reports between steps of time. They are few, because each starts a thread that watches for endless loops. */
+const LISTENED_STEPS = 2000;
 const STEP_WITH_PROGRAMS = 10 * SECOND;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
@@ -92,19 +91,23 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
   let arrived = false;
   let over = false;
   const listener = clockListener();
-  const stepMin = world.programs === undefined ? 0 : STEP_WITH_PROGRAMS;
-  const step = listener === undefined ? Infinity : Math.max(stepMin, Math.ceil(duration / LISTENED_STEPS));
+  const step =
+    listener && world.programs
+      ? Math.max(STEP_WITH_PROGRAMS, Math.ceil(duration / LISTENED_STEPS))
+      : Infinity;
   let nextReport = EVENTS_PER_REPORT;
+  const report = () => {
+    if (kernel.events < nextReport) return;
+    nextReport = kernel.events + EVENTS_PER_REPORT;
+    listener?.({ now: Math.min(kernel.now, duration), duration });
+  };
   return {
     runTo(until) {
       arrived = false;
       while (kernel.now < until && !arrived && !over) {
-        const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents);
+        const done = world.run(Math.min(until, nextCheckpoint, kernel.now + step), maxEvents, report);
         over = !done && !arrived;
-        if (kernel.events >= nextReport) {
-          nextReport = kernel.events + EVENTS_PER_REPORT;
-          listener?.({ now: Math.min(kernel.now, duration), duration });
-        }
+        report();
         if (!done || kernel.now < nextCheckpoint) continue;
         for (const each of checkpoints) each.sample();
         nextCheckpoint += every;

@@ -40,6 +40,9 @@ export async function withMetrics(
   if (expect.length === 0 || ofClients.after === 'collapses') return ofClients;
   const secondsOf = (windows: number) => windows * (peak.step / SECOND);
   const checks = WITHIN.filter((windows) => secondsOf(windows) >= ofClients.within_s);
+  // The backlogs have drained by the first check, which therefore usually passes.
+  const first = await evaluatedAfter(checks[0]!, expect, peak, runner);
+  if (first === undefined || first.every(({ verdict }) => verdict === 'pass')) return first && ofClients;
   const last = await evaluatedAfter(checks.at(-1)!, expect, peak, runner);
   if (last === undefined) return undefined;
   const open =
@@ -49,7 +52,7 @@ export async function withMetrics(
     return { after, within_s: secondsOf(checks.at(-1)!), why: `${open.text}: ${open.observed}` };
   }
   // Bisects for the first check that passes.
-  let [low, high] = [0, checks.length - 1];
+  let [low, high] = [1, checks.length - 1];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const found = await evaluatedAfter(checks[middle]!, expect, peak, runner);

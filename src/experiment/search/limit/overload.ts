@@ -26,6 +26,8 @@ import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
 
 const FACTORS = [1.2, 2];
 const RUNS = 2;
+/** The backlog of a peak with this many operations hardly depends on chance, so it gets one run. */
+const LARGE_PEAK = 5000;
 /** The load outside the peak is the file's load, clamped to these shares of the limit so that a backlog can drain. */
 const [USUAL_MIN, USUAL_MAX] = [0.2, 0.8];
 
@@ -46,7 +48,7 @@ export async function runOverloads(
   runner: Runner,
 ): Promise<readonly Overload[]> {
   const { source, settings, load } = limit;
-  const seeds = limit.seeds.slice(0, RUNS);
+
   const round = (value: number) => (load.unit === 'count' ? Math.ceil(value) : Number(value.toPrecision(4)));
   const at = (value: number) => source.loadAgain([...settings, ...load.settingsAt(value)]);
   const usual = round(Math.min(USUAL_MAX * load.stated, Math.max(USUAL_MIN * load.stated, stated)));
@@ -58,6 +60,7 @@ export async function runOverloads(
     Math.max(measured, load.unit === '1/s' ? load.stated : 0),
     usual / load.stated,
   );
+  const seeds = limit.seeds.slice(0, (measured * (TO - FROM) * step) / SECOND < LARGE_PEAK ? RUNS : 1);
   const slo = loaded.scenario.expect
     .map(withoutWindow)
     .flatMap((each) => (each.kind === 'bound' ? [each, { ...each, of: joining(each.of) }] : []));

@@ -59,6 +59,8 @@ export interface SizeEvaluation extends Busiest {
   readonly unevaluated: readonly ExpectationResult[];
   readonly isGrowing: boolean;
   readonly runs: number;
+  /** The number of events in the first run. */
+  readonly events: number;
   readonly fingerprints: readonly string[];
   /** The bill of each run. */
   readonly costs: readonly RunSummary['costs'][];
@@ -153,6 +155,7 @@ function evaluationOf(
     unevaluated,
     isGrowing,
     runs: runs.length,
+    events: runs[0]?.events ?? 0,
     fingerprints: runs.map(fingerprintOf),
     costs: runs.map(({ costs }) => costs),
     downNodes: scenario.faults.flatMap(

@@ -29,8 +29,8 @@ import { valuesLeft } from './bracket.js';
 import { adviceOnMinimum, identicalNeighbour } from './effect.js';
 import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
 import { createSizeEvaluator } from './evaluate.js';
+import { guideOf, isCostly, saturationOf } from './guide.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
-import { saturationOf } from './saturation.js';
 import type { Found } from './search.js';
 import { bestSoFar, type Goal, type Range, searchSize } from './search.js';
 import { isLoad } from './slo.js';
@@ -206,9 +206,7 @@ const FARTHEST = 100;
 export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
   const tried: Tried[] = [];
-  const search = searchSize(range, goal, goalByDefault, (value) =>
-    options.saturationOf?.(tried.find(({ number }) => number === value)!),
-  );
+  const search = searchSize(range, goal, goalByDefault, guideOf(tried, options.saturationOf));
   let step = search.next();
   while (step.done !== true) {
     const value = await tryValue(step.value, tried, options);
@@ -221,7 +219,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     else step = search.next(value.evaluation.verdict);
   }
   const found = step.done === true ? step.value : undefined;
-  if (found?.distant !== undefined && (await isSuspect(found.distant, tried, options))) {
+  if (found?.distant !== undefined && !isCostly(tried) && (await isSuspect(found.distant, tried, options))) {
     const value = await tryValue(found.distant, tried, options);
     if (value !== undefined) tried.push(value);
   }

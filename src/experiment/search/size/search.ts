@@ -1,11 +1,10 @@
 /**
  * Searches a range for the smallest or largest value that meets the bounds.
  *
- * The search first tries both ends of the range, or doubles the value if the range is open-ended. It then bisects
- * until the answer and the next cheaper value are consecutive whole numbers, or within the precision. An inconclusive
- * value counts as not meeting the bounds. Finally, the search tries one distant value on each side of the answer, or the
- * middle of the range if there is no answer, to detect results that are not monotonic. If a cheaper value passes, the
- * search continues from there.
+ * The search goes up through the range until the verdict changes, doubling the value if the range is open-ended. It then
+ * bisects until the answer and the next cheaper value are consecutive whole numbers, or within the precision. An
+ * inconclusive value counts as not meeting the bounds. If runs are cheap, the search finally tries distant values on
+ * each side of the answer, to detect results that are not monotonic. If a cheaper value passes, it continues from there.
  *
  * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
  *
@@ -41,8 +40,15 @@ export interface Found {
   readonly distant?: number | undefined;
 }
 
-/** Returns the value at which a resource saturates, according to the runs of a value that has been tried. */
-export type Predict = (tried: number) => number | undefined;
+/** What the runs of the values so far suggest. It only chooses the next value, and never decides one. */
+export interface Guide {
+  /** The value at which a resource saturates. */
+  saturation?(tried: number): number | undefined;
+  /** The value between these two at which the first metric reaches its bound. */
+  crossing?(passed: number, failed: number): number | undefined;
+  /** Whether runs are too large to be spent on values that the answer does not need. */
+  isCostly?(): boolean;
+}
 
 /** Maximum number of values to try. This is a safeguard: bisection always needs fewer. */
 const MOST_TRIES = 200;
@@ -57,26 +63,27 @@ export function* searchSize(
   range: Range,
   goal: Goal | undefined,
   byDefault: Goal,
-  predict: Predict = () => undefined,
+  guide: Guide = {},
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map<number, SizeVerdict>();
-  function* request(value: number): Generator<number, SizeVerdict, SizeVerdict> {
+  function* verdictOf(value: number): Generator<number, SizeVerdict, SizeVerdict> {
     invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
     const verdict = known.get(value) ?? (yield value);
     known.set(value, verdict);
     return verdict;
   }
+  const request: Probe = Object.assign(verdictOf, guide);
   if (range.near === undefined && range.open && goal !== 'largest') {
-    const predicted = yield* fromOverload(range, request, predict);
+    const predicted = yield* fromOverload(range, request);
     if (predicted !== undefined) return predicted;
   }
   const wanted = goal ?? (yield* goalOf(range, request, byDefault));
   if (range.near !== undefined) {
     if (wanted === 'smallest' || range.whole) return yield* fromEstimate(range, range.near, request, wanted);
-    return yield* towardsSaturation(range, range.near, request, predict);
+    return yield* towardsSaturation(range, range.near, request);
   }
   const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
-  yield* probeAround(range, request, found);
+  if (found.answer === null || !guide.isCostly?.()) yield* probeAround(range, request, found);
   const tried = Array.from(known, ([number, verdict]) => ({ number, verdict }));
   const best = bestSoFar(tried, wanted, byDefault);
   return best.answer === found.answer ? found : yield* bisect(range, request, best);
@@ -99,18 +106,22 @@ export function bestSoFar(tried: Verdicts, wanted: Goal | undefined, byDefault: 
 export const cheapestFirst = (goal: Goal, tried: Verdicts): Verdicts =>
   tried.toSorted((a, b) => (goal === 'smallest' ? a.number - b.number : b.number - a.number));
 
-type Probe = (value: number) => Generator<number, SizeVerdict, SizeVerdict>;
+type Probe = ((value: number) => Generator<number, SizeVerdict, SizeVerdict>) & Guide;
 
-/** The first values to try: both ends, or successive doublings in an open range. */
-function* ladder({ from, to, open }: Range): Generator<number, void, void> {
+/** The first values to try: successive doublings in an open range, and otherwise its ends. */
+function* ladder(range: Range, { isCostly }: Guide): Generator<number, void, void> {
+  const { from, to, open } = range;
   for (let value = from; value < to; value = open ? value * 2 : to) yield value;
+  // Bisection needs the middle in any case, and its verdict may make the far end unnecessary.
+  const middle = !open && isCostly?.() ? between(range, from, to) : undefined;
+  if (middle !== undefined) yield middle;
   yield to;
 }
 
 /** Determines whether larger values are better, using the first two values that have different verdicts. */
 function* goalOf(range: Range, request: Probe, byDefault: Goal): Generator<number, Goal, SizeVerdict> {
   let first: SizeVerdict = 'inconclusive';
-  for (const value of ladder(range)) {
+  for (const value of ladder(range, request)) {
     const verdict = yield* request(value);
     if (first === 'pass' && verdict !== 'pass') return 'largest';
     if (first === 'fail' && verdict === 'pass') return 'smallest';
@@ -122,7 +133,7 @@ function* goalOf(range: Range, request: Probe, byDefault: Goal): Generator<numbe
 function* smallest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
   let below: number | null = null;
   let answer: number | null = null;
-  for (const value of ladder(range)) {
+  for (const value of ladder(range, request)) {
     if ((yield* request(value)) === 'pass') {
       answer = value;
       break;
@@ -138,13 +149,39 @@ function* bisect(
   request: Probe,
   { goal, answer, nextCheaper }: Found,
 ): Generator<number, Found, SizeVerdict> {
-  while (answer !== null && nextCheaper !== null) {
-    const middle = between(range, Math.min(answer, nextCheaper), Math.max(answer, nextCheaper));
+  for (let steps = 1; answer !== null && nextCheaper !== null; steps++) {
+    const [low, high] = [Math.min(answer, nextCheaper), Math.max(answer, nextCheaper)];
+    const middle = between(range, low, high);
     if (middle === undefined) break;
-    if ((yield* request(middle)) === 'pass') answer = middle;
-    else nextCheaper = middle;
+    const crossing = steps % GUESSES_PER_HALVING === 0 ? undefined : request.crossing?.(answer, nextCheaper);
+    const value: number = (crossing !== undefined && beside(range, crossing, low, high)) || middle;
+    if ((yield* request(value)) === 'pass') answer = value;
+    else nextCheaper = value;
   }
   return { goal, answer, nextCheaper: answer === null ? null : nextCheaper };
+}
+
+/** Interpolation can creep, so this many steps include a bisection. */
+const GUESSES_PER_HALVING = 3;
+
+/**
+ * A value next to the crossing, on the side of the farther end. A value right at the crossing would need the most runs,
+ * whereas two values on either side of it are decided quickly and end the search.
+ */
+function beside(
+  { whole, precision }: Range,
+  crossing: number,
+  low: number,
+  high: number,
+): number | undefined {
+  if (whole || precision === 0) return undefined;
+  const width = 0.85 * precision * crossing;
+  const aim =
+    crossing - low < high - crossing
+      ? Math.max(crossing + width / 2, low + width)
+      : Math.min(crossing - width / 2, high - width);
+  const value = roundest(aim, width / 12);
+  return value > low && value < high ? value : undefined;
 }
 
 type Near = NonNullable<Range['near']>;
@@ -160,14 +197,10 @@ const TRUSTED = 4;
  * If the smallest value is overloaded, searches around the capacity that its load needs. Returns `undefined` if there
  * is no prediction or no value near it passes.
  */
-function* fromOverload(
-  range: Range,
-  request: Probe,
-  predict: Predict,
-): Generator<number, Found | undefined, SizeVerdict> {
+function* fromOverload(range: Range, request: Probe): Generator<number, Found | undefined, SizeVerdict> {
   const { from, to, whole } = range;
   if ((yield* request(from)) !== 'fail') return undefined;
-  const needed = predict(from) ?? from;
+  const needed = request.saturation?.(from) ?? from;
   const value = whole ? Math.ceil(needed / BUSY) : roundest(needed / BUSY, needed / 200);
   if (needed <= from || value >= to) return undefined;
   const around = { ...range, to: Math.min(to, 2 * value) };
@@ -177,16 +210,11 @@ function* fromOverload(
 }
 
 /** Finds the largest load. It raises the load until the predicted saturation is within reach, and continues there. */
-function* towardsSaturation(
-  range: Range,
-  near: Near,
-  request: Probe,
-  predict: Predict,
-): Generator<number, Found, SizeVerdict> {
+function* towardsSaturation(range: Range, near: Near, request: Probe): Generator<number, Found, SizeVerdict> {
   let passed: number | null = null;
   for (const value of strides(range, near, range.to)) {
     const verdict = yield* request(value);
-    const saturation = predict(value);
+    const saturation = request.saturation?.(value);
     if (saturation === undefined || verdict === 'inconclusive') break;
     const busy = roundest(BUSY * saturation, saturation / 200);
     const start = { value: busy, stride: ACROSS };
@@ -249,7 +277,7 @@ function* strides(
 function* largest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
   let answer: number | null = null;
   let above: number | null = null;
-  for (const value of ladder(range)) {
+  for (const value of ladder(range, request)) {
     const verdict = yield* request(value);
     if (verdict === 'pass') [answer, above] = [value, null];
     else if (answer !== null || (verdict === 'fail' && range.open)) {

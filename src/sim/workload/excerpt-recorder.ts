@@ -1,8 +1,8 @@
 /**
  * A recorder for a client group whose history no checker needs. Its memory does not grow with the run.
  *
- * It keeps what reports take from a history: the first operations, and the outages. Metrics and the digest are left to
- * the recorder that it wraps.
+ * It keeps what reports take from a history: the operations around the first fault or else the first ones, and the
+ * outages. Metrics and the digest are left to the recorder that it wraps.
  */
 
 import type { Reported } from '../../analysis/history/history.js';
@@ -17,20 +17,34 @@ import type { RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
 import { createRecorder, type Positions, type Recorder } from './recorder.js';
 
+export interface Excerpt {
+  readonly warmUp: Instant;
+  readonly duration: Instant;
+  /** Operations are kept around this instant. None are kept if it is `undefined`. */
+  readonly around: Instant | undefined;
+  /** Whether the start and the latency of every operation are kept, which takes 16 bytes for each. */
+  readonly hasTimings: boolean;
+}
+
 /** An operation in progress. */
 interface Open {
-  /** The number of the operation in the prefix, or -1. */
+  /** The number of the operation in the excerpt, or -1. */
   readonly kept: number;
+  /** The index of its latency in `timings`. */
+  readonly timing: number;
   readonly inAll: Tracked;
   readonly own: LiveOutages;
   readonly inOwn: Tracked;
 }
 
-export class PrefixRecorder implements Recorder {
-  private readonly prefix: Recorder;
-  /** The prefix reads a copy of the run's counter, because the wrapped recorder advances the counter itself. */
+export class ExcerptRecorder implements Recorder {
+  private readonly excerpt: ReturnType<typeof createRecorder>;
+  /** The excerpt reads a copy of the run's counter, because the wrapped recorder advances the counter itself. */
   private readonly position = { next: 0 };
-  private invoked = 0;
+  /** The numbers of kept operations before and after `around`. */
+  private before = 0;
+  private after = 0;
+  private readonly timings: number[] | undefined;
   private readonly open: Open[] = [];
   private readonly all: LiveOutages;
   private readonly byOperation = new Map<string, LiveOutages>();
@@ -39,27 +53,39 @@ export class PrefixRecorder implements Recorder {
   constructor(
     private readonly name: string,
     private readonly positions: Positions,
-    private readonly period: { readonly warmUp: Instant; readonly duration: Instant },
+    private readonly period: Excerpt,
     private readonly streaming: Recorder,
     kinds: OperationKinds,
   ) {
-    this.prefix = createRecorder(name, this.position, createDigest(), kinds);
+    this.excerpt = createRecorder(name, this.position, createDigest(), kinds);
+    this.timings = period.hasTimings ? [] : undefined;
     this.all = new LiveOutages(period);
   }
 
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
     this.position.next = this.positions.next;
-    // Keep one operation more than a report shows, so that the report can detect that its list is incomplete.
-    const kept =
-      this.invoked++ <= OPERATIONS_SHOWN ? this.prefix.invoke(session, request, now, intendedAt) : -1;
+    const kept = this.keeps(now) ? this.excerpt.invoke(session, request, now, intendedAt) : -1;
     let own = this.byOperation.get(request.f);
     if (own === undefined) {
       own = new LiveOutages(this.period);
       this.byOperation.set(request.f, own);
     }
     const id = this.streaming.invoke(session, request, now, intendedAt);
-    this.open[id] = { kept, inAll: this.all.begin(now), own, inOwn: own.begin(now) };
+    const timing = (this.timings?.push(now, Infinity) ?? 0) - 1;
+    this.open[id] = { kept, timing, inAll: this.all.begin(now), own, inOwn: own.begin(now) };
     return id;
+  }
+
+  /** Keeps more operations than a report shows, so that the report can detect that its list is incomplete. */
+  private keeps(now: Instant): boolean {
+    const { around } = this.period;
+    if (around === undefined) return false;
+    if (now >= around) return this.after++ <= OPERATIONS_SHOWN;
+    if (++this.before > 2 * OPERATIONS_SHOWN) {
+      this.excerpt.forget(OPERATIONS_SHOWN);
+      this.before -= OPERATIONS_SHOWN;
+    }
+    return true;
   }
 
   complete(
@@ -71,10 +97,11 @@ export class PrefixRecorder implements Recorder {
     error: string | undefined,
     code?: ErrorCode,
   ): void {
-    const { kept, inAll, own, inOwn } = this.open[id]!;
+    const { kept, timing, inAll, own, inOwn } = this.open[id]!;
     this.position.next = this.positions.next;
-    if (kept >= 0) this.prefix.complete(kept, reported, value, now, node, error, code);
+    if (kept >= 0) this.excerpt.complete(kept, reported, value, now, node, error, code);
     const isResponse = reported === 'ok' || reported === 'no' || reported === 'degraded';
+    if (isResponse && this.timings !== undefined) this.timings[timing] = now - inAll.from;
     this.all.end(inAll, now, isResponse);
     own.end(inOwn, now, isResponse);
     this.streaming.complete(id, reported, value, now, node, error, code);
@@ -94,6 +121,10 @@ export class PrefixRecorder implements Recorder {
   }
 
   record(): ClientRecord {
-    return { ...this.prefix.record(), outages: this.outages };
+    return {
+      ...this.excerpt.record(),
+      outages: this.outages,
+      ...(this.timings && { timings: this.timings }),
+    };
   }
 }
