@@ -15,6 +15,7 @@ const SHORTFALLS: Readonly<Record<NonNullable<Diagnosis['closest']>['shortfall']
   misses: 'That is not enough.',
   harms: 'However, it breaks another expectation, lowers the success rate or causes a warning.',
   unconfirmed: 'However, other seeds did not confirm a pass.',
+  postpones: 'However, a longer run fails again.',
   hunt: 'However, a hunt with random faults still finds a violation.',
 };
 

@@ -39,7 +39,7 @@ export const remedy = record('A change to the scenario, and its simulated effect
   verdict: verdict.describe(
     'The verdict with the change. A remedy is inconclusive only because of expectations that were inconclusive before.',
   ),
-  metric: record('The metric of the first failed expectation that has one.', {
+  metric: record('The metric of the first failed expectation that has a value, or else a metric.', {
     name: text('The expectation without its bound.'),
     unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
     before: numberOrNull('The value without the change, or null if it is missing or infinite.'),
@@ -69,8 +69,8 @@ export const diagnosis = record('What the search for a remedy has found and trie
     {
       ...remedy.shape,
       shortfall: oneOf(
-        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "hunt": a hunt found a violation.',
-        ['misses', 'harms', 'unconfirmed', 'hunt'],
+        'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation.',
+        ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt'],
       ),
     },
   ).exactOptional(),

@@ -3,6 +3,7 @@
 import { currencyOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
+import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -142,9 +143,11 @@ function trialsOf(setup: Setup): Trials {
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
       const after = await observeFresh(changes, relapses > 0, hasLarger, setup);
       if (after === undefined) return undefined;
-      const [effect, shortfall] = [effectOf(before, after, clues), await shortfallOf(after, setup)];
+      const effect = effectOf(before, after, clues);
+      const shortfall = (await shortfallOf(after, setup)) ?? (await laterShortfallOf(changes, after, setup));
+      const { tightness } = scorerOf(before, clues.failed, clues.isOfSafety)(after);
       relapses += Number(clues.failed.some((i) => usedBy(after.expectations[i]!) > 2));
-      if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall };
+      if (shortfall !== undefined || !clues.isOfSafety) return { effect, shortfall, tightness };
       const { runs, passes } = await hunt(
         changes,
         clues.failed.filter((i) => isSafety(clues.scenario.expect[i]!)),
@@ -213,13 +216,38 @@ async function shortfallOf(
   return before && !losesTooMany(before, after, clues.isOfSafety) ? undefined : 'harms';
 }
 
+/** A resource that is this busy may be using up a buffer. One run that is this many times as long shows whether it is. */
+const LASTING = { utilisation: 0.97, factor: 5 };
+
+/** Tests whether a change only postpones the failure beyond the end of the run, as a larger burst or queue can. */
+async function laterShortfallOf(
+  changes: readonly Setting[],
+  { pressures, seeds }: Observation,
+  { bench, clues, screen }: Setup,
+): Promise<Confirmation['shortfall']> {
+  if (clues.isOfSafety || pressures.every(({ utilisation }) => utilisation < LASTING.utilisation))
+    return undefined;
+  const longer = [
+    ...changes,
+    { path: 'duration', value: durationNotation(LASTING.factor * clues.scenario.duration) },
+  ];
+  const [later] = screen.accepts(longer) ? await bench.observe([longer], seeds.slice(0, 1)) : [];
+  // A rate or a count may change with the duration alone.
+  const bounds = later?.expectations.filter(
+    ({ metric }, i) => clues.failed.includes(i) && (metric?.unit === 'ms' || metric?.unit === 'ratio'),
+  );
+  return bounds?.some((each) => usedBy(each) > 1) ? 'postpones' : undefined;
+}
+
 export function effectOf(
   before: Observation,
   after: Observation,
   { failed, isOfSafety }: Pick<Clues, 'failed' | 'isOfSafety'>,
 ): Effect {
   const bounds = failed.filter((i) => before.expectations[i]!.metric !== undefined);
-  const index = bounds.find((i) => before.expectations[i]!.verdict === 'fail') ?? bounds[0] ?? -1;
+  const clearly = bounds.filter((i) => before.expectations[i]!.verdict === 'fail');
+  const index =
+    clearly.find((i) => before.expectations[i]!.metric!.value !== null) ?? clearly[0] ?? bounds[0] ?? -1;
   const [old, now] = [before, after].map(({ expectations }) => expectations[index]?.metric);
   return {
     verdict: after.verdict,

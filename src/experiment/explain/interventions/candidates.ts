@@ -123,6 +123,11 @@ function ofGroup(
       : 'copies of the data, and with them durability and failover',
     ...(isReplicated && { weight: 0.7, factorMax: 3 }),
   };
+  // Each node has its own limits, so more nodes give up what higher limits would.
+  const { givesUp } =
+    Object.entries<ParamSpec>(models.get(model)!.params)
+      .flatMap(([key, { changes = [] }]) => (stated.values.has(`nodes.${name}.params.${key}`) ? changes : []))
+      .find((each) => each.role === 'limit' && each.givesUp) ?? {};
   const disk = { ...site, key: 'disk.sync', subject: `the disk sync time of ${name}`, isDistribution: true };
   const ofLifecycle = (key: string) => ({
     ...site,
@@ -132,7 +137,9 @@ function ofGroup(
   });
   return [
     // With an autoscaler, the count is only the initial size, which would help for no longer than a run lasts.
-    ...(resizerOf(name, nodes, models) ? [] : ofSite(size, MORE_NODES, stated)),
+    ...(resizerOf(name, nodes, models)
+      ? []
+      : ofSite(size, { ...MORE_NODES, ...(givesUp && { givesUp }) }, stated)),
     ...ofSite(disk, change.work(), stated),
     ...(lifecycle ? ofSection(LIFECYCLE_CHANGES, ofLifecycle, stated) : []),
   ];

@@ -46,6 +46,8 @@ type Shortfall = NonNullable<Diagnosis['closest']>['shortfall'];
 
 export interface Confirmation {
   readonly effect: Effect;
+  /** As in `Score`. */
+  readonly tightness?: number;
   /** Absent if the change is a remedy. With `hunt` and `harms`, it still removes the failure, and so proves a cause. */
   readonly shortfall?: Shortfall | undefined;
 }
@@ -78,7 +80,7 @@ export async function searchRemedies(
   });
   if (!tested.some(isRemedy))
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), candidates, trials)));
-  const remedies = tested.filter(isRemedy).sort(betterFirst);
+  const remedies = withoutNarrow(tested.filter(isRemedy)).sort(betterFirst);
   const closest =
     remedies.length === 0 ? closestOf(tested, search.attempts, trials) : tested.find(failsOnlyHunt);
   const tried = [
@@ -87,7 +89,7 @@ export async function searchRemedies(
     ),
   ];
   const proofs = tested
-    .filter(provesCause)
+    .filter((each) => (isRemedy(each) ? remedies.includes(each) : provesCause(each)))
     .sort(betterFirst)
     .map(({ moves }) => moves);
   // Less load or a faster network would repair most failures, so they count only if nothing else does.
@@ -110,6 +112,15 @@ export async function searchRemedies(
 
 const isRemedy = ({ shortfall }: Confirmation): boolean => shortfall === undefined;
 const failsOnlyHunt = ({ shortfall }: Confirmation): boolean => shortfall === 'hunt';
+
+/** Fresh seeds may use this much more than the allowance, which one seed has kept. */
+const TIGHTNESS_MAX = 1.15;
+
+/** A narrow pass is advice only if there is no clear one. */
+function withoutNarrow(remedies: Tested[]): Tested[] {
+  const clear = remedies.filter(({ tightness = 0 }) => tightness <= TIGHTNESS_MAX);
+  return clear.length > 0 ? clear : remedies;
+}
 
 /** Tests the variants that pass. If fresh seeds refute all of them, the search goes on. */
 async function testPassing(search: Search, trials: Trials, onPass: () => void): Promise<Tested[]> {
@@ -171,9 +182,12 @@ function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
 
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
 async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
-  const { moves: least } = await search.smallest(generous);
+  const smallest = await search.smallest(generous);
+  const { moves: least } = smallest;
+  // If the generous size passes just as narrowly, a larger one would only get another chance with luckier seeds.
+  const factors = isClear(smallest) || smallest === generous ? [1.3, 3] : [];
   const sizes = new Map(
-    [least, enlarged(least, 1.3, trials), enlarged(least, 3, trials)].map((moves) => [
+    [least, ...factors.map((by) => enlarged(least, by, trials))].map((moves) => [
       JSON.stringify(settingsOf(moves)),
       moves,
     ]),
@@ -207,7 +221,10 @@ async function strengthen(
     );
     return [
       ...(larger === moves ? [] : [larger]),
-      ...guarantees.map((candidate) => [...larger, { candidate, step: 0 }]),
+      ...guarantees.map((candidate) => [
+        ...larger,
+        { candidate, step: candidate.steps.findIndex(({ factor }) => factor >= 1) },
+      ]),
     ];
   });
   for (const moves of variants
@@ -261,7 +278,7 @@ const betterFirst = (a: Tested, b: Tested): number =>
   simplerFirst(a.moves, b.moves, costDifference(a.effect.cost?.after, b.effect.cost?.after));
 
 const provesCause = ({ shortfall }: Confirmation): boolean =>
-  shortfall !== 'unconfirmed' && shortfall !== 'misses';
+  shortfall === undefined || shortfall === 'hunt' || shortfall === 'harms';
 
 /** The most direct cause. A setting is wrong only for some work or `fact`, which is named too if it was confirmed. */
 function causesIn(

@@ -109,7 +109,9 @@ function rungsOf(
     return String(to.value) === value ? [] : [{ text: String(to.value), factor: 1 }];
   if (start === undefined || numbersIn(value).some(({ number }) => number > 0))
     return ladderOf(value, to, factorMax ?? FACTOR_MAX[role], isDistribution);
+  const below = to === 'more' ? ladderOf(String(start), 'less', FACTOR_MAX[role], isDistribution) : [];
   return [
+    ...below.map(({ text, factor }) => ({ text, factor: 1 / factor })).reverse(),
     { text: String(start), factor: 1 },
     ...ladderOf(String(start), to, factorMax ?? FACTOR_MAX[role], isDistribution),
   ];
