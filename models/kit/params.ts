@@ -147,6 +147,12 @@ export const FAILURE_TIMEOUT_CHANGES = [
   change.more('errors', { givesUp: 'fast detection of failures' }),
 ];
 
+export const FASTER_FAILOVER = {
+  ...FASTER_DETECTION,
+  givesUp:
+    'tolerance of short pauses, which then cause a failover; writes that were not yet replicated are lost in it',
+};
+
 /** A short queue rejects bursts, and a long queue keeps a server busy with requests that have timed out. */
 export const QUEUE_LIMIT_CHANGES = [
   change.more('errors', { start: 10 }),

@@ -3,6 +3,7 @@
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
 import type { SizingStep } from '../../src/analysis/results/sweep.js';
+import { isBracketed } from '../../src/analysis/results/sweep.js';
 import { isBottleneck } from '../advice-text.js';
 import {
   bottleneckTexts,
@@ -48,10 +49,11 @@ export function limitFinding(result: LimitResult): string {
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}${reason}`;
   }
   const { daily } = result;
+  const isKnown = nextCheaper?.verdict === 'fail' || isBracketed(result);
   const load = daily
     ? `a daily mean of ${loadText(result, daily.mean)} (${loadText(result, daily.peak)} at the peak)`
     : loadText(result, answer.number);
-  const held = `${nextCheaper === null || interrupted ? 'at least ' : ''}${load}`;
+  const held = `${!isKnown || interrupted ? 'at least ' : ''}${load}`;
   const claim =
     result.burst_s === undefined
       ? `sustains ${held}`

@@ -10,7 +10,7 @@ import {
   type Socket,
   withChanges,
 } from '../../../src/model/index.js';
-import { FASTER_DETECTION } from '../../kit/params.js';
+import { FASTER_FAILOVER } from '../../kit/params.js';
 import type { Change, Database, Keyspace, Watcher } from './keyspace.js';
 import type { Reply } from './reply.js';
 
@@ -24,7 +24,7 @@ const definitions = {
 
 export const params = withChanges(definitions, {
   persistence: change.to(true, 'safety'),
-  failoverAfter: FASTER_DETECTION,
+  failoverAfter: FASTER_FAILOVER,
 });
 
 export interface State {

@@ -14,7 +14,7 @@ import { connectionParams } from '../../kit/capacity.js';
 import { fencing } from '../../kit/fencing.js';
 import { REPLICATION_CHANGES, params as replicationParams } from '../../kit/leader-follower/params.js';
 import { measures as replicationMeasures } from '../../kit/leader-follower/types.js';
-import { FASTER_DETECTION, shared } from '../../kit/params.js';
+import { FASTER_FAILOVER, shared } from '../../kit/params.js';
 import { applyTime, REPLICATION_LAG } from '../../kit/replay.js';
 import { rule } from '../../kit/rule.js';
 import {
@@ -118,7 +118,7 @@ export const params = withChanges(definitions, {
   applyTime: change.work(),
   reads: change.to('token', 'safety'),
   failover: change.to('automatic', 'faults'),
-  failoverAfter: FASTER_DETECTION,
+  failoverAfter: FASTER_FAILOVER,
   backupEvery: change.less('faults'),
   restoreTime: change.work('faults'),
   isolation: [

@@ -282,3 +282,14 @@ export type SizingResult = TypeOf<typeof sizingResult>;
 /** What the results of `size` and `limit` share. */
 export type Search = Omit<SizingResult, 'kind' | 'sensitivity'>;
 export type SizingStep = TypeOf<typeof sizingStep>;
+
+/** A failure within this factor of the answer shows where the limit is. */
+const BRACKET_MAX = 1.5;
+
+/** Whether a load close above the answer fails. Otherwise the limit may be much higher than the answer. */
+export const isBracketed = ({ answer, steps }: Pick<SizingResult, 'answer' | 'steps'>): boolean =>
+  answer !== null &&
+  steps.some(
+    ({ verdict, number }) =>
+      verdict === 'fail' && number > answer.number && number <= Math.ceil(BRACKET_MAX * answer.number),
+  );

@@ -39,7 +39,7 @@ export async function needsOf(
     { ...sizing, fixed, axis, request: { ...request, goal: 'smallest', precision: 0 }, isFollowUp: true },
     runner,
   );
-  if (sized === undefined || sized.interrupted) return undefined;
+  if (sized === undefined || sized.interrupted || sized.undecided) return undefined;
   return {
     ...highest,
     group,

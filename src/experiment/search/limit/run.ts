@@ -7,6 +7,7 @@
  */
 
 import type { LimitResult } from '../../../analysis/results/limit.js';
+import { isBracketed } from '../../../analysis/results/sweep.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import { SECOND } from '../../../kernel/time.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
@@ -66,9 +67,12 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
+  // If many loads are inconclusive, the nearest failure says nothing about the limit.
+  const isKnown =
+    !ofLoad || chosen === undefined || found.nextCheaper?.verdict === 'fail' || isBracketed(found);
   let result: LimitResult = {
     ...found,
-    ...(await bottleneckOf(sizing, sized, runner)),
+    ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
     kind: 'limit',
     rerun: found.rerun.replace('foretell size', 'foretell limit'),
     notes: [...(found.notes ?? []), ...(ofLoad ? loadNotes(scenario, load!) : [])],
@@ -91,13 +95,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     // The overload tests need a load that the design sustains indefinitely.
     const burst = held && burstOf(held.groups, loaded.scenario.duration);
     if (burst !== undefined) result = { ...result, burst_s: burst / SECOND };
-    if (
-      burst === undefined &&
-      load !== undefined &&
-      held !== undefined &&
-      !sized.interrupted &&
-      (found.nextCheaper !== null || !ofLoad)
-    ) {
+    if (burst === undefined && load !== undefined && held !== undefined && !sized.interrupted && isKnown) {
       const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
       const overloads = await runOverloads(atLimit, load.stated, runner);
       const { group } = result.bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
