@@ -77,10 +77,10 @@ export const httpProxy: Model<HttpProxy> = {
       if (PURGES.includes(request.f)) return purge(state, request, ctx);
       if (!state.cached.includes(request.f)) return pass(state, request, ctx);
       // Drop the client's deadline and cancellation, because other clients may be waiting for the same fetch.
-      const detached = { ...request, until: undefined, revocable: undefined };
+      const isKept = hasPlainRatio(ctx.params) || (request.until ?? request.revocable) === undefined;
       const url = urlOf(request.f, request.key);
       const read = {
-        request: detached,
+        request: isKept ? request : { ...request, until: undefined, revocable: undefined },
         url,
         arrivedAt: ctx.monotonicClock(),
         rounds: 0,
@@ -88,7 +88,7 @@ export const httpProxy: Model<HttpProxy> = {
         waited: false,
         fetched: false,
       };
-      if (hasPlainRatio(ctx.params)) return readWithPlainRatio(state, { ...read, request }, ctx);
+      if (hasPlainRatio(ctx.params)) return readWithPlainRatio(state, read, ctx);
       return void lookUp(state, read, ctx);
     },
     fetch: (state, { id }, ctx) => fetchFromOrigin(state, id, ctx),

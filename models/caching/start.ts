@@ -116,7 +116,9 @@ export function startCache<V>(format: Format<V>, host: Host, prepared: unknown):
     if (!learn(name)) return;
     const place = format.placeOf(name);
     const recalled = place && past!.recall(place, monotonicClock(), cache.count());
-    if (recalled !== undefined) cache.restore({ key: name, ...format.restore(recalled) });
+    if (recalled === undefined) return;
+    const { value, expiresAt } = format.restore(recalled);
+    cache.restore({ key: name, value, expiresAt });
   };
   const record = (use: UseKind, name: Json, sample?: () => Sample<V>) => {
     const place = past?.record && format.placeOf(name);

@@ -108,6 +108,10 @@ export const serviceDemand = (p: MeansOf<typeof serviceParams>, operation: strin
 export const serve = (request: Request, ctx: Ctx, caller?: Caller): Process =>
   new Serving(request, ctx, caller);
 
+const ANY_THREAD = {
+  done: false,
+  value: { kind: 'acquire', resource: 'threads', options: undefined },
+} as const;
 const DONE = { done: true, value: undefined } as const;
 
 /** The process of `serve`. It is not a generator, because resuming one for every event of every request is slow. */
@@ -130,6 +134,7 @@ class Serving implements Process {
       if (!this.hasQueued) {
         this.hasQueued = true;
         const urgency = urgencyOf(request.f, priorities);
+        if (discipline !== 'fair' && urgency === undefined) return ANY_THREAD;
         if (discipline === 'fair') this.turn = turnOf(request, ctx.params, ctx);
         const options = this.turn === undefined ? urgency : { ...urgency, ...this.turn };
         return { done: false, value: { kind: 'acquire', resource: 'threads', options } };

@@ -1,10 +1,10 @@
 /** Implements cache-aside: the cache server has no store, so its callers fetch values and fill the cache. */
 import type { CallResult, Process, Request } from '../../../src/model/index.js';
 import { hasPlainRatio } from '../plain-ratio.js';
-import { lookUp, measureRead, plainHit } from './read.js';
+import { lookUp, mayWait, measureRead, plainHit, useEntry } from './read.js';
 import { fillAll, takeLeases } from './replicas.js';
 import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
-import { versionOf } from './versions.js';
+import { isVersioned, versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
 /** The response for a key whose cached value is null. It lets the steps of a service distinguish that value from a miss. */
@@ -29,11 +29,13 @@ type Miss = readonly [
   ...leases: number[],
 ];
 
-export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
+export const serveAside = (state: State, request: Request, ctx: Ctx): Process =>
+  isRead(request, ctx) ? read(state, request, ctx) : update(state, request, ctx);
+
+function* update(state: State, request: Request, ctx: Ctx): Process {
   const { f, key = null, value = null } = request;
   const name = nameOf(key);
-  if (isRead(request, ctx)) yield* read(state, request, ctx);
-  else if (f === 'fill') {
+  if (f === 'fill') {
     fill(state, request, ctx);
     ctx.ok(request, null);
   } else if (isSet(request, ctx) || f === 'delete') {
@@ -53,14 +55,16 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
     const hit = plainHit(request, ctx);
     return ctx.respond(request, hit === null ? CACHED_NULL : ok(hit));
   }
-  const version = yield* versionOf(key, ctx);
+  const version = isVersioned(ctx) ? yield* versionOf(key, ctx) : 0;
   if (version === undefined) {
     measureRead(ctx, false, true);
     return ctx.ok(request, null);
   }
   const name = nameOf(key, version);
   const requestedAt = ctx.monotonicClock();
-  const cached = yield* lookUp(state, request, name, request, ctx);
+  const cached = mayWait(state, ctx)
+    ? yield* lookUp(state, request, name, request, ctx)
+    : useEntry(state, state.entries.get(name), request, request, 0, ctx);
   if (cached?.ok && cached.value === null) return ctx.respond(request, CACHED_NULL);
   if (cached !== undefined) return ctx.respond(request, cached);
   measureRead(ctx, false, true);

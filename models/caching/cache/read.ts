@@ -13,7 +13,7 @@ import { drawHit, hasPlainRatio } from '../plain-ratio.js';
 import { leaseOf } from './entries.js';
 import { fillAll, takeLeases, warm } from './replicas.js';
 import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
-import { versionOf } from './versions.js';
+import { isVersioned, versionOf } from './versions.js';
 
 /** Serves a read from the cache, or from the store on a miss. `request` is the incoming request that caused the read. */
 export function* readThrough(
@@ -28,14 +28,16 @@ export function* readThrough(
     measureRead(ctx, true, false);
     return ok(unflushed.request.value);
   }
-  const version = yield* versionOf(spec.key ?? null, ctx);
+  const version = isVersioned(ctx) ? yield* versionOf(spec.key ?? null, ctx) : 0;
   if (version === undefined) {
     measureRead(ctx, false, true);
     return yield* ctx.call(ctx.params.upstream, spec);
   }
   const name = nameOf(spec.key, version);
   const began = ctx.monotonicClock();
-  const cached = yield* lookUp(state, spec, name, request, ctx);
+  const cached = mayWait(state, ctx)
+    ? yield* lookUp(state, spec, name, request, ctx)
+    : useEntry(state, state.entries.get(name), spec, request, 0, ctx);
   if (cached !== undefined) return cached;
   // The miss counts at once, because the fetch that it joins may never end.
   ctx.measure('hit', false);
@@ -78,6 +80,10 @@ export function plainHit({ key }: RequestSpec, ctx: Ctx): Json | undefined {
 export const shared = (state: State, name: Json, work: () => Process<Item>, ctx: Ctx): Process<Item> =>
   ctx.params.stampede === 'single-flight' ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work) : work();
 
+/** Whether a miss can wait for a lock or a replica. Other lookups need no process. */
+export const mayWait = ({ placement }: State, { params }: Ctx): boolean =>
+  params.stampede === 'lock' || placement.warmFor > 0;
+
 /** Returns the cached response, possibly after waiting for a lock, or `undefined` if the caller must fetch. */
 export function* lookUp(
   state: State,
@@ -86,7 +92,7 @@ export function* lookUp(
   request: Request,
   ctx: Ctx,
 ): Process<CallResult | undefined> {
-  const { stampede, lockRetry, lockTimeout, refreshAhead, beta } = ctx.params;
+  const { stampede, lockRetry, lockTimeout } = ctx.params;
   if (ctx.monotonicClock() < state.placement.warmFor && state.entries.peek(name) === undefined)
     yield* warm(state, spec.key ?? null, name, ctx);
   let entry = state.entries.get(name);
@@ -97,7 +103,24 @@ export function* lookUp(
     waited += lockRetry;
     entry = state.entries.peek(name);
   }
-  const { result, took, storedAt } = entry.value;
+  return useEntry(state, entry, spec, request, waited, ctx);
+}
+
+/** Returns the response in an entry, or `undefined` if the caller must fetch. */
+export function useEntry(
+  state: State,
+  entry: ReturnType<State['entries']['get']>,
+  spec: RequestSpec,
+  request: Request,
+  waited: number,
+  ctx: Ctx,
+): CallResult | undefined {
+  if (entry === undefined) return undefined;
+  const { stampede, refreshAhead, beta } = ctx.params;
+  const {
+    key: name,
+    value: { result, took, storedAt },
+  } = entry;
   const now = ctx.monotonicClock();
   const left = entry.expiresAt - now;
   // Vattani, Chierichetti and Lowenstein, VLDB 2015, Fig. 3.

@@ -89,7 +89,10 @@ const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): St
       nameOf: ({ key }) => key,
       renews: ({ expiresAt }, at) => expiresAt - at < ctx.params.refreshAhead,
       ttlOf: (_value, ttl) => ttl!,
-      restore: ({ value, storedAt, expiresAt }) => ({ value: { ...value, storedAt }, expiresAt }),
+      restore: ({ value, storedAt, expiresAt }) => ({
+        value: { result: value.result, took: value.took, storedAt },
+        expiresAt,
+      }),
     },
     ctx,
     prepared,

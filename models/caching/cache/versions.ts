@@ -10,9 +10,10 @@ const storeOf = ({ params: { versionStore: versions, upstream: store } }: Ctx) =
   versions.length > 0 ? versions : store;
 const keyOf = (key: Json): string => `version of ${JSON.stringify(key)}`;
 
-/** Returns the key's version: 0 without versioned keys, and `undefined` if the version store does not respond. */
+export const isVersioned = ({ params }: Ctx): boolean => params.invalidation === 'versioned-keys';
+
+/** Returns the version of a versioned key, or `undefined` if the version store does not respond. */
 export function* versionOf(key: Json, ctx: Ctx): Process<number | undefined> {
-  if (ctx.params.invalidation !== 'versioned-keys') return 0;
   const result = yield* ctx.call(storeOf(ctx), { f: 'read', key: keyOf(key) });
   if (!result.ok) return undefined;
   return typeof result.value === 'number' ? result.value : yield* newVersion(key, ctx);

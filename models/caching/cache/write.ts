@@ -18,7 +18,7 @@ import { applyChange } from './entries.js';
 import { fetch } from './read.js';
 import { changeAll } from './replicas.js';
 import { type Change, type Ctx, isSet, nameOf, ok, type State } from './state.js';
-import { newVersion, versionOf } from './versions.js';
+import { isVersioned, newVersion, versionOf } from './versions.js';
 
 const UNCONFIRMED: CallResult = {
   ok: false,
@@ -95,7 +95,7 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
     const done = yield* invalidate(state, key, change, writes !== 'around', ctx);
     if (!done.ok) return done;
   } else if (writes !== 'around') applyChange(state, change, ctx);
-  const version = readsBack ? yield* versionOf(key, ctx) : undefined;
+  const version = !readsBack ? undefined : isVersioned(ctx) ? yield* versionOf(key, ctx) : 0;
   if (version !== undefined) yield* fetch(state, { f: reads[0] ?? 'read', key }, nameOf(key, version), ctx);
   return result;
 }

@@ -17,24 +17,20 @@ export const isError = ({ http }: Response): boolean => http.status >= 500 || ht
  */
 export function withStatus(http: HttpHead, value: Json): Response {
   const { status } = http;
-  const error = `HTTP ${status}`;
   if (status < 400) return { ok: true, value, degraded: false, http };
+  const error = `HTTP ${status}`;
   if (isNotFound(status)) return { ok: false, status: 'no', error, http };
   const kind = status >= 500 ? 'error' : status === 429 ? 'throttled' : 'permanent';
   return { ok: false, status: 'failed', error, failure: { kind }, http };
 }
 
 /** Adds a status, but no headers, to the response of a model that does not use HTTP. */
-export const responseOf = (result: Relayed, date: Instant): Response => ({
-  ...result,
-  http: httpHead.of(result) ?? { status: statusOf(result), headers: {}, date },
-});
+export const responseOf = (result: Relayed, date: Instant): Response =>
+  Object.assign({}, result, { http: httpHead.of(result) ?? { status: statusOf(result), headers: {}, date } });
 
 /** Converts the response to the form that `ctx.respond` accepts. */
-export const relayedOf = (response: Response): Relayed => ({
-  ...response,
-  meta: httpHead.set(response.http, response.meta),
-});
+export const relayedOf = (response: Response): Relayed =>
+  Object.assign({}, response, { meta: httpHead.set(response.http, response.meta) });
 
 function statusOf(result: Relayed): number {
   if (result.ok) return 200;

@@ -25,7 +25,10 @@ export const warmStart: Preparer = (scenario, pilot) => {
   let flows = possible.length === 0 ? [] : flowsOf(scenario);
   const usages = flows.length === 0 ? [] : usagesOf(scenario, pilot, flows);
   let states = steadyStates(usages, flows);
-  const isClosed = usages.length > 0 && flows.some(({ clients }) => clients.arrivals.kind === 'closed');
+  // The rate of clients with private keys does not enter the steady state.
+  const isClosed =
+    usages.length > 0 &&
+    flows.some(({ clients, bands }) => clients.arrivals.kind === 'closed' && bands?.length);
   for (let round = 0; isClosed && round < ROUNDS; round++) {
     flows = withMeasuredRates(scenario, pilot, flows, initialOf(usages, states));
     states = steadyStates(usages, flows);

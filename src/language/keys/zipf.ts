@@ -2,6 +2,7 @@
 
 import { cached } from '../../kernel/cached.js';
 import { andThen, numberOf } from '../arguments.js';
+import type { Law } from '../distributions/law.js';
 import { zipfLaw } from '../distributions/zipf.js';
 import { type Expression, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
@@ -46,7 +47,16 @@ export const zipf: KeyChoice<ZipfKeys> = {
   },
 };
 
-export const lawOf = cached(({ count, exponent }: Omit<ZipfKeys, 'kind'>) => zipfLaw(count, exponent));
+/** A table can take a second to compute, so the variants and client groups of a scenario share the latest few. */
+const recent: (Omit<ZipfKeys, 'kind'> & { readonly law: Law })[] = [];
+const RECENT_MAX = 3;
+
+export const lawOf = cached(({ count, exponent }: Omit<ZipfKeys, 'kind'>): Law => {
+  const known = recent.find((each) => each.count === count && each.exponent === exponent);
+  if (known !== undefined) return known.law;
+  if (recent.push({ count, exponent, law: zipfLaw(count, exponent) }) > RECENT_MAX) recent.shift();
+  return recent.at(-1)!.law;
+});
 
 export const exponentOf = (expression: Expression): Read<number> =>
   show(expression) === '0' ? ok(0) : numberOf(expression, 'an exponent', 0);

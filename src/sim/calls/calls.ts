@@ -9,7 +9,7 @@ import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Reply, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
-import { Attempt, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
+import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
 import { type Engine, nothing, type Step, TIMEOUT } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { passGates } from './gates.js';
@@ -65,9 +65,22 @@ export class Calls implements Engine {
     const operation = new Operation(edge, policy, outgoing, until, onResponse);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
-    edge.budget?.began();
-    this.attempt(operation);
+    if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= DEPTH_MAX)
+      this.sendFirst(operation);
+    else {
+      edge.budget?.began();
+      this.attempt(operation);
+    }
     return operation;
+  }
+
+  /** Sends a first attempt that nothing can delay or refuse. */
+  private sendFirst(operation: Operation): void {
+    const attempt = new Attempt(operation, 0);
+    operation.tries = 1;
+    this.port.spans?.attemptBegan(attempt);
+    operation.last = attempt;
+    this.send(attempt);
   }
 
   /** Sends a request without waiting for a response. */
@@ -217,16 +230,10 @@ export class Calls implements Engine {
   // ---- how attempts end
 
   private succeeded(attempt: Attempt, response: Response): void {
-    const { operation, period, to, sentAt } = attempt;
-    const { edge, policy } = operation;
-    const { now } = this.kernel;
-    const latency = now - sentAt;
-    const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
-    edge.breaker?.ended(period, !isSlow, now);
-    edge.pace?.ended(undefined);
-    edge.pool?.adapt?.(attempt, latency);
-    edge.hedge?.recordLatency(now - firstOf(operation).sentAt);
-    edge.budget?.succeeded(operation.paid);
+    const { operation, to } = attempt;
+    const { edge } = operation;
+    const latency = this.kernel.now - attempt.sentAt;
+    if (!edge.isPlain) edge.succeeded(attempt, this.kernel.now);
     // Remember the responding node, unless a redirect led outside the group.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
     this.port.spans?.attemptEnded(attempt, response);

@@ -85,6 +85,8 @@ export class Edge {
   hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   readonly keyPools: KeyPools<Attempt> | undefined;
+  /** Whether no breaker, budget, hedge, pace or pool applies, so that calls can skip all of them. */
+  readonly isPlain: boolean;
   /** False after the caller has crashed. */
   alive = true;
   /** Data that the tracing observer attaches, if there is an observer. */
@@ -146,6 +148,7 @@ export class Edge {
     this.hedge = createHedge(policy.hedge);
     this.keyPools = policy.keyLimit.kind === 'none' ? undefined : new KeyPools(policy.keyLimit, port);
     this.pool = createPool(policy.limit, balancing.uniform, port);
+    this.isPlain = !(this.breaker || this.budget || this.hedge || this.pace || this.pool || this.keyPools);
     this.merged = policy;
     this.shared = policy;
     this.given = given;
@@ -170,6 +173,17 @@ export class Edge {
     return this.resolver === undefined ? this : (this.resolver.edgeFor(request) ?? this.port.via ?? this);
   }
 
+  /** Reports a successful attempt to the policies that adapt. */
+  succeeded(attempt: Attempt, now: Instant): void {
+    const { operation, period, sentAt } = attempt;
+    const { breaker } = operation.policy;
+    this.breaker?.ended(period, breaker.kind === 'none' || now - sentAt < breaker.slow, now);
+    this.pace?.ended(undefined);
+    this.pool?.adapt?.(attempt, now - sentAt);
+    this.hedge?.recordLatency(now - firstOf(operation).sentAt);
+    this.budget?.succeeded(operation.paid);
+  }
+
   /** Returns a uniform random number in [0, 1). */
   uniform(): number {
     this.stream ??= this.port.stream();
@@ -189,11 +203,19 @@ export class Edge {
   with(given: Partial<Policy> | undefined): Policy {
     if (given === undefined) return this.base;
     if (given !== this.given) {
-      this.merged = complete(given, this.stated);
+      if (!hasSameFields(given, this.given)) this.merged = complete(given, this.stated);
       this.given = given;
     }
     return this.merged;
   }
+}
+
+/** Models often write the same policy as a new literal for each call. */
+function hasSameFields(a: Readonly<Record<string, unknown>>, b: typeof a | undefined): boolean {
+  if (b === undefined) return false;
+  for (const key in a) if (a[key] !== b[key]) return false;
+  for (const key in b) if (!(key in a)) return false;
+  return true;
 }
 
 const balancerOf = (policy: Policy, port: BalancePort): Balancer =>

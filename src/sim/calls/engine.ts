@@ -48,4 +48,5 @@ export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorC
   // Declare the optional fields too, so that copies which set them keep the same V8 hidden class.
   tokens: undefined,
   degraded: undefined,
+  meta: undefined,
 });

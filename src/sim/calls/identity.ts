@@ -42,17 +42,27 @@ export function joinTokens(a: Tokens | undefined, b: Tokens | undefined): Tokens
   if (a === undefined || b === undefined || a === b) return a ?? b;
   let joined = a;
   for (const store in b) {
-    const token = Object.hasOwn(a, store) ? later(a[store]!, b[store]!) : b[store]!;
-    if (token !== a[store]) joined = { ...joined, [store]: token };
+    const own = a[store];
+    const token = own === undefined || !Object.hasOwn(a, store) ? b[store]! : later(own, b[store]!);
+    if (token !== own) joined = withToken(joined, store, token);
   }
   return joined;
+}
+
+/** Copies field by field, because V8 handles a spread with a computed key in its slow runtime. */
+export function withToken(tokens: Tokens | undefined, store: string, token: Json): Tokens {
+  const copy: Record<string, Json> = {};
+  if (tokens !== undefined) for (const each in tokens) copy[each] = tokens[each]!;
+  copy[store] = token;
+  return copy;
 }
 
 /** The later of two tokens: numbers, or lists that are compared lexicographically. */
 function later(a: Json, b: Json): Json {
   if (typeof a === 'number' && typeof b === 'number') return Math.max(a, b);
   if (a === b) return a;
-  const [left, right] = [a, b].map((token) => (Array.isArray(token) ? token : [token]));
-  const at = left!.findIndex((part, i) => part !== right![i]);
-  return at >= 0 && (left![at] as number) > ((right![at] ?? 0) as number) ? a : b;
+  const left = Array.isArray(a) ? a : [a];
+  const right = Array.isArray(b) ? b : [b];
+  for (let i = 0; i < left.length; i++) if (left[i] !== right[i]) return left[i] > (right[i] ?? 0) ? a : b;
+  return b;
 }

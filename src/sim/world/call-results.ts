@@ -19,7 +19,9 @@ export function relayedOf(response: Response): Relayed {
   const timedOut = response.status === 'unknown' && response.from === undefined;
   const kind = response.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
-  if (broken !== undefined) return { ...resultOf(response), broken };
+  if (broken !== undefined) return Object.assign(resultOf(response), { broken } as const);
   const { failure, meta } = response;
-  return (failure ?? meta) === undefined ? resultOf(response) : { ...resultOf(response), failure, meta };
+  return (failure ?? meta) === undefined
+    ? resultOf(response)
+    : Object.assign(resultOf(response), { failure, meta });
 }

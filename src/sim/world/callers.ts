@@ -23,7 +23,7 @@ import { Calls } from '../calls/calls.js';
 import { balanceFor } from '../calls/defaults.js';
 import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
-import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
+import { type Identity, joinTokens, type Tokens, withToken } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
@@ -75,10 +75,7 @@ export class Callers {
         if (this.drivers?.drives(from, to, message) !== true) world.send(from, to, message);
       },
       run: (node, run) => world.callback(nodes[node]!, run),
-      count(node, what) {
-        const { counters } = nodes[node]!;
-        counters.set(what, (counters.get(what) ?? 0) + 1);
-      },
+      count: (node, what) => nodes[node]!.ctx.count(what),
       name: (node) => nodes[node]!.name,
       canRespond: (node) =>
         nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
@@ -261,10 +258,7 @@ export class Callers {
       tokens = this.seen.get(id);
       this.seen.delete(id);
     }
-    if (token !== undefined) {
-      const { name } = node.group;
-      tokens = tokens === undefined ? { [name]: token } : { ...tokens, [name]: token };
-    }
+    if (token !== undefined) tokens = withToken(tokens, node.group.name, token);
     if (request.revocable !== undefined) this.undo.delete(id);
     const { onRead, responses } = node.group;
     if (responses !== undefined && request.kind === 'request') responses.responded(node.id, request, status);
@@ -342,8 +336,13 @@ export class Callers {
       status,
       value: null,
       error,
+      tokens: undefined,
+      degraded: undefined,
       duplicated,
+      to: undefined,
+      routing: undefined,
       failure,
+      meta: undefined,
       code,
     };
     this.world.send(node.id, from, refusal);

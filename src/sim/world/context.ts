@@ -36,6 +36,7 @@ import { type ContextWithTimers, deepCopy, deepFreeze, type Node, releaseHeld } 
 import { NodeTimers } from './node-timers.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
+import { waitFor } from './single-wait.js';
 import { track } from './track.js';
 
 /** What a `ctx` needs from the world. */
@@ -352,48 +353,47 @@ export class NodeContext implements ContextWithTimers {
     track(this.world, this.self, name, value);
   }
 
-  *sleep(duration: Duration): Process {
-    yield { kind: 'sleep', duration };
+  sleep(duration: Duration): Process {
+    return waitFor({ kind: 'sleep', duration });
   }
 
-  *call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult> {
-    return (yield { kind: 'call', to, request, policy }) as CallResult;
+  call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult> {
+    return waitFor({ kind: 'call', to, request, policy });
   }
 
-  *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
-    return (yield { kind: 'relay', to, request, policy }) as Relayed;
+  relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
+    return waitFor({ kind: 'relay', to, request, policy });
   }
 
-  *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {
-    return (yield { kind: 'calls', calls, need: undefined }) as readonly CallResult[];
+  callAll(calls: readonly Call[]): Process<readonly CallResult[]> {
+    return waitFor({ kind: 'calls', calls, need: undefined });
   }
 
-  *firstOf(need: number, calls: readonly Call[]): Process<readonly CallResult[]> {
-    return (yield { kind: 'calls', calls, need }) as readonly CallResult[];
+  firstOf(need: number, calls: readonly Call[]): Process<readonly CallResult[]> {
+    return waitFor({ kind: 'calls', calls, need });
   }
 
-  *together(work: readonly Process<CallResult>[], need?: number): Process<readonly CallResult[]> {
-    return (yield { kind: 'together', work, need }) as readonly CallResult[];
+  together(work: readonly Process<CallResult>[], need?: number): Process<readonly CallResult[]> {
+    return waitFor({ kind: 'together', work, need });
   }
 
-  *share<R>(key: string, work: () => Process<R>): Process<R> {
-    return (yield { kind: 'share', key, work }) as R;
+  share<R>(key: string, work: () => Process<R>): Process<R> {
+    return waitFor({ kind: 'share', key, work });
   }
 
-  *work(resource: string, service: Duration, options?: WorkOptions): Process<boolean> {
-    return (yield { kind: 'serve', resource, duration: service, options }) as boolean;
+  work(resource: string, service: Duration, options?: WorkOptions): Process<boolean> {
+    return waitFor({ kind: 'serve', resource, duration: service, options });
   }
 
-  *acquire(resource: string, options?: WorkOptions): Process<Ticket | undefined> {
-    return (yield { kind: 'acquire', resource, options }) as Ticket | undefined;
+  acquire(resource: string, options?: WorkOptions): Process<Ticket | undefined> {
+    return waitFor({ kind: 'acquire', resource, options });
   }
 
   /** Looks up a resource by name. Caches the last result, because most models use one resource repeatedly. */
   private station(resource: string): NodeResource {
     const { lastStation } = this;
     if (lastStation?.name === resource) return lastStation;
-    const station = this.world.stations.of(this.node, resource);
-    this.lastStation = station;
-    return station;
+    this.lastStation = this.world.stations.of(this.node, resource);
+    return this.lastStation;
   }
 }

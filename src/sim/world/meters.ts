@@ -108,10 +108,15 @@ class Total {
   }
 
   /** Counts work that arrives or completes, in its time window and, after the warm-up, in the total. */
-  count(what: 'offered' | 'completed', count: number, at = this.timing.clock.now): void {
+  count(offered: number, completed: number, at = this.timing.clock.now): void {
     const window = this.metrics.windows[Math.floor(at / this.timing.step)];
-    if (window !== undefined) window[what] = (window[what] ?? 0) + count;
-    if (this.isMeasured(at)) this.metrics[what] += count;
+    if (window !== undefined) {
+      window.offered! += offered;
+      window.completed! += completed;
+    }
+    if (!this.isMeasured(at)) return;
+    this.metrics.offered += offered;
+    this.metrics.completed += completed;
   }
 
   /**
@@ -185,13 +190,13 @@ export class NodeMeter implements Meter {
   constructor(private readonly total: Total) {}
 
   offered(count = 1): void {
-    this.total.count('offered', count);
+    this.total.count(count, 0);
   }
 
   completed(count = 1, key: string | number = ''): void {
     const { total } = this;
     const { metrics, timing } = total;
-    total.count('completed', count);
+    total.count(0, count);
     if (!metrics.isRate || timing.clock.now >= timing.duration) return;
     metrics.windows[Math.floor(timing.clock.now / timing.step)]!.busy += count * SECOND;
     if (total.isMeasured()) total.credit(count * SECOND, key);
@@ -261,7 +266,7 @@ export class NodeMeter implements Meter {
     const { ends, total } = this;
     while (ends?.first !== undefined && ends.first <= total.timing.clock.now) {
       const end = ends.shift()!;
-      total.count('completed', 1, end);
+      total.count(0, 1, end);
       this.change(end, Math.max(0, ends.length - 1), Math.min(1, ends.length));
     }
   }

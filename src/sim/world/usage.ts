@@ -46,6 +46,7 @@ export const usageObserver = (
         },
       ]),
     );
+    const byNode = nodes.map(({ group }) => meters.get(group.name));
     const isMeasured = () => now() >= start && now() < end;
     const finish = (meter: ReturnType<typeof meters.get>, message: Message) => {
       const { id } = message as Reply;
@@ -68,10 +69,10 @@ export const usageObserver = (
         const { kind } = message;
         if (kind === CANCEL) finish(meters.get(nodes[to]!.group.name), message);
         const node = nodes[from]!;
-        const meter = meters.get(node.group.name);
+        const meter = byNode[from];
         // A refusal on behalf of a node that is down is not billed to that node.
         if (meter === undefined || node.mode === 'down') return;
-        if (kind === 'reply' || kind === 'request') finish(meter, message);
+        if (meter.hasExecution && (kind === 'reply' || kind === 'request')) finish(meter, message);
         if (!meter.hasTransfer || from === to || !isMeasured()) return;
         const bytes = bytesOf(world, node, message);
         meter.usage.bytes += bytes;

@@ -133,7 +133,9 @@ function steadyOf(
     ]),
   );
   const lifetimeAt = (space: string, time: number): Lifetime => ({
-    ...{ ttl: ttls.get(space)!, jitter: settings.jitter ?? 0, refreshAhead },
+    ttl: ttls.get(space)!,
+    jitter: settings.jitter ?? 0,
+    refreshAhead,
     idleMax: Math.min(idleMax, time),
   });
   // Redis frees the memory of an expired entry. Other caches keep the entry until it is evicted.

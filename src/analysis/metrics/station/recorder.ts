@@ -3,7 +3,8 @@
  *
  * This is the most frequently executed code in a run, so it avoids look-ups and closures and records times in batches.
  */
-import { mapped } from '../../../kernel/collect.js';
+
+import { mapped, put } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { BATCH, createBatch, recordValue, recordValues } from '../histogram.js';
@@ -75,6 +76,17 @@ interface RecorderOptions {
   readonly duration: Instant;
 }
 
+/** The times of the jobs of one class. */
+interface Batch {
+  readonly class: string | undefined;
+  /** The statistics of all jobs, and of the class if there is one. */
+  readonly targets: readonly Visits[];
+  readonly waits: number[];
+  readonly sojourns: number[];
+  size: number;
+  delayed: number;
+}
+
 /** Records the jobs of one resource. It is a class so that V8 stores its numbers as unboxed fields. */
 export class StationRecorder {
   /** Window of the last {@link shift}. */
@@ -92,9 +104,7 @@ export class StationRecorder {
   private busyArea = 0;
   private presentArea = 0;
   /** Buffered waiting and response times of the current window that have not been added to the metrics yet. */
-  private readonly waits = createBatch();
-  private readonly sojourns = createBatch();
-  private batched = 0;
+  private readonly batches: Batch[] = [];
   private readonly step: Duration;
   private readonly last: number;
   private readonly metrics: StationMetrics;
@@ -108,9 +118,6 @@ export class StationRecorder {
   private until: Instant = Number.POSITIVE_INFINITY;
   /** Called for each job that arrived in the measured period but leaves after its end. */
   private late: (() => void) | undefined = undefined;
-  /** Caches the most recent job class and its statistics, to avoid a map look-up. */
-  private lastClass: string | undefined = undefined;
-  private lastVisits: Visits | undefined = undefined;
 
   constructor(
     private readonly clock: Now,
@@ -176,29 +183,43 @@ export class StationRecorder {
       return;
     }
     const sojourn = this.clock.now - visit.arrivedAt;
-    this.waits[this.batched] = sojourn - visit.served;
-    this.sojourns[this.batched] = sojourn;
-    if (visit.delayed === true) {
-      this.metrics.all.delayed++;
-      this.current.delayed++;
-    }
-    if (visit.class !== undefined)
-      record(this.visitsOf(visit.class), visit, true, sojourn - visit.served, sojourn);
-    if (++this.batched === BATCH) this.flush();
+    const batch = this.batchOf(visit.class);
+    batch.waits[batch.size] = sojourn - visit.served;
+    batch.sojourns[batch.size] = sojourn;
+    if (visit.delayed === true) batch.delayed++;
+    if (++batch.size === BATCH) this.flushBatch(batch);
+  }
+
+  private batchOf(of: string | undefined): Batch {
+    const { batches } = this;
+    for (let i = 0; i < batches.length; i++) if (batches[i]!.class === of) return batches[i]!;
+    const targets = of === undefined ? [this.metrics.all] : [this.metrics.all, this.visitsOf(of)];
+    batches.push({ class: of, targets, waits: createBatch(), sojourns: createBatch(), size: 0, delayed: 0 });
+    return batches.at(-1)!;
   }
 
   private flush(): void {
-    const { metrics, current, waits, sojourns, batched } = this;
-    this.batched = 0;
-    metrics.served += batched;
-    metrics.completed += batched;
-    current.customers += batched;
-    for (let i = 0; i < batched; i++) {
+    for (const batch of this.batches) if (batch.size > 0) this.flushBatch(batch);
+  }
+
+  private flushBatch(batch: Batch): void {
+    const { metrics, current } = this;
+    const { waits, sojourns, size, delayed } = batch;
+    batch.size = 0;
+    batch.delayed = 0;
+    metrics.served += size;
+    metrics.completed += size;
+    current.customers += size;
+    current.delayed += delayed;
+    for (let i = 0; i < size; i++) {
       current.waitSum += waits[i]!;
       current.sojournSum += sojourns[i]!;
     }
-    recordValues(metrics.all.wait, waits, batched);
-    recordValues(metrics.all.sojourn, sojourns, batched);
+    for (const visits of batch.targets) {
+      visits.delayed += delayed;
+      recordValues(visits.wait, waits, size);
+      recordValues(visits.sojourn, sojourns, size);
+    }
   }
 
   /**
@@ -286,13 +307,8 @@ export class StationRecorder {
   }
 
   private visitsOf(of: string): Visits {
-    if (of === this.lastClass) return this.lastVisits!;
     const { classes } = this.metrics;
-    const visits = classes.get(of) ?? createVisits();
-    classes.set(of, visits);
-    this.lastClass = of;
-    this.lastVisits = visits;
-    return visits;
+    return classes.get(of) ?? put(classes, of, createVisits());
   }
 }
 

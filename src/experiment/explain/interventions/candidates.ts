@@ -156,7 +156,7 @@ function ofPolicies({ nodes, clients }: Scenario, models: Models, stated: Stated
       callee,
       subject: `the ${POLICY_NOUNS[key] ?? key} of ${group} → ${callee}`,
       byDefault: printed[key],
-      isDistribution: key === 'backoff',
+      isDistribution: key === 'backoff' || key === 'breaker',
     });
     const all = ofSection(
       policyChanges({

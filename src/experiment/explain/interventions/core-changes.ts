@@ -50,7 +50,10 @@ export function policyChanges({ callee, policy, isClient, isCache, hasOtherCalle
       change.less('latency'),
     ),
     budget: ifRetrying(change.to('share(10%)', 'retries', OFF), change.more('errors')),
-    breaker: [change.to('share(50%, last=20, open=5s)', ['retries', 'faults'])],
+    breaker: [
+      change.to('share(50%, last=50, open=5s)', ['retries', 'faults']),
+      change.less('errors', { givesUp: 'some of the time in which an open breaker lets the callee recover' }),
+    ],
     hedge: [change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...repeated })],
     limit: [change.limit(`connections to ${callee.name}`)],
     keyLimit: [
