@@ -23,6 +23,9 @@ export class Omitted {
 /** The copy of an object or collection. `source` is the original. */
 class Branch {
   readonly children = new Map<unknown, unknown>();
+  /** The children in their order at the last comparison. Reading them by position is much faster than a lookup. */
+  readonly keys: unknown[] = [];
+  readonly copies: unknown[] = [];
   /** For a long list, its items at the last comparison. */
   items: readonly unknown[] = [];
   constructor(
@@ -89,7 +92,7 @@ export class Mirror {
   }
 
   private fill(branch: Branch, live: object, size: number, changes: Change[] | undefined): Branch {
-    const { children, shape } = branch;
+    const { children, shape, keys, copies } = branch;
     const isLog = Array.isArray(live) && size > SEARCHED_MAX;
     let seen = 0;
     if (isLog)
@@ -100,20 +103,33 @@ export class Mirror {
         seen++;
     if (isLog || branch.items.length > 0) branch.items = isLog ? live.slice() : [];
     const visit = (value: unknown, key: unknown) => {
-      const old = children.get(key);
-      const isOld = size - seen++ > (isLog ? SEARCHED_IN_LIST : SEARCHED_MAX);
-      if (old instanceof Branch ? isOld && old.source === value : old === value && children.has(key)) return;
+      const at = seen++;
+      const isInPlace = shape !== 'list' && at < keys.length && keys[at] === key;
+      const old = isInPlace ? copies[at] : children.get(key);
+      if (!isInPlace) {
+        keys[at] = key;
+        copies[at] = old;
+      }
+      const isOld = size - at > (isLog ? SEARCHED_IN_LIST : SEARCHED_MAX);
+      if (
+        old instanceof Branch
+          ? old.source === value && (isOld || isCurrent(old))
+          : old === value && children.has(key)
+      )
+        return;
       this.path.push(shape === 'record' ? (key as string) : { key, isIndex: shape === 'list' });
-      children.set(key, this.refresh(old, value, changes));
+      copies[at] = this.refresh(old, value, changes);
+      children.set(key, copies[at]);
       this.path.pop();
     };
-    if (shape === 'list' && size > 0) this.realign(children, Reflect.get(live, 0), changes);
+    if (shape === 'list' && size > 0) this.realign(children, (live as unknown[])[0], changes);
     this.ancestors.push(live);
     if (shape === 'record') for (const key of Object.keys(live)) visit(Reflect.get(live, key), key);
-    else if (shape === 'list') for (let i = seen; i < size; i++) visit(Reflect.get(live, i), i);
+    else if (shape === 'list') for (let i = seen; i < size; i++) visit((live as unknown[])[i], i);
     else (live as Map<unknown, unknown>).forEach(visit);
     this.ancestors.pop();
     branch.source = live;
+    if (keys.length > seen) keys.length = copies.length = seen;
     if (children.size > seen) this.removeMissing(branch, changes);
     return branch;
   }
@@ -156,6 +172,24 @@ export class Mirror {
 }
 
 export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** A fast test for small records and lists, of which a step changes very few. If it fails, the copy may still be current. */
+function isCurrent({ shape, keys, copies, source }: Branch): boolean {
+  if (keys.length > SEARCHED_MAX) return false;
+  let size = 0;
+  if (Array.isArray(source)) {
+    for (; size < source.length; size++) if (!isCopy(copies[size], source[size])) return false;
+  } else if (shape !== 'record') return false;
+  else
+    for (const key in source) {
+      if (keys[size] !== key || !isCopy(copies[size], source[key as keyof object])) return false;
+      size++;
+    }
+  return size === keys.length;
+}
+
+const isCopy = (copy: unknown, live: unknown): boolean =>
+  copy === live || (copy instanceof Branch && copy.source === live && isCurrent(copy));
 
 function shapeOf(live: object): readonly [Branch['shape'], size: number] {
   if (Array.isArray(live) || (ArrayBuffer.isView(live) && 'length' in live))

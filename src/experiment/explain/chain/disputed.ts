@@ -13,11 +13,14 @@ export function movesOf(all: readonly Merged[], { values }: Witnesses, facts: Fa
   /** The steps that put a value into a queue, for values that the node has not stored yet. */
   const queued = new Map<string, Merged>();
   for (const step of all) {
-    const held = (change: Change, side: 'before' | 'after') =>
-      facts.isMessage(change[side]) ? [] : facts.valuesIn(leavesIn([change], side));
+    const changes = facts.changesOf(step);
+    const valuesOn = (side: 'before' | 'after') =>
+      changes.map((change) =>
+        facts.isMessage(change[side]) ? [] : facts.valuesIn(leavesIn([change], side)),
+      );
+    const held = { before: valuesOn('before'), after: valuesOn('after') };
     for (const value of values) {
-      const having = (side: 'before' | 'after') =>
-        facts.changesOf(step).filter((each) => held(each, side).includes(value));
+      const having = (side: 'before' | 'after') => changes.filter((_, i) => held[side][i]!.includes(value));
       const isLasting = (change: Change) => !facts.isTransient(change);
       const [lost, gained] = [having('before').filter(isLasting), having('after').filter(isLasting)];
       const key = `${step.node} ${value}`;

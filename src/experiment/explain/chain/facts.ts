@@ -62,7 +62,7 @@ export function factsOf(steps: readonly Merged[], nodes: Nodes, record: RunRecor
     isTransient: ({ path }) => path.some((_, i) => transient.has(shapeOf(path.slice(0, i + 1)))),
     isMessage: (value) => kinds.has((value as Message | undefined)?.kind),
     frequencyOf: (step) => byKind.get(kindOf(step))!.length,
-    valuesIn: (leaves) => leaves.flatMap(([field, value]) => (isValueField(field) ? value : [])),
+    valuesIn: (leaves) => leaves.filter(([field]) => isValueField(field)).map(([, value]) => value),
     isDelayed: ({ wasHeld, sentAt, dueAt = sentAt, handledAt = dueAt }) =>
       wasHeld || handledAt - sentAt > slow,
   };

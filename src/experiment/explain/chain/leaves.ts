@@ -15,21 +15,26 @@ export const shapeOf = (path: readonly PathPart[]): string => path.filter(isName
 
 const isName = (part: PathPart): part is string => typeof part === 'string' && !/\d$/.test(part);
 
-export const leavesIn = (changes: readonly Change[], side: 'before' | 'after'): Leaf[] =>
-  changes.slice(0, LEAVES_MAX).flatMap((change) => leavesOf(change[side], change.path.findLast(isName)));
+export function leavesIn(changes: readonly Change[], side: 'before' | 'after'): Leaf[] {
+  const leaves: Leaf[] = [];
+  for (const change of changes.slice(0, LEAVES_MAX))
+    leaves.push(...leavesOf(change[side], change.path.findLast(isName)));
+  return leaves;
+}
 
 /** The numbers and strings in a value. For a long list, only the last items are included. */
 export function leavesOf(value: unknown, field = '', leaves: Leaf[] = [], depth = 0): Leaf[] {
   if (typeof value === 'number' || typeof value === 'string') leaves.push([field, value]);
   else if (!isObject(value) || depth > DEPTH_MAX) return leaves;
   else if (isOperation(value)) leavesOf(tokenOf(value), 'value', leaves, depth + 1);
-  else {
-    const isList = Array.isArray(value) || value instanceof Map || value instanceof Set;
-    const entries = isList ? [...value.values()].slice(-LEAVES_MAX).entries() : Object.entries(value);
-    for (const [name, each] of entries)
+  else if (Array.isArray(value) || value instanceof Map || value instanceof Set) {
+    const items = Array.isArray(value) ? value : [...value.values()];
+    for (let i = Math.max(0, items.length - LEAVES_MAX); i < items.length && leaves.length < LEAVES_MAX; i++)
+      leavesOf(items[i], field, leaves, depth + 1);
+  } else
+    for (const name of Object.keys(value))
       if (leaves.length < LEAVES_MAX && name !== 'kind' && name !== 'from')
-        leavesOf(each, typeof name === 'string' && isName(name) ? name : field, leaves, depth + 1);
-  }
+        leavesOf(value[name as keyof object], isName(name) ? name : field, leaves, depth + 1);
   return leaves;
 }
 
