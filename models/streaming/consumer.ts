@@ -2,10 +2,10 @@
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
  * library. docs/how-to/consumer-groups.md describes its use.
  */
-import { Fifo, type Model, pullsFrom, scalable, startsOperations } from '../../src/model/index.js';
+import { Fifo, type Model, pullsFrom, SECOND, scalable, startsOperations } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
-import { fetchFrom, findLeaders } from './consumer/fetch.js';
+import { fetchFrom, findLeaders, RESPONSE_TIMEOUT } from './consumer/fetch.js';
 import { gauges, measures, monitor } from './consumer/measures.js';
 import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
 import {
@@ -152,6 +152,8 @@ function initialState(ctx: Ctx): State {
     busy: 0,
     leaders: {},
     isAskingForLeaders: false,
+    toAnyBroker: { timeout: SECOND, attempts: ctx.params.log.length },
+    toLeader: { timeout: ctx.params.fetchMaxWait + RESPONSE_TIMEOUT },
     member: '',
     generation: 0,
     due: undefined,

@@ -7,7 +7,7 @@ import type { Ctx, Lane, State } from './types.js';
 /** Kafka's `retry.backoff.ms`. */
 const RETRY_BACKOFF = 100 * MILLISECOND;
 /** The time that a broker gets for a response, in addition to `fetchMaxWait`. */
-const RESPONSE_TIMEOUT = 5 * SECOND;
+export const RESPONSE_TIMEOUT = 5 * SECOND;
 /** With `on-fetch`, a consumer stops fetching from a partition once it holds this many of its batches. */
 const TAKEN_MAX = 100_000;
 
@@ -29,12 +29,12 @@ export function startFetches(state: State, lanes: readonly Lane[], ctx: Ctx): vo
     if (!byLeader.has(leader)) byLeader.set(leader, []);
     byLeader.get(leader)!.push(lane.index);
   }
-  for (const [leader, lanes] of byLeader ?? []) ctx.after(0, { kind: 'fetch', leader, lanes });
+  if (byLeader === undefined) return;
+  for (const [leader, lanes] of byLeader) ctx.after(0, { kind: 'fetch', leader, lanes });
 }
 
 export function* findLeaders(state: State, ctx: Ctx): Process {
-  const { log } = ctx.params;
-  const result = yield* ctx.call(log, { f: 'metadata' }, { timeout: SECOND, attempts: log.length });
+  const result = yield* ctx.call(ctx.params.log, { f: 'metadata' }, state.toAnyBroker);
   if (result.ok) state.leaders = (result.value as Metadata).leaders;
   startFetches(state, state.lanes, ctx);
   yield* ctx.sleep(RETRY_BACKOFF);
@@ -48,8 +48,9 @@ export function* fetchFrom(state: State, leader: NodeId, indices: readonly numbe
   const offsets: Record<string, Lane['fetchAt']> = {};
   for (const { name, fetchAt } of lanes) offsets[name] = fetchAt;
   const value: Fetch = { offsets, maxRecords: maxPollRecords, maxWait: fetchMaxWait };
-  const result = yield* ctx.call(leader, { f: 'fetch', value }, { timeout: fetchMaxWait + RESPONSE_TIMEOUT });
-  for (const [i, lane] of lanes.entries()) {
+  const result = yield* ctx.call(leader, { f: 'fetch', value }, state.toLeader);
+  for (let i = 0; i < lanes.length; i++) {
+    const lane = lanes[i]!;
     if (lane.epoch !== epochs[i]) continue;
     lane.isFetching = false;
     const part = result.ok ? (result.value as Fetched)[lane.name] : NOT_LEADER;

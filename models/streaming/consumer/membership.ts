@@ -1,5 +1,5 @@
 /** A consumer's side of the group protocol: joining, heartbeats, commits and leaving. */
-import { MILLISECOND, type Process, SECOND } from '../../../src/model/index.js';
+import { MILLISECOND, type Process } from '../../../src/model/index.js';
 import type { GroupOperation, GroupRequest, GroupResponse, Offsets } from '../coordinator/group.js';
 import type { Ctx, Lane, State } from './types.js';
 
@@ -41,7 +41,7 @@ export function* tell(
 ): Process<boolean> {
   const { generation } = state;
   if (f === 'heartbeat') state.heartbeatAt = ctx.monotonicClock();
-  const status = (yield* ask(state, f, { member, offsets }, ctx))?.status;
+  const status = (yield* ask(state, f, { member, offsets, sequence: ++state.group.serial }, ctx))?.status;
   if (status === undefined || member !== state.member || generation !== state.generation) return false;
   if (status === 'unknown-member') {
     if (state.due === 'leave' || state.due === 'reset' || generation === 0) return false;
@@ -63,7 +63,7 @@ export function* join(state: State, ctx: Ctx): Process {
     const response = yield* ask(
       state,
       'join-group',
-      { member, generation, owned, offsets: uncommitted(lanes) },
+      { member, generation, owned, offsets: uncommitted(lanes), sequence: ++state.group.serial },
       ctx,
     );
     if (response !== undefined && response.status !== 'rebalancing') {
@@ -159,11 +159,9 @@ function revoke(lane: Lane, ctx: Ctx): void {
 function* ask(
   state: State,
   f: GroupOperation,
-  body: Omit<GroupRequest, 'sequence'>,
+  value: GroupRequest,
   ctx: Ctx,
 ): Process<GroupResponse | undefined> {
-  const { log } = ctx.params;
-  const value = { ...body, sequence: ++state.group.serial };
-  const result = yield* ctx.call(log, { f, value }, { timeout: SECOND, attempts: log.length });
+  const result = yield* ctx.call(ctx.params.log, { f, value }, state.toAnyBroker);
   return result.ok ? (result.value as GroupResponse) : undefined;
 }

@@ -125,8 +125,8 @@ export class Progress {
   finished(offset: number, { id }: LogRecord, outcome: 'done' | 'moved' | 'given up', ctx: Ctx): void {
     if (ctx.self === this.owner) this.next = offset + 1;
     this.unblock(ctx.controlPlane().now(), ctx);
-    this.atRisk.delete(id);
-    this.resetPast.delete(id);
+    if (this.atRisk.size > 0) this.atRisk.delete(id);
+    if (this.resetPast.size > 0) this.resetPast.delete(id);
     this.sample();
     const publishedAt = this.unfinished.get(offset);
     if (publishedAt === undefined) return;

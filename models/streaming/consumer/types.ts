@@ -6,6 +6,7 @@ import type {
   Fifo,
   InstanceChanged,
   NodeId,
+  Policy,
   Request,
 } from '../../../src/model/index.js';
 import type { LogRecord, Metadata, PartitionName } from '../api.js';
@@ -65,6 +66,8 @@ export interface State {
   busy: number;
   leaders: Metadata['leaders'];
   isAskingForLeaders: boolean;
+  readonly toAnyBroker: Partial<Policy>;
+  readonly toLeader: Partial<Policy>;
 
   member: string;
   generation: number;

@@ -14,16 +14,17 @@ export function onFetch(state: State, request: Request, ctx: Ctx): void {
   const given = request.value as Fetch | undefined;
   if (given?.offsets === undefined)
     return void ctx.fail(request, 'a fetch needs offsets', { kind: 'permanent' });
-  const offsets: Record<PartitionName, number> = {};
-  for (const [name, offset] of Object.entries(given.offsets)) {
-    const { start = 0, highWatermark = 0 } = state.cluster.partitions.get(name) ?? {};
+  const names = Object.keys(given.offsets);
+  const offsets = names.map((name) => {
+    const offset = given.offsets[name]!;
     if (given.mayReplay) state.cluster.partitions.get(name)?.retain('replay', 0);
-    offsets[name] = offset === 'earliest' ? start : offset === 'latest' ? highWatermark : offset;
-  }
-  const fetch = { request, offsets };
+    if (typeof offset === 'number') return offset;
+    return state.cluster.partitions.get(name)?.[offset === 'earliest' ? 'start' : 'highWatermark'] ?? 0;
+  });
+  const fetch = { request, names, offsets };
   if (answer(state, fetch, given.maxWait <= 0, ctx)) return;
   state.fetches.set(request.id, fetch);
-  for (const name in offsets) state.replicas.get(name)!.leading!.fetches.add(request.id);
+  for (const name of names) state.replicas.get(name)!.leading!.fetches.add(request.id);
   ctx.after(given.maxWait, { kind: 'fetch-expired', id: request.id });
 }
 
@@ -36,20 +37,20 @@ export function resumeFetch(state: State, id: number, isDue: boolean, ctx: Ctx):
   const fetch = state.fetches.get(id);
   if (fetch === undefined || !answer(state, fetch, isDue, ctx)) return;
   state.fetches.delete(id);
-  for (const name in fetch.offsets) state.replicas.get(name)?.leading?.fetches.delete(id);
+  for (const name of fetch.names) state.replicas.get(name)?.leading?.fetches.delete(id);
 }
 
 /** Responds if there is a record or an error to report, or if the fetch is due. Returns whether it responded. */
-function answer(state: State, { request, offsets }: WaitingFetch, isDue: boolean, ctx: Ctx): boolean {
+function answer(state: State, { request, names, offsets }: WaitingFetch, isDue: boolean, ctx: Ctx): boolean {
   const { maxRecords } = request.value as Fetch;
   const result: Record<PartitionName, Fetched[string]> = {};
-  const names = Object.keys(offsets);
-  let [records, hasError] = [0, false];
+  let records = 0;
+  let hasError = false;
   // Start at a varying partition, so that one with a backlog does not starve the others.
   const first = names.length > 1 ? Math.floor(ctx.random() * names.length) : 0;
   for (let i = 0; i < names.length; i++) {
     const name = names[(first + i) % names.length]!;
-    const offset = offsets[name]!;
+    const offset = offsets[(first + i) % names.length]!;
     const replica = state.replicas.get(name);
     if (replica?.leading === undefined || offset < replica.partition.start || offset > replica.log.end) {
       const isLeader = replica?.leading !== undefined && replica.epoch === replica.partition.epoch;

@@ -12,7 +12,7 @@ interface Acknowledgement {
 }
 
 export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
-  const promised = new Map<Partition, { epoch: number; readonly all: Set<Acknowledgement> }>();
+  const promised = new Map<Partition, { epoch: number; start: number; readonly all: Acknowledgement[] }>();
   /** The offset up to which a follower's log has been compared with the leader's. */
   const compared = new Map<StoredLog, { readonly epoch: number; readonly end: number }>();
   let [version, lost, lossMax] = [0, 0, 0];
@@ -59,14 +59,16 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
     after(node, { cluster, acknowledged, updated }, now) {
       let violation = updated && agrees(node, updated);
       for (const { partition, offsets, requests } of acknowledged) {
-        if (!promised.has(partition)) promised.set(partition, { epoch: partition.epoch, all: new Set() });
-        const { all } = promised.get(partition)!;
-        for (const old of all) {
-          if (old.offsets.some((offset) => offset >= partition.start)) break;
-          all.delete(old);
+        if (!promised.has(partition)) promised.set(partition, { epoch: partition.epoch, start: 0, all: [] });
+        const promises = promised.get(partition)!;
+        const { all } = promises;
+        if (promises.start !== partition.start) {
+          promises.start = partition.start;
+          const first = all.findIndex((old) => old.offsets.some((offset) => offset >= partition.start));
+          all.splice(0, first < 0 ? all.length : first);
         }
         const added = { at: now, offsets, ids: requests.map(({ operationSeed }) => operationSeed) };
-        all.add(added);
+        all.push(added);
         // A deposed leader may acknowledge records that the current one lacks.
         if (partition.leader !== null) violation = kept(partition, added, now) ?? violation;
       }

@@ -79,7 +79,9 @@ export class StoredLog {
 
   /** The index of the first batch that ends after `offset`. */
   private indexOf(offset: number): number {
-    let [low, high] = [0, this.batches.length];
+    let high = this.batches.length;
+    // Each batch has a record, and most readers are close to the end.
+    let low = Math.max(0, high - Math.max(0, this.end - offset));
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (endOf(this.batches[middle]!) > offset) high = middle;

@@ -33,7 +33,8 @@ export interface Follower {
 /** A consumer's fetch that waits for records. */
 export interface WaitingFetch {
   readonly request: Request;
-  readonly offsets: Readonly<Record<PartitionName, number>>;
+  readonly names: readonly PartitionName[];
+  readonly offsets: readonly number[];
 }
 
 export interface Leadership {
