@@ -46,6 +46,7 @@ export const usageObserver = (
         },
       ]),
     );
+    const byNode = nodes.map(({ group }) => meters.get(group.name));
     const isMeasured = () => now() >= start && now() < end;
     const finish = (meter: ReturnType<typeof meters.get>, message: Message) => {
       const { id } = message as Reply;
@@ -56,7 +57,7 @@ export const usageObserver = (
     };
     return {
       received(node, { id }) {
-        const meter = meters.get(node.group.name);
+        const meter = byNode[node.id];
         if (meter === undefined) return;
         if (isMeasured()) meter.usage.requests++;
         if (!meter.hasExecution || meter.arrivals.has(id)) return;
@@ -66,16 +67,17 @@ export const usageObserver = (
       },
       sent(from, to, message) {
         const { kind } = message;
-        if (kind === CANCEL) finish(meters.get(nodes[to]!.group.name), message);
+        if (kind === CANCEL) finish(byNode[to], message);
         const node = nodes[from]!;
-        const meter = meters.get(node.group.name);
+        const meter = byNode[node.id];
         // A refusal on behalf of a node that is down is not billed to that node.
         if (meter === undefined || node.mode === 'down') return;
-        if (kind === 'reply' || kind === 'request') finish(meter, message);
+        if (meter.hasExecution && (kind === 'reply' || kind === 'request')) finish(meter, message);
         if (!meter.hasTransfer || from === to || !isMeasured()) return;
         const bytes = bytesOf(world, node, message);
         meter.usage.bytes += bytes;
-        const [here, there] = [node.site, nodes[to]!.site];
+        const here = node.site;
+        const there = nodes[to]!.site;
         if (
           here === there ||
           here === undefined ||
