@@ -5,9 +5,10 @@ import { wrote } from './engine/store.js';
 import { finishSync, noWrites, type Synced, startSync } from './group-commit.js';
 import type { StateMachine } from './replicated-log.js';
 
-/** The state after `index` records, and the records that were not applied yet. Later records are in a new file. */
+/** The state after `index` records, and the records that were not applied yet. Later records are in `file`. */
 interface Checkpoint<LogRecord, Data> {
   readonly index: number;
+  readonly file: string;
   readonly data: Data;
   readonly pending: readonly LogRecord[];
 }
@@ -16,7 +17,7 @@ export class LocalLog<LogRecord, Data> {
   readonly leader = undefined;
   private readonly pending = new Fifo<LogRecord>();
   private readonly commit = noWrites();
-  private file = 'log after 0';
+  private file = 'log';
   /** The following fields count log records. */
   private checkpointed = 0;
   private applied = 0;
@@ -40,8 +41,8 @@ export class LocalLog<LogRecord, Data> {
     const checkpoint = ctx.disk.read('checkpoint') as Checkpoint<LogRecord, Data> | undefined;
     if (checkpoint !== undefined) {
       machine.restore(checkpoint.data);
-      this.applied = checkpoint.index;
-      this.nextFile();
+      this.applied = this.checkpointed = checkpoint.index;
+      this.file = checkpoint.file;
     }
     for (const record of [...(checkpoint?.pending ?? []), ...ctx.disk.log(this.file)])
       machine.apply(record as LogRecord, ++this.applied);
@@ -75,16 +76,14 @@ export class LocalLog<LogRecord, Data> {
     for (const record of pending) this.pending.push(record);
     const checkpoint: Checkpoint<LogRecord, Data> = {
       index: this.applied,
+      // Two files alternate. Those of earlier terms are not reused, because a crash may have undone their truncation.
+      file: `log ${this.term}${this.file.endsWith('a') ? 'b' : 'a'}`,
       data: this.machine.save(),
       pending,
     };
     this.ctx.disk.write('checkpoint', checkpoint);
     this.ctx.disk.truncate(this.file, 0);
-    this.nextFile();
-  }
-
-  private nextFile(): void {
     this.checkpointed = this.applied;
-    this.file = `log after ${this.applied}`;
+    this.file = checkpoint.file;
   }
 }
