@@ -54,6 +54,12 @@ export const SESSIONS_MAX = 100_000;
 
 export const emptyMachine = (): Machine => ({ data: new Map(), sessions: new Map(), fences: new Map() });
 
+export const copyOfMachine = ({ data, sessions, fences }: Machine): Machine => ({
+  data: new Map(data),
+  sessions: new Map(sessions),
+  fences: new Map(fences),
+});
+
 /** Converts a JSON key to a map key. Lists and objects become text, and other values stay unchanged. */
 export const keyInData = (key: Json): Json =>
   typeof key === 'object' && key !== null ? JSON.stringify(key) : key;

@@ -51,7 +51,8 @@ export function withLag<T extends LogStore>(
   return {
     ...own,
     after(node, state, now) {
-      const [term, inherited] = [log.term(state), log.inherited(state)];
+      const term = log.term(state);
+      const inherited = log.inherited(state);
       if (inherited !== undefined && term > latest) {
         latest = term;
         meter.truncated(inherited);

@@ -2,16 +2,18 @@
  * The log matching property: entries with the same index and epoch are equal at all nodes, and so are all entries
  * before them (Raft §5.3). For the monitors of stores that replicate a log.
  */
-import { epochAt } from './durable-log.js';
+import { type Entries, entryAt, epochAt, type Numbered } from './durable-log.js';
 
-interface Numbered {
-  readonly index: number;
-  readonly epoch: number;
+/** An entry as it was first seen. `other` is an entry with the same index and another epoch. */
+interface Past<Entry> {
+  readonly entry: Entry;
+  readonly prevEpoch: number;
+  readonly other: Past<Entry> | undefined;
 }
 
 /** Checks the entries up to `length`. It goes backwards, and stops at the first entry that was checked before. */
 type CheckLog<Entry, Found> = (
-  log: readonly Entry[],
+  log: Entries<Entry>,
   length: number,
   checkedUpTo: number,
   check: (holds: boolean, explanation: () => string) => Found | undefined,
@@ -21,16 +23,21 @@ type CheckLog<Entry, Found> = (
 export function checkSamePast<Entry extends Numbered, Found>(
   command: (entry: Entry) => unknown,
 ): CheckLog<Entry, Found> {
-  const pasts = new Map<string, { readonly entry: Entry; readonly prevEpoch: number }>();
+  /** The positions match those in the logs. */
+  const pasts: (Past<Entry> | undefined)[] = [];
+  let freed = 0;
   const text = (entry: Entry) => JSON.stringify(command(entry));
   return (log, length, checkedUpTo, check) => {
-    for (let at = length; at > 0; at--) {
-      const entry = log[at - 1]!;
+    if (log.freed.length > freed) pasts.splice(0, log.freed.length - freed);
+    freed = log.freed.length;
+    for (let at = length; at > freed; at--) {
+      const entry = entryAt(log, at)!;
       const prevEpoch = epochAt(log, at - 1);
-      const key = `${at}/${entry.epoch}`;
-      const known = pasts.get(key);
+      const other = pasts[at - freed - 1];
+      let known = other;
+      while (known !== undefined && known.entry.epoch !== entry.epoch) known = known.other;
       if (known === undefined) {
-        pasts.set(key, { entry, prevEpoch });
+        pasts[at - freed - 1] = { entry, prevEpoch, other };
         continue;
       }
       const isSame =

@@ -8,7 +8,7 @@
 
 import { demand, type Model, SECOND } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
-import { syncLog } from '../kit/durable-log.js';
+import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
@@ -68,7 +68,7 @@ const store: Model<LeaderFollower> = {
   },
   init(durable, ctx) {
     const state = start(durable, ctx);
-    state.replay = replayAfter(state.log.length, ctx);
+    state.replay = replayAfter(lastIndexOf(state), ctx);
     return state;
   },
   after: syncLog,

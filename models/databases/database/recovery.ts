@@ -4,7 +4,9 @@
  * A failback is a planned switchover, like a leadership transfer in Raft (Ongaro 2014, §3.10). The primary stops serving,
  * waits until the first node has its whole log, and then tells that node to take over.
  */
+
 import { type Duration, SECOND } from '../../../src/model/index.js';
+import { lastIndexOf } from '../../kit/durable-log.js';
 import { nextEpoch, onClaiming, onPromote } from '../../kit/leader-follower/failover.js';
 import { stepDown } from '../../kit/leader-follower/leader.js';
 import type { Ctx, State } from '../../kit/leader-follower/types.js';
@@ -26,10 +28,10 @@ export interface Tenure {
 /** The first node counts as caught up while its disk is at most this far behind. */
 const LAG_MAX = SECOND;
 
-export function newTenure({ epoch, log }: State, ctx: Ctx): Tenure {
+export function newTenure(state: State, ctx: Ctx): Tenure {
   const now = ctx.monotonicClock();
-  const mark = { index: log.length, at: now };
-  return { epoch, backupAt: now, mark, caughtUpSince: undefined, isHandingOver: false };
+  const mark = { index: lastIndexOf(state), at: now };
+  return { epoch: state.epoch, backupAt: now, mark, caughtUpSince: undefined, isHandingOver: false };
 }
 
 /** Called before each heartbeat of a primary. */
@@ -63,14 +65,14 @@ function prepareFailback(
   if (isLate) tenure.caughtUpSince = undefined;
   if (match >= tenure.mark.index && heardAt > tenure.mark.at) {
     if (!isLate) tenure.caughtUpSince ??= now;
-    tenure.mark = { index: state.log.length, at: now };
+    tenure.mark = { index: lastIndexOf(state), at: now };
   }
   if (!tenure.isHandingOver) tenure.isHandingOver = now - (tenure.caughtUpSince ?? Infinity) >= delay;
   else if (isLate) {
     // A handover may still be in flight, so this node can serve again only in a new epoch.
     stepDown(state, undefined, ctx);
     onClaiming(state, ctx);
-  } else if (match === state.log.length) send({ kind: 'handover', epoch: state.epoch });
+  } else if (match === lastIndexOf(state)) send({ kind: 'handover', epoch: state.epoch });
 }
 
 export function onHandover(state: State, { epoch }: Handover, ctx: Ctx): void {

@@ -7,8 +7,9 @@ import {
   type Received,
   type Request,
 } from '../../../src/model/index.js';
-import { epochAt, syncLog } from '../../kit/durable-log.js';
+import { entryAt, epochAt, lastIndexOf, syncLog } from '../../kit/durable-log.js';
 import { applyCommitted } from '../../kit/leader-follower/apply.js';
+import { checkpointOf } from '../../kit/leader-follower/checkpoint.js';
 import { handlers, bytes as protocolBytes, start } from '../../kit/leader-follower/handlers.js';
 import { append } from '../../kit/leader-follower/leader.js';
 import type {
@@ -19,7 +20,7 @@ import type {
 } from '../../kit/leader-follower/types.js';
 import { type Replayed, replayAfter } from '../../kit/replay.js';
 import type { StateMachine } from '../../kit/replicated-log.js';
-import type { Command, Contents } from './contents.js';
+import { applyCommand, type Command, type Contents } from './contents.js';
 import type { Params } from './params.js';
 import { type Handover, maintain, newTenure, onHandover, type Tenure } from './recovery.js';
 
@@ -35,7 +36,6 @@ export class StreamingLog {
   /** Whether the node has applied the log that it found on its disk. Until then, it serves no reads. */
   hasRecovered: boolean;
   private readonly ctx: Ctx;
-  private readonly empty: Contents;
   private readonly lengthAtStart: number;
   /** The index and the epoch of the last entry that the state machine has applied. */
   private applied = 0;
@@ -51,14 +51,14 @@ export class StreamingLog {
     private readonly machine: StateMachine<Command, Contents>,
   ) {
     this.ctx = protocolContext(host);
-    this.empty = machine.save();
+    checkpointOf(host).custom ??= checkpointFrom(machine.save(), host.params);
     this.protocol = start(durable, this.ctx, true);
-    const { log, led, highest, role } = this.protocol;
+    const { led, highest, role } = this.protocol;
+    this.lengthAtStart = lastIndexOf(this.protocol);
     if (host.params.failover === 'restore') this.protocol.backupIndex = this.protocol.startIndex;
     // Only new entries take time to replay, as if the node had started from a recent checkpoint.
-    this.protocol.replay = replayAfter(log.length, host);
-    this.lengthAtStart = log.length;
-    this.hasRecovered = log.length === 0;
+    this.protocol.replay = replayAfter(this.lengthAtStart, host);
+    this.hasRecovered = this.lengthAtStart === 0;
     // A restarted primary that has not been replaced resumes its role, unless it first hears from a successor.
     if (role !== 'leader' && led > 0 && led === highest)
       this.ctx.setTimer({ kind: 'suspect' }, 3 * this.ctx.params.heartbeat);
@@ -99,7 +99,7 @@ export class StreamingLog {
 
   private update(): void {
     const { protocol, machine } = this;
-    const { role, epoch, log, lastApplied, startIndex } = protocol;
+    const { role, epoch, freed, lastApplied, startIndex } = protocol;
     this.flushed = this.steps;
     if (role !== 'leader') this.tenure = undefined;
     else if (this.tenure?.epoch !== epoch) this.tenure = newTenure(protocol, this.ctx);
@@ -108,21 +108,27 @@ export class StreamingLog {
       this.leading = undefined;
       machine.resign();
     }
-    if (epochAt(log, this.applied) !== this.appliedEpoch) {
-      machine.restore(this.empty);
-      this.applied = 0;
+    const isUndone = epochAt(protocol, this.applied) !== this.appliedEpoch;
+    if (isUndone || (this.applied < freed.length && lastApplied > this.applied)) {
+      machine.restore(checkpointOf(this.host).custom!.contents as Contents);
+      this.applied = freed.length;
     }
     while (this.applied < lastApplied) {
-      const { command, index } = log[this.applied++]!;
+      const { command, index } = entryAt(protocol, ++this.applied)!;
       if (command.kind === 'custom') machine.apply(command.value as Command, index);
     }
-    this.appliedEpoch = epochAt(log, this.applied);
-    this.hasRecovered ||= this.applied >= Math.min(this.lengthAtStart, log.length);
+    this.appliedEpoch = epochAt(protocol, this.applied);
+    this.hasRecovered ||= this.applied >= Math.min(this.lengthAtStart, lastIndexOf(protocol));
     if (this.leading !== undefined || !mayServe || this.applied < startIndex) return;
     this.leading = epoch;
     machine.lead();
   }
 }
+
+const checkpointFrom = (contents: Contents, params: Params) => ({
+  contents,
+  apply: (command: Command) => applyCommand(contents, command, params),
+});
 
 /** A model's handlers for the messages of the protocol and of replay. */
 export function streamingHandlers<S>(logOf: (state: S) => Pick<StreamingLog, 'receive'>) {

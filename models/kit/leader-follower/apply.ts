@@ -1,21 +1,26 @@
 /**
  * Applies acknowledged entries in log order, and responds to the clients that wait for them.
  *
- * If a failover removes an applied entry, the state is rebuilt from the start of the log.
+ * If a failover removes an applied entry, the state is rebuilt from the checkpoint.
  */
 
 import type { Json } from '../../../src/model/index.js';
-import { epochAt } from '../durable-log.js';
+import { entryAt, epochAt, lastIndexOf } from '../durable-log.js';
 import { reportWrite } from '../fencing.js';
-import { applyAndReport, emptyMachine, respondWithOutcome } from '../key-value.js';
+import { applyAndReport, copyOfMachine, emptyMachine, respondWithOutcome } from '../key-value.js';
 import { replayUpTo } from '../replay.js';
+import { checkpointOf } from './checkpoint.js';
 import { isWrite } from './state.js';
 import type { Ctx, State } from './types.js';
 
 export function applyCommitted(state: State, ctx: Ctx): void {
   const last = lastReplayed(state, ctx);
+  if (state.lastApplied < Math.min(last, state.freed.length)) {
+    if (state.lastApplied === 0) state.machine = copyOfMachine(checkpointOf(ctx).machine);
+    state.lastApplied = Math.min(last, state.freed.length);
+  }
   while (state.lastApplied < last) {
-    const { index, epoch, command } = state.log[state.lastApplied]!;
+    const { index, epoch, command } = entryAt(state, state.lastApplied + 1)!;
     state.lastApplied = index;
     if (command.kind !== 'operation') continue;
     const { outcome, left } = applyAndReport(state.machine, command);
@@ -30,10 +35,10 @@ export function applyCommitted(state: State, ctx: Ctx): void {
 
 /** The last committed entry whose `applyTime` has elapsed. A leader's own writes need no further time. */
 function lastReplayed(state: State, ctx: Ctx): number {
-  const { replay, commitIndex, log } = state;
+  const { replay, commitIndex } = state;
   if (replay === undefined) return commitIndex;
   const ownFrom = state.role === 'leader' ? state.startIndex : Infinity;
-  const takesTime = (index: number) => index < ownFrom && isWrite(log[index - 1]!);
+  const takesTime = (index: number) => index < ownFrom && isWrite(entryAt(state, index)!);
   return replayUpTo(replay, commitIndex, takesTime, ctx);
 }
 
@@ -42,7 +47,7 @@ function lastReplayed(state: State, ctx: Ctx): number {
  * receive the outcome `unknown`.
  */
 export function undo(state: State, ctx: Ctx): void {
-  const { length } = state.log;
+  const length = lastIndexOf(state);
   for (const [index, request] of state.pending) {
     if (index <= length) continue;
     state.pending.delete(index);
@@ -57,4 +62,4 @@ export function undo(state: State, ctx: Ctx): void {
 
 /** The session token for a response, which identifies the last applied entry. */
 export const tokenOf = (state: State, { params }: Ctx): Json | undefined =>
-  params.reads === 'token' ? [epochAt(state.log, state.lastApplied), state.lastApplied] : undefined;
+  params.reads === 'token' ? [epochAt(state, state.lastApplied), state.lastApplied] : undefined;

@@ -50,7 +50,7 @@ type TokenStatus = 'applied' | 'not yet' | 'later' | 'lost';
 function tokenStatus(state: State, token: Json | undefined): TokenStatus {
   if (!Array.isArray(token)) return 'applied';
   const [epoch, index] = token as readonly number[] as readonly [number, number];
-  const held = epochAt(state.log, index);
+  const held = epochAt(state, index);
   if (held === epoch) return index <= state.lastApplied ? 'applied' : 'not yet';
   return epoch > state.epoch ? 'later' : 'lost';
 }

@@ -5,7 +5,7 @@
  * comparing epochs as in Kafka's KIP-101.
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
-import { cut, epochAt, store } from '../durable-log.js';
+import { cut, epochAt, lastIndexOf, store } from '../durable-log.js';
 import { applyCommitted, undo } from './apply.js';
 import { heardLeader } from './detector.js';
 import { stepDown } from './leader.js';
@@ -19,10 +19,11 @@ export function onAppend(state: State, message: Received<Append>, ctx: Ctx): voi
     ctx.send(from, { kind: 'fenced', epoch: state.epoch });
     return;
   }
+  if (prevIndex < state.freed.length && contradictsFreed(state, entries)) return;
   follow(state, epoch, from, ctx);
   heardLeader(state, beat, ctx);
   state.round = Math.max(state.round, round);
-  if (epochAt(state.log, prevIndex) !== prevEpoch) {
+  if (epochAt(state, prevIndex) !== prevEpoch) {
     ctx.send(from, {
       kind: 'mismatch',
       epoch,
@@ -51,6 +52,10 @@ export function applyFlushed(state: State, ctx: Ctx): void {
 const obeys = (state: State, epoch: number): boolean =>
   state.fencing ? epoch >= state.epoch : state.role !== 'leader' || epoch > state.epoch;
 
+/** Whether a message is so late that all nodes, including its sender, have replaced its entries and freed the new ones. */
+const contradictsFreed = (state: State, entries: readonly Entry[]): boolean =>
+  entries.some(({ index, epoch }) => index <= state.freed.length && epoch !== epochAt(state, index));
+
 function follow(state: State, epoch: number, leader: NodeId, ctx: Ctx): void {
   enterEpoch(state, epoch, ctx);
   if (state.role !== 'follower' || state.leader !== leader) stepDown(state, leader, ctx);
@@ -74,10 +79,10 @@ export function enterEpoch(state: State, epoch: number, ctx: Ctx): void {
  * Returns the index from which the leader should resend after a mismatch. If this log is too short, that is the index
  * after its end. Otherwise it is the first index of the conflicting epoch.
  */
-function nextWanted({ log }: State, prevIndex: number): number {
-  if (prevIndex > log.length) return log.length + 1;
+function nextWanted(state: State, prevIndex: number): number {
+  if (prevIndex > lastIndexOf(state)) return lastIndexOf(state) + 1;
   let next = prevIndex;
-  while (next > 1 && epochAt(log, next - 1) === epochAt(log, prevIndex)) next -= 1;
+  while (next > 1 && epochAt(state, next - 1) === epochAt(state, prevIndex)) next -= 1;
   return next;
 }
 
@@ -87,7 +92,7 @@ function nextWanted({ log }: State, prevIndex: number): number {
  */
 function takeOver(state: State, entries: readonly Entry[], ctx: Ctx): void {
   for (const entry of entries) {
-    const held = epochAt(state.log, entry.index);
+    const held = epochAt(state, entry.index);
     if (held === entry.epoch) continue;
     if (held >= 0) {
       cut(state, entry.index - 1, ctx);

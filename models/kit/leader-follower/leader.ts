@@ -5,11 +5,12 @@
  * committed only together with an entry of the current leader.
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
-import { store } from '../durable-log.js';
+import { lastIndexOf, store } from '../durable-log.js';
 import { reportReplication } from '../replication-meter.js';
 import { applyCommitted } from './apply.js';
+import { advanceCheckpoint } from './checkpoint.js';
 import { respondToReads } from './reads.js';
-import { beginRound, confirmRounds, lastToSend, send } from './sending.js';
+import { beginRound, confirmRounds, lastToSend, reachedBy, send } from './sending.js';
 import type { Appended, Ctx, Entry, Mismatch, Peer, State } from './types.js';
 
 /** Starts leading the node's current epoch. */
@@ -24,7 +25,7 @@ export function lead(state: State, ctx: Ctx): void {
     if (id !== state.id)
       state.peers.set(id, {
         id,
-        next: state.log.length + 1,
+        next: lastIndexOf(state) + 1,
         probing: false,
         match: 0,
         round: 0,
@@ -42,7 +43,7 @@ export function lead(state: State, ctx: Ctx): void {
 }
 
 export function append(state: State, command: Entry['command'], ctx: Ctx): Entry {
-  const entry: Entry = { index: state.log.length + 1, epoch: state.epoch, command };
+  const entry: Entry = { index: lastIndexOf(state) + 1, epoch: state.epoch, command };
   store(state, entry, ctx);
   if (!state.isStreaming) sendNew(state, ctx);
   return entry;
@@ -55,7 +56,8 @@ export function sendNew(state: State, ctx: Ctx): void {
 
 export function onBeat(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
-  const end = Math.min(state.log.length, state.backupIndex);
+  advanceCheckpoint(state, ctx);
+  const end = Math.min(lastIndexOf(state), state.backupIndex);
   reportReplication(
     state.streams,
     Array.from(state.peers.values(), ({ id, match }) => ({ id, end, confirmed: match })),
@@ -117,11 +119,12 @@ export function countCopies(state: State, ctx: Ctx): void {
   respondToReads(state, ctx);
 }
 
+const matchOf = ({ match }: Peer): number => match;
+
 /** The last entry that `copies` nodes have on disk, including the leader. */
 function reached(state: State, copies: number): number {
   if (copies === 1) return state.durableIndex;
-  const matches = [...state.peers.values()].map(({ match }) => match).sort((a, b) => b - a);
-  return Math.min(state.durableIndex, matches[copies - 2] ?? 0);
+  return Math.min(state.durableIndex, reachedBy(state, copies - 1, matchOf));
 }
 
 /**
@@ -133,7 +136,7 @@ function syncedIndex(state: State, ctx: Ctx): number {
   let index = Number.POSITIVE_INFINITY;
   for (const { match, heardAt } of state.peers.values()) {
     if (heardAt >= since) index = Math.min(index, match);
-    else if (match < state.log.length) ctx.sometimes('writes stop waiting for an unresponsive follower');
+    else if (match < lastIndexOf(state)) ctx.sometimes('writes stop waiting for an unresponsive follower');
   }
   return index;
 }

@@ -11,7 +11,7 @@
  *   majority and fencing guarantee it, otherwise lost writes are measured.
  */
 import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
-import { epochAt } from '../durable-log.js';
+import { entriesBetween, entryAt, epochAt, lastIndexOf } from '../durable-log.js';
 import type { LogView } from '../replayed-log.js';
 import { checkSamePast } from '../same-past.js';
 import { createLedger } from './monitor/ledger.js';
@@ -66,7 +66,7 @@ export function monitor({
     if (found !== undefined) return found;
     leaders.set(state.epoch, node);
     failovers.promoted(node, state.epoch, now);
-    return checkKept(ledger.promoted(state.epoch, state.log), node, state);
+    return checkKept(ledger.promoted(state.epoch, state), node, state);
   };
 
   /**
@@ -86,34 +86,33 @@ export function monitor({
    * Checks the entries that were added or replaced since the last check. Comparing the last entry shows whether the log
    * has changed.
    */
-  const checkLog = (node: NodeId, was: Seen, { log }: State): Found =>
-    log[log.length - 1] === was.last
+  const checkLog = (node: NodeId, was: Seen, state: State): Found =>
+    state.log.at(-1) === was.last
       ? undefined
-      : checkPast(log, log.length, was.last?.index ?? 0, (holds, explanation) =>
+      : checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
           check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
         );
 
-  const checkApplied = (node: NodeId, { lastApplied, commitIndex, log }: State): Found =>
+  const checkApplied = (node: NodeId, state: State): Found =>
     check(
       'applied-in-order',
-      lastApplied <= commitIndex && commitIndex <= log.length,
+      state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state),
       () =>
-        `${name(node)} has applied ${lastApplied} entries and knows ${commitIndex} to be acknowledged, but its log has ${log.length} entries.`,
+        `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
     );
 
   const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
     if (state.role !== 'leader' || state.commitIndex <= was.commitIndex) return undefined;
     const index = state.commitIndex;
     const holds = (other: State | undefined) =>
-      other !== undefined &&
-      other.durableIndex >= index &&
-      epochAt(other.log, index) === epochAt(state.log, index);
+      other !== undefined && other.durableIndex >= index && epochAt(other, index) === epochAt(state, index);
     const holders = members.filter((id) => holds(seen.get(id)!.state));
-    const newlyCommitted = state.log.slice(was.commitIndex, index).filter(isWrite);
+    const newlyCommitted = entriesBetween(state, was.commitIndex, index).filter(isWrite);
     // A new leader also commits the entries that it inherited, which does not show that clients can write again. It
     // responds only after it has applied those entries.
     if (newlyCommitted.at(-1)?.epoch === state.epoch && state.lastApplied >= state.startIndex)
       failovers.acknowledged(state.epoch, now);
+    failovers.forget(ledger.settled(state));
     failovers.committed(newlyCommitted, now);
     const missing = ledger.acknowledged(newlyCommitted);
     return (
@@ -145,7 +144,7 @@ export function monitor({
         checkApplied(node, state) ??
         checkCommit(node, was, state, now);
       was.epoch = state.epoch;
-      was.last = state.log[state.log.length - 1];
+      was.last = state.log.at(-1);
       was.commitIndex = state.commitIndex;
       return found;
     },
@@ -158,5 +157,5 @@ export const lagView: LogView<State> = {
   inherited: ({ role, startIndex }) => (role === 'leader' ? startIndex - 1 : undefined),
   applied: ({ role, lastApplied, matched }) =>
     role === 'leader' ? lastApplied : Math.min(lastApplied, matched),
-  isWrite: ({ log }, index) => isWrite(log[index - 1]!),
+  isWrite: (state, index) => index > state.freed.length && isWrite(entryAt(state, index)!),
 };

@@ -1,6 +1,6 @@
 /** Messages of the leader: entries, and heartbeat rounds that confirm its leadership. */
 
-import { epochAt } from '../durable-log.js';
+import { entriesBetween, epochAt, lastIndexOf } from '../durable-log.js';
 import { majorityOf } from '../majority.js';
 import type { Ctx, Peer, State } from './types.js';
 
@@ -14,18 +14,22 @@ export function beginRound(state: State, beat: boolean, ctx: Ctx): void {
   confirmRounds(state, ctx);
 }
 
-export const lastToSend = ({ isStreaming, durableIndex, backupIndex, log }: State): number =>
-  isStreaming ? Math.min(durableIndex, backupIndex) : log.length;
+export const lastToSend = (state: State): number =>
+  state.isStreaming ? Math.min(state.durableIndex, state.backupIndex) : lastIndexOf(state);
 
 export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   const prevIndex = peer.next - 1;
-  const entries = state.log.slice(prevIndex, Math.min(prevIndex + BATCH_MAX, lastToSend(state)));
+  const last = Math.min(prevIndex + BATCH_MAX, lastToSend(state));
+  const entries = entriesBetween(state, prevIndex, last);
+  // A mismatch makes the leader resend a whole epoch. Every node has the freed entries, and reads only their epochs.
+  for (let index = Math.min(last, state.freed.length); index > prevIndex; index--)
+    entries.unshift({ index, epoch: epochAt(state, index), command: { kind: 'freed' } });
   if (!peer.probing) peer.next += entries.length; // If this message is lost, the next one causes a mismatch.
   ctx.send(peer.id, {
     kind: 'append',
     epoch: state.epoch,
     prevIndex,
-    prevEpoch: epochAt(state.log, prevIndex),
+    prevEpoch: epochAt(state, prevIndex),
     entries,
     commit: state.commitIndex,
     round: state.round,
@@ -35,8 +39,16 @@ export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
 
 /** Records the last round that a majority has confirmed, including the leader. */
 export function confirmRounds(state: State, ctx: Ctx): void {
+  if (state.confirmedRound === state.round) return;
   const others = majorityOf(ctx.members.length) - 1;
-  const rounds = [...state.peers.values()].map(({ round }) => round).sort((a, b) => b - a);
-  const confirmed = others === 0 ? state.round : (rounds[others - 1] ?? 0);
+  const confirmed = others === 0 ? state.round : reachedBy(state, others, ({ round }) => round);
   state.confirmedRound = Math.max(state.confirmedRound, confirmed);
+}
+
+/** The highest value that `count` followers have reached, or 0 if there are fewer followers. */
+export function reachedBy({ peers }: State, count: number, read: (peer: Peer) => number): number {
+  if (count > 1) return [...peers.values()].map(read).sort((a, b) => b - a)[count - 1] ?? 0;
+  let highest = 0;
+  for (const peer of peers.values()) highest = Math.max(highest, read(peer));
+  return highest;
 }

@@ -3,6 +3,7 @@
 import { epochAt, openLog } from '../durable-log.js';
 import { emptyMachine } from '../key-value.js';
 import { majorityOf } from '../majority.js';
+import { checkpointOf } from './checkpoint.js';
 import type { Ctx, Entry, Params, Position, State } from './types.js';
 
 /** State that is persisted without delay, so that grants and promotions survive crashes. */
@@ -13,8 +14,9 @@ export interface Durable {
 
 export function createState(durable: Durable | undefined, isStreaming: boolean, ctx: Ctx): State {
   const { highest, led } = durable ?? { highest: 0, led: 0 };
-  return {
-    ...openLog<Entry>(ctx),
+  const { freed, nodes } = checkpointOf(ctx);
+  const state: State = {
+    ...openLog<Entry>(ctx, freed),
     id: ctx.self,
     isStreaming,
     fencing: ctx.params.fencing,
@@ -42,6 +44,8 @@ export function createState(durable: Durable | undefined, isStreaming: boolean, 
     beatAt: undefined,
     intervals: [],
   };
+  nodes.set(ctx.self, { state, disk: ctx.disk });
+  return state;
 }
 
 export const isWrite = ({ command }: Entry): boolean =>
@@ -66,9 +70,9 @@ const keeps = (params: Params, count: number): boolean =>
 export const storeEpochs = ({ highest, led }: State, ctx: Ctx): void => ctx.persist({ highest, led });
 
 /** Returns the epoch and index of the last durable log entry. */
-export const positionOf = ({ log, durableIndex }: State): Position => ({
-  epoch: epochAt(log, durableIndex),
-  index: durableIndex,
+export const positionOf = (state: State): Position => ({
+  epoch: epochAt(state, state.durableIndex),
+  index: state.durableIndex,
 });
 
 export const isBehind = (a: Position, b: Position): boolean =>

@@ -24,10 +24,11 @@ import type { Condition } from './testing.js';
 export interface Entry {
   readonly index: number;
   readonly epoch: number;
-  /** A `custom` command belongs to a model that has its own state machine. */
+  /** A `custom` command belongs to a model that has its own state machine. For `freed`, see `sending.ts`. */
   readonly command:
     | Operation
     | { readonly kind: 'begin' }
+    | { readonly kind: 'freed' }
     | { readonly kind: 'custom'; readonly value: unknown; readonly isWrite: boolean };
 }
 

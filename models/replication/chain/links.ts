@@ -17,9 +17,9 @@ import type { Ctx, Entry, Forward, Have, State } from './types.js';
 export function onForward(state: State, message: Received<Forward>, ctx: Ctx): void {
   const { from, epoch, prevIndex, prevEpoch, entries, committed, complete } = message;
   if (epoch !== state.config?.epoch || from !== predecessorOf(state)) return;
-  if (epochAt(state.log, prevIndex) !== prevEpoch) return; // earlier entries are missing, and will be resent
+  if (epochAt(state, prevIndex) !== prevEpoch) return; // earlier entries are missing, and will be resent
   for (const entry of entries) {
-    const held = epochAt(state.log, entry.index);
+    const held = epochAt(state, entry.index);
     if (held === entry.epoch) continue;
     if (held >= 0) discardAfter(state, entry.index - 1, ctx);
     store(state, entry, ctx);
@@ -44,7 +44,7 @@ function catchUp(state: State, ctx: Ctx): void {
 export function onHave(state: State, have: Received<Have>, ctx: Ctx): void {
   const { from, epoch, index, entryEpoch, committed, tick } = have;
   if (epoch !== state.config?.epoch || from !== successorOf(state)) return;
-  if (epochAt(state.log, index) !== entryEpoch) {
+  if (epochAt(state, index) !== entryEpoch) {
     if (tick) forward(state, 0, ctx); // the successor's log differs, so resend from the start
     return;
   }
@@ -99,7 +99,7 @@ function forward(state: State, from: number, ctx: Ctx): void {
     kind: 'forward',
     epoch,
     prevIndex: from,
-    prevEpoch: epochAt(log, from),
+    prevEpoch: epochAt(state, from),
     entries,
     committed,
     complete,
@@ -109,10 +109,10 @@ function forward(state: State, from: number, ctx: Ctx): void {
 
 export function acknowledge(state: State, tick: boolean, ctx: Ctx): void {
   const to = predecessorOf(state);
-  const { config, durableIndex: index, log, committed } = state;
+  const { config, durableIndex: index, committed } = state;
   if (to === undefined || config === undefined) return;
   const { epoch } = config;
-  ctx.send(to, { kind: 'have', epoch, index, entryEpoch: epochAt(log, index), committed, tick });
+  ctx.send(to, { kind: 'have', epoch, index, entryEpoch: epochAt(state, index), committed, tick });
 }
 
 /** Commits the entries up to `index`, which the tail has stored. The tail also responds to their clients. */

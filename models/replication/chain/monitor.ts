@@ -43,10 +43,10 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
    * Checks a node's durable entries. Later entries are skipped, because no other node has seen them and a crash may
    * lose them.
    */
-  const checkLog = (node: NodeId, was: Seen, { log, durableIndex }: State): Found =>
-    log[durableIndex - 1] === was.last
+  const checkLog = (node: NodeId, was: Seen, state: State): Found =>
+    state.log[state.durableIndex - 1] === was.last
       ? undefined
-      : checkPast(log, durableIndex, was.last?.index ?? 0, (holds, explanation) =>
+      : checkPast(state, state.durableIndex, was.last?.index ?? 0, (holds, explanation) =>
           check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
         );
 
@@ -59,7 +59,7 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
     const index = state.durableIndex;
     return check(
       'predecessor-has-more',
-      above.durableIndex >= index && epochAt(above.log, index) === epochAt(state.log, index),
+      above.durableIndex >= index && epochAt(above, index) === epochAt(state, index),
       () => `${name(node)} has entry ${index} on disk, which its predecessor ${name(before)} does not have.`,
     );
   };
@@ -67,12 +67,12 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
   const checkCommitted = (node: NodeId, was: Seen, state: State): Found => {
     if (state.committed <= was.committed) return undefined;
     const index = state.committed;
-    const epoch = epochAt(state.log, index);
+    const epoch = epochAt(state, index);
     if (isTail(state)) {
       const lacking = state.config!.chain.filter((id) => {
         const other = seen.get(id)!.state;
         if (other === undefined || other.config?.epoch !== state.config!.epoch) return false;
-        return other.durableIndex < index || epochAt(other.log, index) !== epoch;
+        return other.durableIndex < index || epochAt(other, index) !== epoch;
       });
       const found = check(
         'committed-by-all',
@@ -81,7 +81,7 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
           `${name(node)}, the tail, applied entry ${index}, which ${lacking.map(name).join(', ')} did not have on disk.`,
       );
       if (found !== undefined) return found;
-      for (let at = committed.length; at <= index; at++) committed.push(epochAt(state.log, at));
+      for (let at = committed.length; at <= index; at++) committed.push(epochAt(state, at));
     }
     return check(
       'applied-is-committed',
@@ -96,7 +96,7 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
     const index = committed.length - 1;
     return check(
       'committed-is-kept',
-      epochAt(state.log, index) === committed[index],
+      epochAt(state, index) === committed[index],
       () => `${name(node)} is in the chain of epoch ${epoch} without entry ${index}, which was committed.`,
     );
   };

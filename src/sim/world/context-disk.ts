@@ -32,6 +32,14 @@ export class ContextDisk implements Disk<Message> {
     this.disk().discard(name, records);
   }
 
+  free(name: string, records: number): void {
+    this.disk().free(name, records);
+  }
+
+  get mayFree(): boolean {
+    return this.disk().mayFree;
+  }
+
   log(name: string): readonly unknown[] {
     return this.disk().log(name);
   }

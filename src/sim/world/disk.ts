@@ -37,6 +37,7 @@ const NO_RECORDS: readonly unknown[] = objectList();
 export class NodeDisk {
   /** Active faults, in the order of their start; faults add and remove themselves. */
   readonly faults = objectList<DiskCondition>();
+  mayFree = false;
   private readonly values = new Map<string, unknown>();
   private readonly logs = new Map<string, Log>();
   private lastLog: Log | undefined = undefined;
@@ -82,6 +83,10 @@ export class NodeDisk {
     this.pending.push(() => {
       log.records = removed.concat(log.records);
     });
+  }
+
+  free(name: string, records: number): void {
+    this.logOf(name).records.splice(0, records);
   }
 
   log(name: string): readonly unknown[] {

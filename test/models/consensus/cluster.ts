@@ -175,6 +175,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
         append: disk.append.bind(disk),
         truncate: disk.truncate.bind(disk),
         discard: disk.discard.bind(disk),
+        free: disk.free.bind(disk),
+        mayFree: false,
         log: disk.log.bind(disk),
         sync: (done) => void member.syncs.push({ upTo: disk.writes(), done }),
       },

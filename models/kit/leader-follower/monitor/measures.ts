@@ -34,6 +34,7 @@ export function measureFailovers({
   let [firstLost, lastLost] = [Infinity, -Infinity];
   /** The crash time of the leader that the latest failover replaced, or `-Infinity` if it did not crash. */
   let failedAt = -Infinity;
+  let hasWrites = false;
   let spanMax = 0;
   const failoverEnds = (): void => {
     // Report at least 1 ns, so that the loss of a single write differs from no loss.
@@ -67,7 +68,11 @@ export function measureFailovers({
     },
     committed(writes: readonly Entry[], now: Instant): void {
       if (!isBounded('data-loss')) return;
+      hasWrites ||= writes.length > 0;
       for (const key of writes.map(keyOf)) if (!acknowledgedAt.has(key)) acknowledgedAt.set(key, now);
+    },
+    forget(writes: readonly Entry[]): void {
+      if (hasWrites) for (const write of writes) acknowledgedAt.delete(keyOf(write));
     },
     lost(writes: readonly Entry[]): void {
       if (lost === undefined) return;
@@ -86,7 +91,7 @@ export function measureFailovers({
       failoverEnds();
       // The loss is unknown while a crashed leader has been neither replaced nor restored.
       const isKnown = crashedAt === undefined || respondedAt > lastCrashAt;
-      if (acknowledgedAt.size > 0 && isKnown) measure('data-loss', spanMax);
+      if (hasWrites && isKnown) measure('data-loss', spanMax);
     },
   };
 }

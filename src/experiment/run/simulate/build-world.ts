@@ -23,7 +23,7 @@ import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
 import { slotsIn } from './deployments.js';
 import { linkRules } from './link-rules.js';
-import type { Needs } from './needs.js';
+import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
 
@@ -91,6 +91,7 @@ export function buildWorld(
       responseSize: group.price?.responseSize,
     });
   }
+  if (!needsWholeLogs(scenario)) for (const { disk } of world.nodes) disk.mayFree = true;
   return world;
 }
 

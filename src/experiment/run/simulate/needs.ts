@@ -61,6 +61,14 @@ export const needsHistory = (
     return keyword?.groups === 'clients' || keyword?.needs.some((need) => typeof need === 'string');
   });
 
+/**
+ * Whether the results can depend on old records on a disk. A history shows the values of a node that is replaying its
+ * log, and corruption can cut a log anywhere.
+ */
+export const needsWholeLogs = (scenario: Scenario): boolean =>
+  scenario.clients.some((group) => group.history && needsHistory(scenario, group)) ||
+  scenario.faults.some(({ action }) => action.kind === 'disk' && action.corrupt > 0);
+
 const derived = cached(
   (
     expect: readonly Expectation[],
