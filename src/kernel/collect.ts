@@ -43,6 +43,18 @@ export function filtered<T>(items: readonly T[], holds: (item: T) => boolean): T
  */
 export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
 
+/** The same as `{ ...record, [key]: value }`, which V8 handles in its slow runtime. */
+export function withField<T>(
+  record: Readonly<Record<string, T>> | undefined,
+  key: string,
+  value: T,
+): Record<string, T> {
+  const copy: Record<string, T> = {};
+  if (record !== undefined) for (const each in record) copy[each] = record[each]!;
+  copy[key] = value;
+  return copy;
+}
+
 /** `count` consecutive whole numbers. */
 export function numbersFrom(first: number, count: number): number[] {
   const numbers: number[] = [];

@@ -4,6 +4,8 @@
  * Keys are compared by name, so prefix the name with the family, as in `locks/granted`.
  */
 
+import { withField } from '../kernel/collect.js';
+
 /** A stream of events that models report with `ctx.emit`. Expectations and charts read it with `eventsOf`. */
 export interface Channel<Event> {
   readonly kind: 'channel';
@@ -141,11 +143,11 @@ export interface MetaSlot<Value> {
 
 export const defineMeta = <Value>(name: string): MetaSlot<Value> => ({
   of: ({ meta }) => meta?.[name] as Value | undefined,
-  set: (value, meta) => ({ ...meta, [name]: value }),
+  set: (value, meta) => withField(meta, name, value),
 });
 
 /** Like {@link defineMeta}, but the calls that the steps of a service make for a request inherit its entry. */
 export const defineInheritedMeta = <Value>(name: string): MetaSlot<Value> => ({
   of: ({ meta }) => meta?.inherited?.[name] as Value | undefined,
-  set: (value, meta) => ({ ...meta, inherited: { ...meta?.inherited, [name]: value } }),
+  set: (value, meta) => withField(meta, 'inherited', withField(meta?.inherited, name, value)),
 });

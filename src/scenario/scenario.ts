@@ -44,6 +44,8 @@ export interface Scenario {
   readonly warmUpBy: WarmUpBy;
   /** Set in a variant that measures from time 0, if its nodes must still start as if there were a warm-up. */
   readonly hadWarmUp?: boolean;
+  /** Set in a variant whose runs stop as soon as they miss a bound by far, because only their verdict is needed. */
+  readonly stopsIfHopeless?: boolean;
   readonly seed: string;
   /** The number of runs, if the file fixes it. */
   readonly runs: number | undefined;

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { reasonText } from '../../reports/reason-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { findSize } from '../../src/experiment/search/size/run.js';
+import { findSize } from '../../src/experiment/search/size/find.js';
 import { reasonTexts } from '../support/reasons.js';
 import { runValuesBy } from '../support/runner.js';
 import { models, parsed } from './queues.js';

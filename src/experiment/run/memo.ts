@@ -44,7 +44,9 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
   let isKept = false;
   try {
     const outcome = await promised;
-    isKept = outcome.kind !== 'lost' && reserve(entry, outcome);
+    const isPartial =
+      point.scenario.stopsIfHopeless && outcome.kind === 'finished' && outcome.summary.stopped;
+    isKept = outcome.kind !== 'lost' && !isPartial && reserve(entry, outcome);
     return outcome;
   } finally {
     if (!isKept) entry.outcomes.delete(key);
@@ -55,7 +57,7 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
 
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  const content = [{ ...scenario }, models];
+  const content = [{ ...scenario, stopsIfHopeless: false }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0

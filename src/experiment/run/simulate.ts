@@ -45,6 +45,7 @@ import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
 import { countersOf, rulesOf } from './simulate/counts.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
+import { missCounters } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
 import { excerptOf, needsHistory, needsOf } from './simulate/needs.js';
 import { recordOrders } from './simulate/orders.js';
@@ -107,7 +108,11 @@ export interface Simulated {
 export function simulate(scenario: Scenario, models: Models, options: SimulateOptions): Simulated {
   const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
   const stations = createStationRecorders(scenario.duration);
-  const sliced = createSliceRecorder(scenario, options.watchesDisturbances ? disturbedBounds(scenario) : []);
+  const sliced = createSliceRecorder(
+    scenario,
+    options.watchesDisturbances ? disturbedBounds(scenario) : [],
+    scenario.stopsIfHopeless ? missCounters(scenario, (why) => world.giveUp(why)) : [],
+  );
   const recorded = sliced?.stations(stations.watch) ?? stations.watch;
   const watch = scenario.clients.length === 0 ? watched(recorded, options.watcher, () => world) : recorded;
   const needs = needsOf(scenario);

@@ -76,7 +76,7 @@ export const isBadFor = (bound: Bound | Measured, value: number): boolean =>
   bound.metric.kind === 'quantile' ? !holds(bound, value) : value === Number(bound.metric.kind === 'errors');
 
 /** The share of a key's operations that may count against the bound. */
-const allowedBy = ({ metric, bound }: Bound | Measured): number =>
+export const allowedBy = ({ metric, bound }: Bound | Measured): number =>
   metric.kind === 'quantile' ? 1 - metric.quantile : metric.kind === 'errors' ? bound : 1 - bound;
 
 function evaluate({ text, inner }: WorstKey, { record, scenario }: Evidence): Evaluation {

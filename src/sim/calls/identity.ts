@@ -6,6 +6,8 @@
  * identities, whichever server handles it. C. Lee et al., "Implementing Linearizability at Large Scale and Low Latency"
  * (RIFL), SOSP 2015, uses similar ids.
  */
+
+import { withField } from '../../kernel/collect.js';
 import { mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 
@@ -44,17 +46,9 @@ export function joinTokens(a: Tokens | undefined, b: Tokens | undefined): Tokens
   for (const store in b) {
     const own = a[store];
     const token = own === undefined || !Object.hasOwn(a, store) ? b[store]! : later(own, b[store]!);
-    if (token !== own) joined = withToken(joined, store, token);
+    if (token !== own) joined = withField(joined, store, token);
   }
   return joined;
-}
-
-/** Copies field by field, because V8 handles a spread with a computed key in its slow runtime. */
-export function withToken(tokens: Tokens | undefined, store: string, token: Json): Tokens {
-  const copy: Record<string, Json> = {};
-  if (tokens !== undefined) for (const each in tokens) copy[each] = tokens[each]!;
-  copy[store] = token;
-  return copy;
 }
 
 /** The later of two tokens: numbers, or lists that are compared lexicographically. */

@@ -4,7 +4,7 @@
  * Connects the call engine to the models, so that models need not handle sessions, tokens or deadlines.
  */
 
-import { put } from '../../kernel/collect.js';
+import { put, withField } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
 import type {
@@ -23,7 +23,7 @@ import { Calls } from '../calls/calls.js';
 import { balanceFor } from '../calls/defaults.js';
 import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
-import { type Identity, joinTokens, type Tokens, withToken } from '../calls/identity.js';
+import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
@@ -258,7 +258,7 @@ export class Callers {
       tokens = this.seen.get(id);
       this.seen.delete(id);
     }
-    if (token !== undefined) tokens = withToken(tokens, node.group.name, token);
+    if (token !== undefined) tokens = withField(tokens, node.group.name, token);
     if (request.revocable !== undefined) this.undo.delete(id);
     const { onRead, responses } = node.group;
     if (responses !== undefined && request.kind === 'request') responses.responded(node.id, request, status);

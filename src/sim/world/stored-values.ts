@@ -140,6 +140,7 @@ class Store {
     entry.isList ||= isList;
     if (entry.current === undefined || compareRanks(version.rank, entry.current.rank) > 0)
       entry.current = version;
+    if (this.hasRanks && !entry.isList) forgetOld(entry);
   }
 
   private keyOf(key: Json): Key {
@@ -149,5 +150,16 @@ class Store {
       this.keys.set(nameOf(key), entry);
     }
     return entry;
+  }
+}
+
+/** A version that has been replaced cannot become current again. A few stay, for responses that arrive late. */
+const REPLACED_MAX = 16;
+
+function forgetOld({ versions, current }: Key): void {
+  if (versions.size <= REPLACED_MAX) return;
+  for (const [name, { rank }] of versions) {
+    if (versions.size <= REPLACED_MAX || compareRanks(rank, current!.rank) >= 0) return;
+    versions.delete(name);
   }
 }

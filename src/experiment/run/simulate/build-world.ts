@@ -23,7 +23,7 @@ import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
 import { slotsIn } from './deployments.js';
 import { linkRules } from './link-rules.js';
-import type { Needs } from './needs.js';
+import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
 
@@ -91,6 +91,8 @@ export function buildWorld(
       responseSize: group.price?.responseSize,
     });
   }
+  for (const { name, members } of world.groups.values())
+    if (!needsWholeLogs(scenario, name)) for (const id of members) world.nodes[id]!.disk.mayFree = true;
   return world;
 }
 

@@ -6,6 +6,7 @@ import { keyOf, type Recording } from '../../../analysis/observed.js';
 import { cached } from '../../../kernel/cached.js';
 import { greatest } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { groupsOf } from '../../../language/selectors/selector.js';
 import { DATA_LOSS } from '../../../model/data-loss.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import {
@@ -18,6 +19,7 @@ import {
 import { datasetsOf } from '../../../scenario/family.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { selectorsOf } from '../../../sim/faults/index.js';
 import { measuredBy } from '../../../sim/steps/measures.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { Excerpt } from '../../../sim/workload/excerpt-recorder.js';
@@ -74,6 +76,21 @@ export const excerptOf = (
 
 export const firstFaultAt = (faults: Scenario['faults']): Instant | undefined =>
   greatest(faults, ({ at }) => -at)?.at;
+/**
+ * Whether the results can depend on old records on a disk. A history shows the values of a node that is replaying its
+ * log after a fault, and corruption can cut a log anywhere.
+ */
+export function needsWholeLogs(scenario: Scenario, group: string): boolean {
+  const { clients, faults } = scenario;
+  const isHit = () =>
+    faults.some(({ action }) =>
+      selectorsOf(action).some((each) => groupsOf(each).size === 0 || groupsOf(each).has(group)),
+    );
+  return (
+    clients.some((each) => each.history && (needsHistory(scenario, each) || isHit())) ||
+    faults.some(({ action }) => action.kind === 'disk' && action.corrupt > 0)
+  );
+}
 
 const derived = cached(
   (

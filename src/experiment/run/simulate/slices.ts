@@ -22,6 +22,7 @@ import type { Watch } from '../../../sim/workload/recorder.js';
 import type { MeasureRegistry } from '../../../sim/world/measures.js';
 import type { WatchFor } from '../../../sim/world/resource/watch.js';
 import { recordedPeriod } from '../disturbed-bounds.js';
+import type { MissCounter } from './hopeless.js';
 import { type StationFeed, stationFeed } from './station-slices.js';
 
 export interface SliceRecorder {
@@ -41,10 +42,11 @@ export interface SliceRecorder {
 export function createSliceRecorder(
   { expect, observe, warmUp, duration, keyClasses = [] }: Scenario,
   implied: readonly (Windowed | undefined)[] = [],
+  counters: readonly MissCounter[] = [],
 ): SliceRecorder | undefined {
   const windowed = [...expect, ...observe, ...implied].filter((each) => each?.kind === 'in every');
   const ofKeys = [...expect, ...observe].filter((each) => each.kind === 'worst-key');
-  if (windowed.length + ofKeys.length === 0) return undefined;
+  if (windowed.length + ofKeys.length + counters.length === 0) return undefined;
   const classOf = classifier(keyClasses);
   const tallyOf = (bound: WorstKey['inner']) =>
     new KeyTally({
@@ -81,7 +83,7 @@ export function createSliceRecorder(
           watchFor(clock, group, members, resource),
         ),
     clients(name, watch, faultySince) {
-      const own = ofClients(name);
+      const own = [...ofClients(name), ...counters.filter(({ bound }) => bound.of === name)];
       if (own.length === 0) return watch;
       const add = (operation: Observed) => {
         for (const { bound, slices } of own) addOperation(slices, bound, operation, classOf, faultySince);

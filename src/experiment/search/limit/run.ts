@@ -25,6 +25,7 @@ import { loadAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import type { Tried } from '../size/outcome.js';
+import { verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { needsOf } from './needs.js';
 import { runOverloads } from './overload.js';
@@ -181,7 +182,7 @@ const farthestFor =
   (precision: number) =>
   (evaluated: SizeEvaluation, tried: readonly Tried[]): number => {
     const withVerdict = (wanted: string) =>
-      tried.flatMap(({ number, evaluation: { verdict } }) => (verdict === wanted ? number : []));
+      verdictsOf(tried).flatMap(({ number, verdict }) => (verdict === wanted ? number : []));
     const isBracketed = withVerdict('pass').some((passed) =>
       withVerdict('fail').some((failed) => Math.abs(failed - passed) <= NARROW * precision * passed),
     );

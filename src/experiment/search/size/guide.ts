@@ -6,24 +6,26 @@
  */
 
 import { utilisationsOf } from '../../../analysis/metrics/resource.js';
+import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
 import { log } from '../../../kernel/math/log.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { Models } from '../../../scenario/source.js';
 import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import type { Axis } from './axis.js';
 import type { Tried } from './outcome.js';
-import type { Guide } from './search.js';
+import type { Goal, Guide, Range } from './search.js';
 
 /** A run with this many events takes a noticeable part of a second. */
-const COSTLY_EVENTS = 200_000;
+const COSTLY_EVENTS = 80_000;
 /** A metric that uses this share of its bound may be close to failing. */
 const NEAR_BOUND = 0.5;
-/** Metrics that differ by more than this factor say little about the values between them. */
-const INTERPOLATED_MAX = 8;
+/** Runs whose values differ by a larger share, or whose metrics by a larger factor, say little about those between. */
+const INTERPOLATED_MAX = { values: 0.3, metrics: 8 };
 
-export const isCostly = ([first]: readonly Tried[]): boolean =>
-  (first?.evaluation.events ?? 0) >= COSTLY_EVENTS;
+export const isCostly = (tried: readonly Tried[]): boolean =>
+  tried.some(({ evaluation }) => evaluation.events >= COSTLY_EVENTS);
 
 /** `tried` grows as the search goes on. */
 export function guideOf(tried: readonly Tried[], saturation?: (value: Tried) => number | undefined): Guide {
@@ -37,10 +39,14 @@ export function guideOf(tried: readonly Tried[], saturation?: (value: Tried) => 
 
 /** Interpolates the logarithm of each metric, because queues make it rise ever faster. */
 function crossingOf(passed: Tried, failed: Tried): number | undefined {
-  if (failed.evaluation.verdict !== 'fail' || failed.evaluation.isGrowing) return undefined;
+  const { isGrowing, reasons } = failed.evaluation;
+  const isWide = Math.abs(failed.number - passed.number) > INTERPOLATED_MAX.values * passed.number;
+  if (isWide || isGrowing || reasons.some(isOfInvalidRun)) return undefined;
   const shares = failed.evaluation.bounds.flatMap((bound, i) => {
     const [below, above] = [usedBy(passed.evaluation.bounds[i]!), usedBy(bound)];
-    return above > 1 && below < 1 && above < INTERPOLATED_MAX * below ? log(below) / log(below / above) : [];
+    return above > 1 && below < 1 && above < INTERPOLATED_MAX.metrics * below
+      ? log(below) / log(below / above)
+      : [];
   });
   return shares.length === 0
     ? undefined
@@ -51,10 +57,10 @@ function crossingOf(passed: Tried, failed: Tried): number | undefined {
 export function saturationOf(
   { path, unit }: Axis['parameter'],
   scenario: Scenario,
-  { number, evaluation: { load, busiest, bounds, verdict, metrics } }: Tried,
+  { number, evaluation: { load, busiest, bounds, verdict, metrics }, leaning }: Tried,
 ): number | undefined {
   // A design that is near its bound may be limited by its busiest period, such as that of a fault.
-  const isNear = verdict === 'pass' && bounds.some((each) => usedBy(each) >= NEAR_BOUND);
+  const isNear = (leaning ?? verdict) === 'pass' && bounds.some((each) => usedBy(each) >= NEAR_BOUND);
   if (load && isNear && path === 'load' && unit === '1/s' && changeOf(scenario))
     return (
       number /
@@ -68,4 +74,36 @@ export function saturationOf(
     (each) => each.group === group && (key === 'count' || each.capacity === number),
   );
   return section === 'nodes' && isVaried ? number * load : undefined;
+}
+
+/** Runs of a design that is overloaded by this factor are slow, and show nothing that arithmetic does not. */
+const HOPELESS = 1.5;
+const START = { utilisation: 0.9, stride: 1.06 };
+
+/**
+ * If `foretell estimate` shows that the first value of an open range is hopeless, returns a start at which it shows
+ * that all resources suffice.
+ */
+export async function estimatedStart(
+  { from, to, whole, open, near }: Range,
+  goal: Goal,
+  scenarioAt: (number: number) => Scenario,
+  models: Models,
+): Promise<Range['near']> {
+  if (!open) return undefined;
+  const { estimate } = await import('../../predict/estimate/estimate.js');
+  const utilisationAt = (number: number) =>
+    Math.max(
+      0,
+      ...estimate(scenarioAt(number), models, { utilisation: 1, nodeAvailability: 1 }).resources.map(
+        (each) => each.utilisation,
+      ),
+    );
+  const first = near?.value ?? from;
+  const excess = utilisationAt(first) / START.utilisation;
+  const exact = goal === 'smallest' ? first * excess : first / excess;
+  const value = whole ? Math.ceil(exact) : Number(exact.toPrecision(2));
+  return excess > HOPELESS && value > from && value < to && utilisationAt(value) < 1
+    ? { value, stride: START.stride }
+    : undefined;
 }

@@ -38,6 +38,8 @@ export interface Tried {
   readonly requestedDuration: number;
   /** Whether the runs were last lengthened to get enough operations for a bound on a share. */
   readonly isForShares?: boolean;
+  /** Set if the value has only been scouted: the verdict that its first runs suggest. */
+  readonly leaning?: 'pass' | 'fail';
 }
 
 /** Converts a candidate value to its text and to a number in the parameter's unit. */
@@ -86,7 +88,7 @@ export function outcomeOf(
 }
 
 export const verdictsOf = (tried: readonly Tried[]) =>
-  tried.map(({ number, evaluation: { verdict } }) => ({ number, verdict }));
+  tried.map(({ number, evaluation, leaning }) => ({ number, verdict: leaning ?? evaluation.verdict }));
 
 /** Runs that were too short leave all bounds undecided. The nearest failure beyond them then shows which bound decides. */
 function telling(next: Tried | undefined, goal: Goal, tried: readonly Tried[]): Tried | undefined {

@@ -10,6 +10,8 @@
  *
  * If the runs of a value predict where a resource saturates, the search continues just short of that point.
  */
+
+import { put } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 
 export type SizeVerdict = 'pass' | 'fail' | 'inconclusive';
@@ -66,13 +68,7 @@ export function* searchSize(
   guide: Guide = {},
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map<number, SizeVerdict>();
-  function* verdictOf(value: number): Generator<number, SizeVerdict, SizeVerdict> {
-    invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
-    const verdict = known.get(value) ?? (yield value);
-    known.set(value, verdict);
-    return verdict;
-  }
-  const request: Probe = Object.assign(verdictOf, guide);
+  const request = probeOf(known, guide);
   if (range.near === undefined && range.open && goal !== 'largest') {
     const predicted = yield* fromOverload(range, request);
     if (predicted !== undefined) return predicted;
@@ -87,6 +83,29 @@ export function* searchSize(
   const tried = Array.from(known, ([number, verdict]) => ({ number, verdict }));
   const best = bestSoFar(tried, wanted, byDefault);
   return best.answer === found.answer ? found : yield* bisect(range, request, best);
+}
+
+/** Continues a search after the verdict of the value `changed` has been corrected. */
+export function resumeSearch(
+  range: Range,
+  goal: Goal,
+  tried: Verdicts,
+  changed: number,
+  guide: Guide,
+): Generator<number, Found, SizeVerdict> {
+  const request = probeOf(new Map(tried.map(({ number, verdict }) => [number, verdict])), guide);
+  const best = bestSoFar(tried, goal, goal);
+  return best.nextCheaper === null
+    ? fromEstimate(range, { value: changed, stride: ACROSS }, request, goal)
+    : bisect(range, request, best);
+}
+
+function probeOf(known: Map<number, SizeVerdict>, guide: Guide): Probe {
+  function* verdictOf(value: number): Generator<number, SizeVerdict, SizeVerdict> {
+    invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
+    return known.get(value) ?? put(known, value, yield value);
+  }
+  return Object.assign(verdictOf, guide);
 }
 
 /** The values tried, in the order of the search. */

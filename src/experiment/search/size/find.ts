@@ -1,0 +1,230 @@
+/** Connects the search (`search.ts`) with the evaluation of single values (`evaluate.ts`). All use the same seeds. */
+
+import type { Duration } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { scaleOf } from '../../evaluate/bounds/finding.js';
+import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
+import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import { changeOf } from '../../run/constant-load.js';
+import { collectFinished } from '../../run/variants.js';
+import { valuesLeft } from './bracket.js';
+import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
+import { createSizeEvaluator } from './evaluate.js';
+import { guideOf, isCostly } from './guide.js';
+import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
+import { scoutValue } from './scout.js';
+import type { Found } from './search.js';
+import { bestSoFar, cheapestFirst, type Goal, type Range, resumeSearch, searchSize } from './search.js';
+import type { RunValue, Values } from './value-runs.js';
+
+/** Limits on the effort of a search. */
+export interface EffortLimits {
+  /** Returns the maximum factor by which the runs of a value may be lengthened, given the earlier values. */
+  readonly farthest?: (evaluated: SizeEvaluation, tried: readonly Tried[]) => number;
+  /** Returns true if the search should stop early. It is called only while no value has failed. */
+  readonly isEndless?: (tried: readonly Tried[]) => boolean;
+}
+
+export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'mayLengthen'>, EffortLimits {
+  readonly range: Range;
+  /**
+   * Whether to find the smallest or the largest value. If `undefined`, the results at both ends of the range decide.
+   */
+  readonly goal: Goal | undefined;
+  /** The goal if both ends give the same result. */
+  readonly goalByDefault: Goal;
+  /**
+   * Builds the scenario for a value, with the bounds as expectations. `duration` overrides a duration that is too
+   * short.
+   */
+  readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
+  readonly run: RunValue;
+  /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
+  readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
+  /** Predicts the value at which the busiest resource saturates. */
+  readonly saturationOf?: (tried: Tried) => number | undefined;
+  readonly describe: Describe;
+}
+
+/** Maximum factor by which runs are lengthened. */
+const FARTHEST = 100;
+export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
+  const { range, goal, goalByDefault, describe } = options;
+  const tried: Tried[] = [];
+  const guide = guideOf(tried, options.saturationOf);
+  let found = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, true);
+  while (found !== undefined) {
+    const scouted = scoutedEnd(found, tried);
+    if (scouted === undefined) break;
+    const value = await evaluateValue(positionOf(scouted.number, tried, options), tried, options);
+    if (value === undefined) found = undefined;
+    else tried[tried.indexOf(scouted)] = value;
+    if (found !== undefined && (value!.evaluation.verdict === 'pass') !== (scouted.leaning === 'pass'))
+      found = await follow(
+        resumeSearch(range, found.goal, verdictsOf(tried), scouted.number, guide),
+        tried,
+        options,
+        false,
+      );
+  }
+  if (found?.distant !== undefined && !isCostly(tried) && (await isSuspect(found.distant, tried, options))) {
+    const value = await evaluateValue(positionOf(found.distant, tried, options), tried, options);
+    if (value !== undefined) tried.push(value);
+  }
+  // A scouted value is reported only if its runs suffice for a verdict, and must not become an unconfirmed answer.
+  const isReported = ({ leaning, evaluation }: Tried) =>
+    leaning === undefined || (leaning === evaluation.verdict && (found !== undefined || leaning === 'fail'));
+  return outcomeOf(found, tried.filter(isReported), describe, options);
+}
+
+/** Tries the values that a search yields, and adds them to `tried`. Returns `undefined` if it is interrupted. */
+async function follow(
+  search: ReturnType<typeof searchSize>,
+  tried: Tried[],
+  options: SizingOptions,
+  mayScout: boolean,
+): Promise<Found | undefined> {
+  for (let step = search.next(); ; step = search.next(verdictsOf(tried).at(-1)!.verdict)) {
+    if (step.done === true) return step.value;
+    const verdicts = verdictsOf(tried);
+    const best = bestSoFar(verdicts, options.goal, options.goalByDefault);
+    if (tried.length > 0 && verdicts.every(({ verdict }) => verdict !== 'fail') && options.isEndless?.(tried))
+      return { ...best, nextCheaper: null };
+    if (isWithinTolerance(best, tried, options)) return best;
+    const position = positionOf(step.value, tried, options);
+    const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
+    const value = scouted ?? (await evaluateValue(position, tried, options));
+    if (value === undefined) return undefined;
+    tried.push(value);
+  }
+}
+
+/** A value on which the result rests, and which has only been scouted. */
+function scoutedEnd({ goal, answer, nextCheaper }: Found, tried: readonly Tried[]): Tried | undefined {
+  const sorted = cheapestFirst(goal, verdictsOf(tried));
+  const cheaper =
+    answer === null
+      ? sorted
+      : sorted.slice(
+          0,
+          sorted.findIndex(({ number }) => number === answer),
+        );
+  const nearestFailure = cheaper.findLast(({ verdict }) => verdict === 'fail')?.number;
+  return [answer, nextCheaper, nearestFailure]
+    .map((value) => tried.find(({ number }) => number === value))
+    .find((each) => each?.leaning !== undefined);
+}
+
+/** Next to an inconclusive value, each further value takes the most runs. Large runs then stop at this multiple of the precision. */
+const INCONCLUSIVE_GAP = 2;
+
+/**
+ * Whether the metrics that decide the search differ by less than the tolerance between the answer and the next cheaper
+ * value. A value in between could get either verdict. A search for an exact whole number does not stop early.
+ */
+function isWithinTolerance(
+  { answer, nextCheaper }: Found,
+  tried: readonly Tried[],
+  { range, tolerance = 0 }: SizingOptions,
+): boolean {
+  const [met, missed] = [answer, nextCheaper].map(
+    (value) => tried.find(({ number }) => number === value)?.evaluation,
+  );
+  if (met === undefined || missed === undefined || range.precision === 0) return false;
+  const isBlurred = verdictsOf(tried).some(
+    ({ number, verdict }) => number === nextCheaper && verdict === 'inconclusive',
+  );
+  const hasFailure = verdictsOf(tried).some(({ verdict }) => verdict === 'fail');
+  if (
+    isBlurred &&
+    hasFailure &&
+    isCostly(tried) &&
+    Math.abs(nextCheaper! - answer!) <= INCONCLUSIVE_GAP * range.precision * answer!
+  )
+    return true;
+  return (
+    missed.reasons.length > 0 &&
+    missed.reasons.every((reason) => {
+      if (reason.kind !== 'expectation') return false;
+      const { text, metric } = reason.expectation;
+      const value = met.bounds.find((each) => each.text === text)?.metric.value;
+      if (metric?.value == null || value == null) return false;
+      return (
+        Math.abs(metric.value - metric.bound) + Math.abs(value - metric.bound) < tolerance * scaleOf(metric)
+      );
+    })
+  );
+}
+
+/** The length of the trial run in `isSuspect`, as a fraction of the time after the warm-up. */
+const SAMPLE = 1 / 4;
+
+/**
+ * Whether a value that should pass easily violates an expectation in one trial run. Only then is it fully evaluated.
+ */
+async function isSuspect(
+  number: number,
+  tried: readonly Tried[],
+  { scenarioAt, run, seeds }: SizingOptions,
+): Promise<boolean> {
+  if (tried.some((each) => each.number === number)) return false;
+  const value = { number, tried: tried.length, left: 0 };
+  const whole = scenarioAt(number);
+  const { warmUp, duration } = whole;
+  // If neither load nor faults change during a run, simulating its beginning is enough.
+  const scenario = changeOf(whole)
+    ? whole
+    : { ...whole, duration: Math.ceil(warmUp + SAMPLE * (duration - warmUp)) };
+  const trial = await run(scenario, seeds.slice(0, 1), value, () =>
+    collectFinished(
+      ({ summary: { evaluations, violations } }) =>
+        violations.length > 0 || evaluations.some(({ verdict }) => verdict === 'fail'),
+    ),
+  );
+  return trial?.values[0] === true;
+}
+
+function positionOf(number: number, tried: readonly Tried[], options: SizingOptions) {
+  const left = valuesLeft(bestSoFar(verdictsOf(tried), options.goal, options.goalByDefault), options.range);
+  return { number, tried: tried.length, left: Math.max(0, left - 1) };
+}
+
+/** Evaluates a value, with longer runs if these are too short. Returns `undefined` if interrupted. */
+export async function evaluateValue(
+  value: { readonly number: number } & Values,
+  tried: readonly Tried[],
+  options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
+): Promise<Tried | undefined> {
+  const { scenarioAt, run, seeds: all, loadsOf, farthest } = options;
+  const { number } = value;
+  let scenario = scenarioAt(number);
+  const requestedDuration = scenario.duration;
+  let longest: Duration | undefined;
+  let seeds = all;
+  let isForShares = false;
+  const mayLengthen = (evaluated: SizeEvaluation) => farthest?.(evaluated, tried) !== 1;
+  for (let wanted: Duration = 0; ; ) {
+    const { duration } = scenario;
+    const evaluator = await run(scenario, seeds, value, (warm) =>
+      createSizeEvaluator(warm, { ...options, seeds, loads: loadsOf?.(warm), mayLengthen }),
+    );
+    if (evaluator === undefined) return undefined;
+    const evaluated = evaluator.evaluation();
+    const { longerForShares } = evaluated;
+    const longer = evaluated.longer ?? longerForShares ?? 0;
+    longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated, tried) ?? FARTHEST);
+    // If the search varies the duration itself, the runs cannot be lengthened.
+    const isTooLong = longerForShares === undefined && longer > longest;
+    if (longer <= wanted || isTooLong)
+      return { number, evaluation: evaluated, duration, requestedDuration, isForShares };
+    wanted = longer;
+    isForShares = longerForShares !== undefined;
+    scenario = scenarioAt(number, longer);
+    // Slowly settling queues need longer runs, not more operations. Use fewer runs to keep the total time the same.
+    if (!isForShares)
+      seeds = all.slice(
+        0,
+        Math.max(LONGER_RUNS, Math.ceil((all.length * requestedDuration) / scenario.duration)),
+      );
+  }
+}
