@@ -34,6 +34,7 @@ export type { Distribution, DistributionKeyword } from './language/distributions
 export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
 export { byDefault, field } from './language/field.js';
 export { classifier, type KeyClass } from './language/keys/classes.js';
+export { isOwnKeys } from './analysis/history/own-keys.js';
 export { keyBands } from './language/keys/index.js';
 export type { KeyBand, KeyChoice } from './language/keys/key-choice.js';
 export type { Read } from './language/problem.js';

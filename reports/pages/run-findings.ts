@@ -75,7 +75,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
     ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
-    ['Saturated', showsUsage && ofOneRun(saturatedText(saturations))],
+    ['Saturated', showsUsage && ofOneRun(saturatedText(awaitedFirst(saturations, result)))],
     ['Recovery', isMinor && recovered],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
 
@@ -109,6 +109,23 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
 
 const isAt = ({ at, resource }: TimelineEvent, cause: readonly Factor[]): boolean =>
   cause.some((factor) => placeOfFactor(factor) === at && (factor.resource ?? resource) === resource);
+
+/** A place delays the slowest operations if they spend this share of their time there. */
+const AWAITED_MIN = 0.1;
+
+/** Puts the places first that delay the clients, unless only a bound on something else has failed. */
+function awaitedFirst(
+  saturations: readonly TimelineEvent[],
+  { system, expectations }: Result,
+): readonly TimelineEvent[] {
+  const failed = expectations.filter(({ verdict }) => verdict === 'fail').map(({ metric }) => metric?.row.of);
+  const places = (system?.paths ?? [])
+    .filter(({ among, client }) => among !== 'all' && (failed.length === 0 || failed.includes(client)))
+    .flatMap(({ hops, mean_ms }) =>
+      hops.filter((hop) => hop.mean_ms >= AWAITED_MIN * mean_ms).map(({ at }) => at),
+    );
+  return saturations.toSorted((a, b) => Number(places.includes(b.at)) - Number(places.includes(a.at)));
+}
 
 /** Describes the first saturation, and lists the other places. It does not say which of them matters. */
 function saturatedText([first, ...later]: readonly TimelineEvent[]): string | undefined {

@@ -5,7 +5,7 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 import type { NodeGroup, Preparation, Preparer, Scenario } from '../../../src/plugin.js';
-import { sumOf } from '../../../src/plugin.js';
+import { isOwnKeys, sumOf } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
@@ -25,10 +25,10 @@ export const warmStart: Preparer = (scenario, pilot) => {
   let flows = possible.length === 0 ? [] : flowsOf(scenario);
   const usages = flows.length === 0 ? [] : usagesOf(scenario, pilot, flows);
   let states = steadyStates(usages, flows);
-  // The rate of clients with private keys does not enter the steady state.
+  // Clients with private keys do not affect the entries of other keys.
   const isClosed =
     usages.length > 0 &&
-    flows.some(({ clients, bands }) => clients.arrivals.kind === 'closed' && bands?.length);
+    flows.some(({ clients }) => clients.arrivals.kind === 'closed' && !isOwnKeys(clients.keys));
   for (let round = 0; isClosed && round < ROUNDS; round++) {
     flows = withMeasuredRates(scenario, pilot, flows, initialOf(usages, states));
     states = steadyStates(usages, flows);

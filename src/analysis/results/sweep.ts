@@ -284,7 +284,7 @@ export type Search = Omit<SizingResult, 'kind' | 'sensitivity'>;
 export type SizingStep = TypeOf<typeof sizingStep>;
 
 /** A failure within this factor of the answer shows where the limit is. */
-const BRACKET_MAX = 1.5;
+const BRACKET_MAX = 2;
 
 /** Whether a load close above the answer fails. Otherwise the limit may be much higher than the answer. */
 export const isBracketed = ({ answer, steps }: Pick<SizingResult, 'answer' | 'steps'>): boolean =>

@@ -1,16 +1,19 @@
 /** Explains a failed experiment, and finds the changes that make it pass. */
 
 import { currencyOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
+import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
+import { isMetric } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
+import { seedsOf } from '../../run/simulate.js';
 import type { Bench } from './bench.js';
 import { createBench } from './bench.js';
 import type { Editable } from './candidate.js';
@@ -52,7 +55,9 @@ export async function withAdvice(
   const { result, detail, diagram } = report;
   const bench = createBench(design, 'searching for a remedy', runner);
   const clues = cluesOf(bench.load([])!, report);
-  const screen = await screenOf(bench, clues, [...new Set([detail.seed, ...result.seeds])]);
+  const screen = await screenOf(bench, clues, [
+    ...new Set([detail.seed, ...result.seeds, ...seedsOf(result.seeds[0]!, SCREEN_SEEDS_MAX)]),
+  ]);
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (screen === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const advised = await searchRemedies(
@@ -97,7 +102,7 @@ export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }
 /** Compares variants on the fewest of these seeds that show the failure. Returns `undefined` if it is interrupted. */
 export async function screenOf(
   bench: Bench,
-  { failed, isOfSafety }: Clues,
+  { scenario, failed, isOfSafety }: Clues,
   all: readonly string[],
 ): Promise<Screen | undefined> {
   for (let count = 1; ; count *= 2) {
@@ -106,7 +111,8 @@ export async function screenOf(
     if (observed === undefined) return undefined;
     const score = scorerOf(observed, failed, isOfSafety);
     const isShown =
-      !score(observed).isMet && failed.every((i) => observed.expectations[i]!.metric?.missing !== 'too few');
+      !score(observed).isMet &&
+      failed.every((i) => isMeasurable(scenario.expect[i]!, observed.expectations[i]!));
     if (isShown || count >= Math.min(SCREEN_SEEDS_MAX, all.length))
       return {
         base: score(observed),
@@ -115,6 +121,11 @@ export async function screenOf(
       };
   }
 }
+
+/** Failures can violate a percentile in a sample that is too small to show a pass. */
+const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult): boolean =>
+  metric?.missing !== 'too few' &&
+  !(isMetric(bound) && bound.metric.kind === 'quantile' && checked < valuesNeeded(bound.metric.quantile));
 
 interface Setup {
   readonly bench: Bench;

@@ -75,9 +75,7 @@ interface Credit {
 const UNTRIED: Credit = { factor: 1, floor: 0 };
 
 /** A variant from which the search may go on. */
-interface Start {
-  readonly moves: readonly Move[];
-  readonly distance: number;
+interface Start extends Pick<Attempt, 'moves' | 'distance' | 'isHarmful'> {
   weight: number;
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }
@@ -175,7 +173,7 @@ export const isWithin = (part: readonly Move[], whole: readonly Move[]): boolean
   );
 
 function startAt(
-  { moves, observation, distance }: Attempt,
+  { moves, observation, distance, isHarmful }: Attempt,
   weight: number,
   candidates: readonly Candidate[],
   clues: Clues,
@@ -186,6 +184,7 @@ function startAt(
   return {
     moves,
     distance,
+    isHarmful,
     weight,
     open: candidates.filter(isOpen).map((candidate) => ({ candidate, priority: priorityOf(candidate) })),
   };
@@ -205,7 +204,7 @@ function startsAfter(
   // A violation is no measure of progress, so guarantees are combined blindly.
   const isGuarantee = ({ against }: Candidate) => clues.isOfSafety && against.includes('safety');
   const isNew = found.moves.length > parent.moves.length;
-  const appeal = last.factor.role === 'work' || (found.isMet && found.isHarmful) ? 0.4 : 1;
+  const appeal = last.factor.role === 'work' || found.isHarmful ? 0.4 : 1;
   return [
     ...(gain >= GAIN_MIN || found.isMet
       ? [startAt(found, appeal * (0.3 * found.moves.length + Math.max(0, gain)), candidates, clues)]
@@ -265,8 +264,9 @@ const movesPressure = (before: Score, after: Score): boolean =>
 
 function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, Credit>, priorityMin: number) {
   // Combinations that lag behind the best one are dropped gradually. Single changes keep their turn.
-  const least = Math.min(...starts.map(({ distance }) => distance));
-  const leadOf = ({ moves, distance }: Start) => (moves.length === 0 ? 1 : (1 + least) / (1 + distance));
+  const least = Math.min(...starts.flatMap(({ distance, isHarmful }) => (isHarmful ? [] : distance)));
+  const leadOf = ({ moves, distance }: Start) =>
+    moves.length === 0 ? 1 : Math.min(1, (1 + least) / (1 + distance));
   const all = starts.flatMap((start) =>
     start.open.map((entry) => {
       const { factor, floor } = credits.get(entry.candidate) ?? UNTRIED;
