@@ -1,5 +1,5 @@
 /**
- * Packs the compiled modules, and the packages that they use, into `dist/bundle`.
+ * Packs the sources, and the packages that they use, into `dist/bundle`. Types are not checked.
  *
  * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry point is a short ES module that loads
  * its chunk. All entry points share the chunks, so a model that imports `foretell/model` gets the same modules as the
@@ -10,6 +10,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
+import { transformSync } from 'rolldown/utils';
 import { licencesOf } from './licences.js';
 import { bundleRuntime } from './programs/bundle-runtime.js';
 
@@ -69,23 +70,24 @@ function entryOf({ name, fileName, exports }) {
 await init();
 const bundle = await rolldown({
   input: {
-    bench: 'dist/bench/shipped.js',
-    cache: 'dist/models/kit/cache.js',
-    caching: 'dist/models/kit/eviction/index.js',
-    cli: 'dist/src/host/cli/main.js',
-    index: 'dist/src/index.js',
-    limiters: 'dist/models/kit/limiters.js',
-    model: 'dist/src/model/index.js',
-    partitioning: 'dist/models/kit/partitioners/index.js',
-    testing: 'dist/src/host/testing/index.js',
-    theory: 'dist/src/analysis/stats/theory.js',
-    plugin: 'dist/src/plugin.js',
-    'plugin-analysis': 'dist/src/analysis/toolkit.js',
-    'plugin-charts': 'dist/reports/charts/toolkit.js',
-    ...Object.fromEntries(FAMILY_APIS.map((name) => [`family-${name}`, `dist/models/${name}/api.js`])),
-    worker: 'dist/src/host/executors/worker.js',
+    bench: 'bench/shipped.ts',
+    cache: 'models/kit/cache.ts',
+    caching: 'models/kit/eviction/index.ts',
+    cli: 'src/host/cli/main.ts',
+    index: 'src/index.ts',
+    limiters: 'models/kit/limiters.ts',
+    model: 'src/model/index.ts',
+    partitioning: 'models/kit/partitioners/index.ts',
+    testing: 'src/host/testing/index.ts',
+    theory: 'src/analysis/stats/theory.ts',
+    plugin: 'src/plugin.ts',
+    'plugin-analysis': 'src/analysis/toolkit.ts',
+    'plugin-charts': 'reports/charts/toolkit.ts',
+    ...Object.fromEntries(FAMILY_APIS.map((name) => [`family-${name}`, `models/${name}/api.ts`])),
+    worker: 'src/host/executors/worker.ts',
   },
   platform: 'node',
+  tsconfig: 'tsconfig.json',
   external: EXTERNAL.map((name) => new RegExp(`^${name}(/|$)`)),
   resolve: {
     alias: {
@@ -112,9 +114,9 @@ const { output } = await bundle.generate({
 const files = new Map([
   ['program-runtime.js', runtime.code],
   ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
-  ...['code-cache.js', 'typescript-hooks.js'].map((name) => [
-    name,
-    readFileSync(`dist/src/host/files/${name}`, 'utf8'),
+  ...['code-cache', 'typescript-hooks'].map((name) => [
+    `${name}.js`,
+    transformSync(`${name}.ts`, readFileSync(`src/host/files/${name}.ts`, 'utf8')).code,
   ]),
   ...output.filter(({ isEntry }) => isEntry).map((chunk) => [`${chunk.name}.js`, entryOf(chunk)]),
 ]);

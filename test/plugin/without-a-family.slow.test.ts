@@ -3,7 +3,7 @@
  * `models/streaming` are removed too, because they use the public API of that family.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -32,7 +32,12 @@ beforeAll(() => {
     rmSync(join(folder, 'models', family), { recursive: true });
   const list = join(folder, 'models/index.ts');
   writeFileSync(list, readFileSync(list, 'utf8').replace(/^.*\b(messaging|databases|streaming)\b.*\n/gm, ''));
-  expect(run('npm run -s build')).toEqual({ status: 0, output: '' });
+  expect(run('npm run -s bundle')).toEqual({ status: 0, output: '' });
+});
+
+test('the page can be written without the output of the compiler, as after npm start', () => {
+  expect(existsSync(join(folder, 'dist/src'))).toBe(false);
+  expect(run('node dist/bundle/cli.js open scenarios/services/orders.yaml --out page.html').status).toBe(0);
 });
 
 test('scenarios of other families run with their reports, and can be hunted', () => {
@@ -54,4 +59,8 @@ report: [backlog]
   expect(status).toBe(64);
   for (const path of ['nodes.queue.model', 'nodes.api.params.operations', 'expect[0]', 'report[0]'])
     expect(output).toContain(path);
+});
+
+test('the remaining code compiles', () => {
+  expect(run('npm run -s tsc && node src/host/declarations.js')).toEqual({ status: 0, output: '' });
 });

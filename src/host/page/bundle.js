@@ -4,10 +4,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { build } from 'esbuild';
-import { escapeHtml, POLICY } from '../../../dist/reports/pages/html.js';
-import { STYLE } from '../../../dist/reports/pages/html-style.js';
 import { licencesOf } from '../licences.js';
 
+/** Imports a TypeScript module, so that the page can be built without the compiler's output. */
+async function importSource(path) {
+  const { outputFiles } = await build({ entryPoints: [path], bundle: true, format: 'esm', write: false });
+  return import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
+}
+
+const { escapeHtml, POLICY } = await importSource('reports/pages/html.ts');
+const { STYLE } = await importSource('reports/pages/html-style.ts');
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 const { outputFiles, metafile } = await build({
   entryPoints: {

@@ -24,7 +24,7 @@ const globals = {
 /** Returns a script whose value is a function. The function takes the `Host`, and returns the `Guest`. */
 export async function bundleRuntime() {
   const { outputFiles, metafile } = await build({
-    entryPoints: ['dist/src/host/programs/runtime/main.js'],
+    entryPoints: ['src/host/programs/runtime/main.ts'],
     bundle: true,
     format: 'iife',
     globalName: 'runtime',

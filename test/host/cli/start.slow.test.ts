@@ -41,11 +41,11 @@ test('run loads no other command or renderer, workers load no command, and a sec
   const run = () => foretell('run', 'a.yaml', '--no-report', '--jobs', '2');
   const first = run();
   expect(modulesOf('cli', /cli\/commands|vega|fleet|pages\/(index|render)|hunt\/shrink/)).toEqual([
-    'dist/src/host/cli/commands/run.js',
+    'src/host/cli/commands/run.ts',
   ]);
   expect(modulesOf('worker', /executors|commander|\/cli\/|reports\/(pages|charts\/index)|vega/)).toEqual([
-    'dist/src/host/executors/throttled.js',
-    'dist/src/host/executors/worker.js',
+    'src/host/executors/throttled.ts',
+    'src/host/executors/worker.ts',
   ]);
   const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);
   const before = written();
@@ -56,7 +56,7 @@ test('run loads no other command or renderer, workers load no command, and a sec
 test('the help loads no parser, model or command', () => {
   foretell('--help');
   expect(modulesOf('cli', /program|cli\/commands|zod|yaml|models|world/)).toEqual([
-    'dist/src/host/cli/program.js',
+    'src/host/cli/program.ts',
   ]);
 });
 
