@@ -9,10 +9,12 @@ import { type Renderer, rendererOf } from './svg.js';
 
 export type { Renderer } from './svg.js';
 
+let fonts: Readonly<Record<Weight, Font>> | undefined;
+
 /** Loads Vega and the font. */
 export async function createRenderer(): Promise<Renderer> {
   const [vega, lite] = await Promise.all([import('vega'), import('vega-lite')]);
-  const fonts: Readonly<Record<Weight, Font>> = { normal: loadFont('normal'), bold: loadFont('bold') };
+  fonts ??= { normal: loadFont('normal'), bold: loadFont('bold') };
   measureBy(vega, fonts);
   return rendererOf(vega, lite);
 }

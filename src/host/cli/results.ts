@@ -120,7 +120,14 @@ export async function withReport(
   render: (report: typeof import('../../../reports/pages/index.js')) => Promise<Report>,
 ): Promise<Contents> {
   if (!report) return contents;
-  const { files } = await render(await import('../../../reports/pages/index.js'));
+  const [pages, { unoptimised }] = await Promise.all([
+    import('../../../reports/pages/index.js'),
+    import('./unoptimised.js'),
+    import('../../../reports/pages/png.js'),
+    import('../../../reports/pages/render.js').then(({ createRenderer }) => createRenderer()),
+  ]);
+  // Optimising Vega takes about as much CPU time as drawing the charts.
+  const { files } = await unoptimised(() => render(pages));
   return new Map([...contents, ...files]);
 }
 
