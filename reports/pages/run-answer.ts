@@ -19,6 +19,12 @@ import { clientMetric, clientNames } from './stations.js';
 /** The number of results that the answer of a passing run names. */
 const CLAUSES_MAX = 2;
 
+/** A result, with the details of its failure if they are known yet. */
+export interface Judged {
+  readonly result: Result;
+  readonly detail: Partial<Pick<ReportData['detail'], 'failure'>>;
+}
+
 export interface Answer {
   readonly text: string;
   /** The reason for the verdict that the answer states, if any. */
@@ -27,7 +33,7 @@ export interface Answer {
   readonly rest?: string;
 }
 
-export function answerOf(data: ReportData): Answer {
+export function answerOf(data: Judged): Answer {
   const { verdict } = data.result;
   if (verdict === 'pass') return { text: sentence(passed(data.result)) };
   const reason = leadingReason(data);
@@ -62,10 +68,7 @@ export function answerOf(data: ReportData): Answer {
 }
 
 /** Prefers the failure that the report explains in detail, unless the first reason is an exception. */
-function leadingReason({
-  result: { verdict, reasons },
-  detail: { failure },
-}: ReportData): Reason | undefined {
+function leadingReason({ result: { verdict, reasons }, detail: { failure } }: Judged): Reason | undefined {
   const [first] = reasons;
   if (verdict !== 'fail' || first?.kind !== 'expectation') return first;
   const isShown = (each: Reason) =>
@@ -75,7 +78,7 @@ function leadingReason({
 
 /** The kind of violation that the report's failure names, such as `a stale read`. */
 export function violationOf(
-  { detail: { failure } }: ReportData,
+  { detail: { failure } }: Judged,
   { text }: ExpectationResult,
 ): string | undefined {
   if (failure?.expectation !== text || failure.operations.length === 0) return undefined;

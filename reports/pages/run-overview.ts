@@ -12,7 +12,7 @@ import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Drawn, questionText, right, table } from './page.js';
-import { answerOf, violationOf } from './run-answer.js';
+import { answerOf, type Judged, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
 import { headroomRemarks } from './sensitivity.js';
 import { clientMetric, clientNames } from './stations.js';
@@ -80,7 +80,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
   ];
 }
 
-function checksOf(data: ReportData): Check[] {
+export function checksOf(data: Judged): Check[] {
   const { expectations, informational } = data.result;
   const required = expectations.map((each) => ({
     ...{ verdict: each.verdict, text: each.text },
@@ -106,7 +106,7 @@ function heldText({
   return `${{ pass: 'holds over', fail: 'violated, among', inconclusive: 'undecided after' }[verdict]} ${observed}`;
 }
 
-function failedText(data: ReportData, expectation: ExpectationResult): string {
+function failedText(data: Judged, expectation: ExpectationResult): string {
   const kind = violationOf(data, expectation);
   if (kind === undefined) return heldText(expectation);
   const { seeds } = data.result;

@@ -67,6 +67,8 @@ export interface Collector {
   readonly needed: number;
   /** Number of runs that were not lost. */
   readonly finished: number;
+  /** Returns the verdict and the metrics of the runs so far, without repeating any run. */
+  result(): Result;
   /** Returns the result of the runs so far, without testing any cause. At least one run must have finished. */
   conclude(): Experiment;
   /**
@@ -215,6 +217,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       if ((span ?? subject) !== undefined && repeated?.again.record.seed === seed) repeated = undefined;
       aggregate.add(summary);
     },
+    result: () => aggregate.result(),
     conclude: () => present(replay()),
     async concludeWithCause(
       runner = createLocalRunner(version, { queue, shuffleTies }),

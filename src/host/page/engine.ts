@@ -12,7 +12,7 @@ import { createWorker } from './worker.js';
  * How long to wait for a busy worker before replacing it. Waiting pays off, because a warm worker is faster than a new
  * one.
  */
-const TIMEOUT_MS = { preview: 3000, runs: 400 };
+const TIMEOUT_MS = 3000;
 
 const isOfParser = ({ kind }: Reply) => kind === 'read' || kind === 'invalid';
 
@@ -20,12 +20,12 @@ export async function createEngine(receive: (reply: Reply) => void, advice = fal
   const address = await workerAddress('engine');
   let wantsPreview = false;
   const spawn = () => new Worker(address);
-  const quick = createWorker(spawn, TIMEOUT_MS.preview, (reply) => {
+  const quick = createWorker(spawn, TIMEOUT_MS, (reply) => {
     if (isOfParser(reply) || (reply.kind === 'metrics' && wantsPreview)) receive(reply);
   });
-  const thorough = createWorker(spawn, TIMEOUT_MS.runs, (reply) => {
+  const thorough = createWorker(spawn, TIMEOUT_MS, (reply) => {
     if (isOfParser(reply)) return;
-    if (reply.kind !== 'progress') wantsPreview = false;
+    if (reply.kind !== 'progress' && reply.kind !== 'answer') wantsPreview = false;
     receive(reply);
   });
   return {

@@ -11,7 +11,7 @@ import type { PackedFile } from '../../scenario/source.js';
 import { byId, html, notify } from './dom.js';
 import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
-import type { Metrics, Opened, Outline, Reply } from './messages.js';
+import type { Answer, Metrics, Opened, Outline, Reply } from './messages.js';
 import { save } from './save.js';
 import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
 import { connectPanels } from './view/panels.js';
@@ -30,7 +30,7 @@ const varied = new Set<string>();
 let typing: number | undefined;
 let outline: Outline | undefined;
 /** The latest result of the current design, unless there is only a preview. */
-let latest: Metrics | undefined;
+let latest: Answer | Metrics | undefined;
 
 const results = createResults();
 const showRemedies = createRemedies((text) => load({ ...design, text }));
@@ -108,7 +108,10 @@ function receive(reply: Reply): void {
     status.running(`${isOfFile ? 'Running' : 'Refining'}: ${done} of ${total}`, done / total);
   } else if (reply.kind === 'searching') status.running(`Searching for a remedy: run ${reply.done + 1}`);
   else if (reply.kind === 'metrics') showMetrics(reply);
-  else end(reply.why);
+  else if (reply.kind === 'answer') {
+    latest = reply;
+    showAnswer(reply, true);
+  } else end(reply.why);
 }
 
 function showMetrics(metrics: Metrics): void {
@@ -116,8 +119,9 @@ function showMetrics(metrics: Metrics): void {
   results.show(metrics);
   system.show(metrics);
   performance.mark(metrics.stage);
-  latest = metrics.stage === 'preview' ? undefined : metrics;
-  if (metrics.stage !== 'partial') showRemedies(design.text, latest?.report.result);
+  const isPreview = metrics.stage === 'preview';
+  if (!isPreview) latest = metrics;
+  if (metrics.stage !== 'partial') showRemedies(design.text, isPreview ? undefined : metrics.report.result);
   if (latest) showAnswer(latest, true);
   else showPreview();
 }

@@ -3,7 +3,7 @@
 import type { Overview } from '../../../reports/pages/overview.js';
 import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
-import type { ReportData } from '../../analysis/results/result.js';
+import type { ReportData, Result } from '../../analysis/results/result.js';
 import type { Problem } from '../../language/problem.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
@@ -41,6 +41,7 @@ export type Reply =
   | { readonly kind: 'progress'; readonly done: number; readonly total: number; readonly isOfFile: boolean }
   /** Sent before each run of the search for a remedy. The `complete` metrics are then sent again, with its result. */
   | { readonly kind: 'searching'; readonly done: number }
+  | Answer
   | Metrics
   | { readonly kind: 'ended'; readonly why: string };
 
@@ -79,6 +80,14 @@ export interface Parameter extends Setting {
   /** All valid values, if the parameter is a choice. */
   readonly options?: readonly string[] | undefined;
   readonly examples?: readonly string[] | undefined;
+}
+
+/** The verdict of some or all of the file's runs. It precedes their metrics, which need a trace, a cause and charts. */
+export interface Answer {
+  readonly kind: 'answer';
+  readonly stage: 'partial' | 'complete';
+  readonly report: { readonly result: Result };
+  readonly overview: Pick<Overview, 'answer' | 'checks' | 'warnings' | 'findings' | 'steps'>;
 }
 
 export interface Metrics {

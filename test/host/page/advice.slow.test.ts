@@ -33,6 +33,7 @@ async function untilRefined(text: string, advice: boolean) {
   }
   const steps = all.map((each) => (each.kind === 'metrics' ? each.stage : each.kind));
   return {
+    all,
     steps: steps.filter((each, i) => i >= steps.indexOf('complete') && each !== steps[i - 1]),
     reports: all.flatMap((each) => (each.kind === 'metrics' && each.stage !== 'partial' ? each.report : [])),
   };
@@ -48,6 +49,26 @@ test('the verdict precedes the advice, which equals that of run and lasts while 
   expect(reports[2]!.diagram!.failure!.cause).toEqual(diagnosis!.causes[0]);
   const passed = { ...ofRun, result: { ...reports[0]!.result, verdict: 'pass' as const } };
   expect(withEarlierAdvice(passed, ofRun).result.advice).toBeUndefined();
+});
+
+test.each([
+  ['6ms', 'fail'],
+  ['1s', 'pass'],
+])(
+  'with a timeout of %s, the verdict %s precedes the metrics and agrees with them',
+  async (timeout, verdict) => {
+    const { all } = await untilRefined(HASTY.replace('6ms', timeout), false);
+    const [first, final, metrics] = all.filter((each) => 'stage' in each);
+    expect(first).toMatchObject({ kind: 'answer', stage: 'partial' });
+    expect(final).toMatchObject({ kind: 'answer', stage: 'complete', report: { result: { verdict } } });
+    const { answer, checks } = final!.overview!;
+    expect(metrics).toMatchObject({ kind: 'metrics', report: final!.report, overview: { answer, checks } });
+  },
+);
+
+test('provisional metrics are sent while many runs remain', async () => {
+  const { all } = await untilRefined(HASTY.replace('runs: 2', 'runs: 9'), false);
+  expect(all.filter((each) => each.kind === 'metrics' && each.stage === 'partial')).toHaveLength(1);
 });
 
 test('there is no search if it is off, or if the scenario passes', async () => {

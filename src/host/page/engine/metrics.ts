@@ -2,11 +2,25 @@
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
+import { answerOf } from '../../../../reports/pages/run-answer.js';
+import { checksOf } from '../../../../reports/pages/run-overview.js';
 import { composePage } from '../../../../reports/pages/run-page.js';
 import { variantsOfRun } from '../../../../reports/pages/system-page.js';
-import type { ReportData } from '../../../analysis/results/result.js';
+import type { ReportData, Result } from '../../../analysis/results/result.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Metrics, Picture } from '../messages.js';
+import type { Answer, Metrics, Picture } from '../messages.js';
+
+export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
+  const data = { result, detail: {} };
+  const overview = {
+    answer: answerOf(data).text,
+    checks: checksOf(data),
+    warnings: [],
+    findings: [],
+    steps: [],
+  };
+  return { kind: 'answer', stage, report: { result }, overview };
+}
 
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;

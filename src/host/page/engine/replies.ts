@@ -30,13 +30,15 @@ import { NO_MODEL_FILES } from '../../../scenario/source.js';
 import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { searchInSteps, withEarlierAdvice } from './advice.js';
-import { metricsOf } from './metrics.js';
+import { earlyAnswerOf, metricsOf } from './metrics.js';
 import { outlineOf } from './outline.js';
 
 type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
 const PREVIEW_EVENTS = 5000;
+/** Provisional charts delay the final verdict, so they are prepared only if at least this many runs remain. */
+const RUNS_LEFT_MIN = 8;
 /** If runs are too short for reliable results, their duration is multiplied by at most this factor in each step. */
 const LONGER_MAX = 8;
 /**
@@ -58,11 +60,15 @@ export async function* replies(request: PendingRequest): Replies {
     return yield ended(`The plugins ${scenario.plugins.join(', ')} cannot be loaded. ${NO_FILES}.`);
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
   if (request.fromLink && nodes > NODES_MAX) return yield tooLarge(formatCount(nodes, 'node'));
-  const start = startOf(scenario);
-  const longest = (start.duration * EVENTS_MAX) / PREVIEW_EVENTS;
-  if (request.fromLink && scenario.duration > longest)
+  let start: Scenario | undefined;
+  const longest = () => {
+    start ??= startOf(scenario);
+    return (start.duration * EVENTS_MAX) / PREVIEW_EVENTS;
+  };
+  if (request.fromLink && scenario.duration > longest())
     return yield tooLarge(`more than ${formatCount(EVENTS_MAX, 'event')} in a run`);
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
+  start ??= startOf(scenario);
   const plan = planOf(request, start, [start.seed], []);
   for await (const { collector } of runVariants(plan, createLocalRunner(request.version)))
     yield metricsOf('preview', start, collector.conclude().report);
@@ -79,14 +85,14 @@ function startOf(scenario: Scenario): Scenario {
 /**
  * Executes runs, and replies after 1, 2, 4, … runs and after the number of runs that `foretell run` would use.
  *
- * @param longest the duration up to which runs may be made longer, ns
+ * @param longest returns the duration up to which runs may be made longer, ns
  * @param settings the overrides for extended runs; `undefined` while the file's own runs are executed
  * @param advised the report of the file's runs, after the search for a remedy
  */
 async function* runs(
   request: PendingRequest,
   requested: Scenario,
-  longest: number,
+  longest: () => number,
   settings?: readonly Setting[],
   advised?: ReportData,
 ): Replies {
@@ -102,6 +108,8 @@ async function* runs(
     yield { kind: 'progress', done, total: isOfFile ? least : seeds.length, isOfFile };
     const isDue = done === least || done === seeds.length || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
+    if (isOfFile) yield earlyAnswerOf(done < least ? 'partial' : 'complete', collector.result());
+    if (done < least && least - done < RUNS_LEFT_MIN) continue;
     const { report } = done < least ? collector.conclude() : await collector.concludeWithCause(runner);
     const stage = settings || done > least ? 'refined' : done < least ? 'partial' : 'complete';
     yield metricsOf(stage, variant.scenario, withEarlierAdvice(report, advised));
@@ -113,7 +121,7 @@ async function* runs(
     const { steadiness } = report.result;
     const needs_s = steadiness.kind === 'too short' ? steadiness.needs_s : 0;
     const duration_s = Math.floor(
-      Math.min(needs_s, Math.min(LONGER_MAX * requested.duration, longest) / 1e9),
+      Math.min(needs_s, Math.min(LONGER_MAX * requested.duration, longest()) / 1e9),
     );
     if (duration_s * 1e9 > requested.duration) {
       const longer = [{ path: 'duration', value: `${duration_s}s` }];

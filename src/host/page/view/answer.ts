@@ -3,7 +3,7 @@ import { checkText, distinctLabels, SIGNS } from '../../../../reports/pages/over
 import { formatCount } from '../../../analysis/format.js';
 import type { Verdict } from '../../../analysis/verdict.js';
 import { byId, html, refill } from '../dom.js';
-import type { Metrics, Outline } from '../messages.js';
+import type { Answer, Metrics, Outline } from '../messages.js';
 
 const LABELS: Readonly<Record<Verdict, string>> = {
   pass: 'Pass',
@@ -27,7 +27,10 @@ export function showPendingChecks({ expectations }: Outline): void {
 }
 
 /** @param isRunning whether more runs follow, which may still decide an inconclusive result */
-export function showAnswer({ stage, report: { result }, overview }: Metrics, isRunning: boolean): void {
+export function showAnswer(
+  { stage, report: { result }, overview }: Answer | Metrics,
+  isRunning: boolean,
+): void {
   if (overview === undefined) return;
   const { verdict, seeds } = result;
   const shown = (each: Verdict) => (each === 'inconclusive' && isRunning ? 'pending' : each);
