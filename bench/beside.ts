@@ -13,11 +13,12 @@ import { quantileInterval } from '../src/analysis/stats/ranks.js';
 import { buildOf } from './beside/build.js';
 import { COMMANDS, measureCommand } from './beside/commands.js';
 import { measure, ROWS } from './beside/rows.js';
+import { measureWait, WAITS } from './beside/waits.js';
 import { median } from './measure.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const COMMIT = 'e1379b4';
-const ALL = { ...ROWS, ...COMMANDS };
+const ALL = { ...ROWS, ...COMMANDS, ...WAITS };
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -42,13 +43,16 @@ function time(ns: number): string {
 }
 
 /** Returns whether the row is significantly slower than its target. */
-function compare(name: string, turns: number): boolean {
+async function compare(name: string, turns: number): Promise<boolean> {
   const old = buildOf(values.commit ?? ALL[name]!.commit ?? COMMIT, ROOT);
   const took = (build: string) =>
-    name in COMMANDS
-      ? measureCommand(name, build)
-      : Number(execFileSync(process.execPath, [fileURLToPath(import.meta.url), name, '--build', build]));
-  const pairs = Array.from({ length: turns }, () => ({ old: took(old), new: took(`${ROOT}/dist`) }));
+    name in WAITS
+      ? measureWait(name, build, old)
+      : name in COMMANDS
+        ? measureCommand(name, build)
+        : Number(execFileSync(process.execPath, [fileURLToPath(import.meta.url), name, '--build', build]));
+  const pairs = [];
+  while (pairs.length < turns) pairs.push({ old: await took(old), new: await took(`${ROOT}/dist`) });
   const ratios = pairs.map((pair) => pair.new / pair.old).toSorted((a, b) => a - b);
   const interval = quantileInterval(ratios, 0.5);
   const { unit, target } = ALL[name]!;
@@ -68,16 +72,15 @@ function compare(name: string, turns: number): boolean {
   return isCertain;
 }
 
-function main(): void {
-  const names = positionals.length > 0 ? positionals : Object.keys(ALL);
+async function main(): Promise<void> {
+  const names = positionals.length > 0 ? positionals : Object.keys({ ...ROWS, ...COMMANDS });
   const unknown = names.find((name) => ALL[name] === undefined);
   if (unknown !== undefined) throw new Error(`no row ${unknown}; there are ${Object.keys(ALL).join(', ')}`);
   const turns = Number(values.turns);
   if (!(turns >= 1)) throw new Error('--turns is a number from 1');
   print('row', 'cost of a', 'old', 'new', 'ratio', 'interval', 'target', '');
-  const over = names.filter((name) => compare(name, turns));
-  process.exitCode = over.length > 0 ? 1 : 0;
+  for (const name of names) if (await compare(name, turns)) process.exitCode = 1;
 }
 
 if (values.build !== undefined) console.log(await measure(positionals[0]!, values.build));
-else main();
+else await main();

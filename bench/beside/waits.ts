@@ -1,0 +1,92 @@
+/** Benchmarks of the browser page and of the npm scripts. They read CPU times from `/proc`, so they need Linux. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { sumOf } from '../../src/kernel/collect.js';
+
+interface WaitRow {
+  readonly unit: string;
+  readonly target: number;
+  readonly commit: string;
+  /** Returns CPU seconds. `checkout` is measured, `old` supplies the scenario, and `folder` is empty. */
+  readonly measure: (checkout: string, folder: string, old: string) => Promise<number>;
+}
+
+const commit = 'b81aa6f7';
+const VERDICT = '#verdict .badge:not([data-verdict=pending])';
+const FINAL_VERDICT = `${VERDICT}:not(.provisional)`;
+const TICKS_PER_SECOND = 100;
+const TIMEOUT_MS = 300_000;
+
+export const WAITS: Readonly<Record<string, WaitRow>> = {
+  'page-first': { commit, unit: 'slider step', target: 0.25, measure: sliderUntil(VERDICT) },
+  'page-final': { commit, unit: 'slider step', target: 0.25, measure: sliderUntil(FINAL_VERDICT) },
+  'npm-start': { commit, unit: 'fresh clone', target: 0.4, measure: script('start') },
+  'npm-test': { commit, unit: 'fresh clone', target: 0.7, measure: script('test') },
+};
+
+/** The CPU nanoseconds that the row takes with `build`. Both builds are given as their `dist` folders. */
+export async function measureWait(name: string, build: string, old: string): Promise<number> {
+  const folder = mkdtempSync(join(tmpdir(), 'foretell-bench-'));
+  try {
+    return (await WAITS[name]!.measure(join(build, '..'), folder, join(old, '..'))) * 1e9;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Opens the web stack, waits for its verdict and chart, and lowers the load by one step. */
+function sliderUntil(selector: string): WaitRow['measure'] {
+  return async (checkout, folder, old) => {
+    const [scenario, file] = [`${old}/scenarios/designs/web-stack.yaml`, `${folder}/page.html`];
+    execFileSync(process.execPath, [`${checkout}/dist/bundle/cli.js`, 'open', scenario, '--out', file]);
+    const browser = await chromium.launch({
+      executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium',
+      args: ['--disable-gpu'],
+    });
+    try {
+      const devTools = await browser.newBrowserCDPSession();
+      const used = async () =>
+        sumOf((await devTools.send('SystemInfo.getProcessInfo')).processInfo, ({ cpuTime }) => cpuTime);
+      const page = await browser.newPage();
+      page.setDefaultTimeout(TIMEOUT_MS);
+      // Playwright's own waiting for selectors polls only twice a second.
+      const shown = (css: string) =>
+        page.waitForFunction((each) => Reflect.get(globalThis, 'document').querySelector(each), css, {
+          polling: 20,
+        });
+      await page.goto(pathToFileURL(file).href);
+      await shown(FINAL_VERDICT);
+      await shown('#lead img');
+      await page.focus('#load input');
+      const before = await used();
+      await page.keyboard.press('ArrowLeft');
+      await shown(selector);
+      return (await used()) - before;
+    } finally {
+      await browser.close();
+    }
+  };
+}
+
+/** Runs an npm script in a copy of the checkout that has its packages, but no build. */
+function script(name: string): WaitRow['measure'] {
+  return async (checkout, cwd) => {
+    const copy =
+      'tar -cC "$0" --exclude=./{.git,dist,out,node_modules} . | tar -x && git init -q && git add .';
+    execFileSync('bash', ['-c', copy, checkout], { cwd });
+    execFileSync('cp', ['-RH', `${checkout}/node_modules`, cwd]);
+    const before = childSeconds();
+    execFileSync('npm', [name], { cwd, stdio: 'pipe', encoding: 'utf8' });
+    return childSeconds() - before;
+  };
+}
+
+/** The CPU time of all child processes that have ended: `cutime` and `cstime` in proc(5). */
+function childSeconds(): number {
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)!.split(' ');
+  return sumOf(fields.slice(13, 15), Number) / TICKS_PER_SECOND;
+}
