@@ -135,7 +135,7 @@ function testScenario(file: string): void {
     const runs = Math.min(few, scenario.runs ?? few);
     const seeds = seedsOf(scenario.seed, scenario.runs ?? BUDGET.runsMax);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file, follow: 'system' });
-    const isOpen = () => experiment.conclude().result.verdict === 'inconclusive';
+    const isOpen = () => experiment.result().verdict === 'inconclusive';
     for (const seed of seeds) {
       if (experiment.done >= runs && (experiment.done >= experiment.needed || !isOpen())) break;
       experiment.add(runOne(scenario, models, seed, experiment.done < RUNS ? STRICT : {}));
