@@ -36,6 +36,7 @@ import { outlineOf } from './outline.js';
 type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
+const RUN_OPTIONS = { histories: 'needed' } as const;
 const PREVIEW_EVENTS = 5000;
 /** Provisional charts delay the final verdict, so they are prepared only if at least this many runs remain. */
 const RUNS_LEFT_MIN = 8;
@@ -70,7 +71,7 @@ export async function* replies(request: PendingRequest): Replies {
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
   start ??= startOf(scenario);
   const plan = planOf(request, start, [start.seed], []);
-  for await (const { collector } of runVariants(plan, createLocalRunner(request.version)))
+  for await (const { collector } of runVariants(plan, createLocalRunner(request.version, RUN_OPTIONS)))
     yield metricsOf('preview', start, collector.conclude().report);
 }
 
@@ -101,7 +102,7 @@ async function* runs(
   let least = settings ? PILOTS : (requested.runs ?? 1);
   const hasOnePilot = needsPilots(requested) && least === 1 && !isOpenEnded;
   const plan = planOf(request, requested, hasOnePilot ? seeds.slice(0, 1) : seeds, settings ?? []);
-  const runner = createLocalRunner(request.version);
+  const runner = createLocalRunner(request.version, RUN_OPTIONS);
   for await (const { variant, collector, runs: done } of runVariants(plan, runner)) {
     if (isOpenEnded && done <= least) least = collector.needed;
     const isOfFile = settings === undefined && done <= least;
@@ -141,7 +142,14 @@ function planOf(
   settings: readonly Setting[],
 ) {
   const follow = scenario.clients.length === 0 || isSystem(scenario, MODELS) ? 'system' : 'spans';
-  const options = { file, seeds, version, settings: settings.map(settingText), follow } as const;
+  const options = {
+    ...RUN_OPTIONS,
+    file,
+    seeds,
+    version,
+    settings: settings.map(settingText),
+    follow,
+  } as const;
   return {
     variants: [{ name: file, scenario, models: MODELS, modelFiles: NO_MODEL_FILES }],
     seeds,
