@@ -25,7 +25,14 @@ export default defineConfig({
       {
         extends: true,
         plugins: compiled(),
-        test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW], isolate: false },
+        test: {
+          name: 'quick',
+          include: ['test/**/*.test.ts'],
+          exclude: [SLOW],
+          isolate: false,
+          // Quick tests end before inlining repays its compilation.
+          execArgv: ['--no-turbo-inlining'],
+        },
       },
       {
         extends: true,
