@@ -120,14 +120,14 @@ export async function withReport(
   render: (report: typeof import('../../../reports/pages/index.js')) => Promise<Report>,
 ): Promise<Contents> {
   if (!report) return contents;
-  const [pages, { unoptimised }] = await Promise.all([
-    import('../../../reports/pages/index.js'),
+  const draw = render.bind(undefined, await import('../../../reports/pages/index.js'));
+  const [{ unoptimised }] = await Promise.all([
     import('./unoptimised.js'),
     import('../../../reports/pages/png.js'),
     import('../../../reports/pages/render.js').then(({ createRenderer }) => createRenderer()),
   ]);
   // Optimising Vega takes about as much CPU time as drawing the charts.
-  const { files } = await unoptimised(() => render(pages));
+  const { files } = await unoptimised(draw);
   return new Map([...contents, ...files]);
 }
 
