@@ -49,7 +49,7 @@ async function compare(name: string, turns: number): Promise<boolean> {
     name in WAITS
       ? measureWait(name, build, old)
       : name in COMMANDS
-        ? measureCommand(name, build)
+        ? measureCommand(name, build, old)
         : Number(execFileSync(process.execPath, [fileURLToPath(import.meta.url), name, '--build', build]));
   const pairs = [];
   while (pairs.length < turns) pairs.push({ old: await took(old), new: await took(`${ROOT}/dist`) });

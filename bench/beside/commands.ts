@@ -1,5 +1,7 @@
 /** Benchmarks of whole commands, including start-up, module loading and JIT compilation. */
-import { existsSync, readFileSync } from 'node:fs';
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { sumOf } from '../../src/kernel/collect.js';
 import { measureNode } from '../process.js';
 
 interface CommandRow {
@@ -8,8 +10,8 @@ interface CommandRow {
   readonly target: number;
   /** The commit to compare with, if it is not the default one. */
   readonly commit?: string;
-  /** The text of the scenario, or a function that reads it for the build in a folder. */
-  readonly scenario: string | ((folder: string) => string);
+  /** The text of the scenario, or a function that reads one or several, given the measured and the earlier build. */
+  readonly scenario: string | ((folder: string, old: string) => string | readonly string[]);
   readonly args: readonly string[];
   /** CPU time on one core or on all cores, wall-clock time, or peak memory. */
   readonly by: 'processor' | 'all processors' | 'clock' | 'memory';
@@ -48,7 +50,41 @@ const SIZE = [
   ...['--slo', 'p99(shoppers) < 900ms', '--slo', 'availability(shoppers) > 99.9%'],
 ];
 
+/** The baseline for the commands of the README. Both builds read its files. */
+const ofBaseline = (file: string) =>
+  ({
+    commit: 'b81aa6f7',
+    by: 'all processors',
+    scenario: (_: string, old: string) => readFileSync(`${old}/../scenarios/${file}.yaml`, 'utf8'),
+  }) as const;
+const WEB_STACK = ofBaseline('designs/web-stack');
+const WEB_SIZE = ['size', '--vary', 'nodes.postgres.count=3..5', '--slo', 'p99(users) < 100ms'];
+
+function designsIn(old: string): readonly string[] {
+  const folder = `${old}/../scenarios/designs`;
+  return readdirSync(folder).flatMap((file) =>
+    file.endsWith('.yaml') ? readFileSync(`${folder}/${file}`, 'utf8') : [],
+  );
+}
+
 export const COMMANDS: Readonly<Record<string, CommandRow>> = {
+  'web-run': { ...WEB_STACK, unit: 'run, report', target: 0.35, args: ['run'] },
+  'web-memory': { ...WEB_STACK, unit: 'run, report', target: 1, args: ['run'], by: 'memory' },
+  'web-size': { ...WEB_STACK, unit: 'search', target: 0.2, args: WEB_SIZE },
+  'web-limit': { ...WEB_STACK, unit: 'search', target: 0.1, args: ['limit'] },
+  designs: {
+    ...WEB_STACK,
+    scenario: (_, old) => designsIn(old),
+    unit: 'run of each',
+    target: 0.5,
+    args: ['run', '--runs', '1'],
+  },
+  requests: {
+    ...ofBaseline('services/orders'),
+    unit: 'long run',
+    target: 0.5,
+    args: [...LONG_RUN, '--no-report'],
+  },
   start: {
     unit: 'run of 1 s',
     target: 0.4,
@@ -74,13 +110,15 @@ export const COMMANDS: Readonly<Record<string, CommandRow>> = {
 };
 
 /** The nanoseconds that the command takes with the build in that folder, or its peak memory in bytes. */
-export function measureCommand(name: string, folder: string): number {
+export function measureCommand(name: string, folder: string, old: string): number {
   const { scenario, args, by } = COMMANDS[name]!;
   const bundled = `${folder}/bundle/cli.js`;
   const cli = existsSync(bundled) ? bundled : `${folder}/src/host/cli/main.js`;
-  const { cpuMs, clockMs, peakBytes } = measureNode([cli, ...args, 'scenario.yaml'], {
-    scenario: typeof scenario === 'string' ? scenario : scenario(folder),
-    isPinned: by === 'processor',
+  return sumOf([typeof scenario === 'string' ? scenario : scenario(folder, old)].flat(), (text) => {
+    const { cpuMs, clockMs, peakBytes } = measureNode([cli, ...args, 'scenario.yaml'], {
+      scenario: text,
+      isPinned: by === 'processor',
+    });
+    return by === 'memory' ? peakBytes : (by === 'clock' ? clockMs : cpuMs) * 1e6;
   });
-  return by === 'memory' ? peakBytes : (by === 'clock' ? clockMs : cpuMs) * 1e6;
 }

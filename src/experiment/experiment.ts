@@ -132,12 +132,17 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   let repeated: ReturnType<typeof repeat> | undefined;
   /** Aggregates the runs so far, and repeats the run to show. */
   const replay = (requested?: number, inputs?: Inputs) => {
-    const { seed, why } = aggregate.runToShow();
+    const best = aggregate.runToShow();
+    // After an interrupt, only a violation is worth the time of another run.
+    const atHand = requested && !kept.get(best.seed)!.isIncorrect ? repeated?.again.record.seed : undefined;
+    const { seed, why } =
+      atHand === undefined || atHand === best.seed ? best : { seed: atHand, why: 'the first' };
     const { summary, subject } = kept.get(seed)!;
     const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
     const aggregated = requested ? cutShort(all, done, requested) : all;
     if (
       options.tracesFailure &&
+      !requested &&
       following === undefined &&
       aggregated.verdict === 'fail' &&
       isSystem(scenario, models)

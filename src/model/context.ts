@@ -55,7 +55,7 @@ export interface Disk<M extends Message> {
   discard(name: string, records: number): void;
   /** Like `discard`, but only saves the simulator's memory: it is not a write. The records must be durable. */
   free(name: string, records: number): void;
-  /** Whether `free` may be called. It is false if the run needs a history, or if a fault corrupts a disk. */
+  /** Whether `free` may be called. It is false if the run needs a history, and can be false under faults. */
   readonly mayFree: boolean;
   /** Returns the records of the log `name`, oldest first. Do not modify the array. */
   log(name: string): readonly unknown[];

@@ -74,7 +74,7 @@ test('the outcome of a run can be passed between threads unchanged', () => {
   expect(outcomes.some((each) => each.kind === 'finished' && each.span !== undefined)).toBe(true);
 });
 
-test('the first run is kept for the report unless it needs a trace, and gives the same report as a repeated run', () => {
+test('the first run is kept for the report, and gives the same report as a repeated run', () => {
   const isKept = (scenario: Scenario) => {
     const options = { seeds: ['1', '2'], version: '0', file: 'small.yaml', follow: 'spans' } as const;
     const keeping = createExperiment(scenario, models, options);
@@ -90,5 +90,5 @@ test('the first run is kept for the report unless it needs a trace, and gives th
     return records.includes(concluded.record);
   };
   expect(isKept({ ...small, faults: [] })).toBe(true);
-  expect(isKept(small)).toBe(false);
+  expect(isKept(small)).toBe(true);
 });

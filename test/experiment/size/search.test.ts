@@ -6,7 +6,7 @@ import {
   bestSoFar,
   type Found,
   type Goal,
-  type Predict,
+  type Guide,
   type Range,
   type SizeVerdict,
   searchSize,
@@ -34,10 +34,11 @@ function search(
   evaluate: (value: number) => SizeVerdict,
   goal?: Goal,
   byDefault: Goal = 'smallest',
-  predict?: Predict,
+  saturation: Guide['saturation'] = () => undefined,
+  guide: Guide = {},
 ): Searched {
   const tried: { number: number; verdict: SizeVerdict }[] = [];
-  const steps = searchSize(range, goal, byDefault, predict);
+  const steps = searchSize(range, goal, byDefault, { saturation, ...guide });
   for (let step = steps.next(); ; ) {
     if (step.done) return { ...step.value, tried };
     expect(tried.map(({ number }) => number)).not.toContain(step.value); // no value is evaluated twice

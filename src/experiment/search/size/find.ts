@@ -90,7 +90,7 @@ async function follow(
     const best = bestSoFar(verdicts, options.goal, options.goalByDefault);
     if (tried.length > 0 && verdicts.every(({ verdict }) => verdict !== 'fail') && options.isEndless?.(tried))
       return { ...best, nextCheaper: null };
-    if (isWithinTolerance(best, tried, options)) return best;
+    if (isWithinTolerance(best, tried, options) || isBlurred(best, tried, options.range)) return best;
     const position = positionOf(step.value, tried, options);
     const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const value = scouted ?? (await evaluateValue(position, tried, options));
@@ -115,8 +115,29 @@ function scoutedEnd({ goal, answer, nextCheaper }: Found, tried: readonly Tried[
     .find((each) => each?.leaning !== undefined);
 }
 
-/** Next to an inconclusive value, each further value takes the most runs. Large runs then stop at this multiple of the precision. */
-const INCONCLUSIVE_GAP = 2;
+/** A blurred boundary is located to within this multiple of the precision. */
+const BLURRED_GAP = 2.2;
+const NEARLY_SATURATED = 0.96;
+
+/** Whether large runs have come close to an inconclusive value or to saturation, where each value takes the most runs. */
+function isBlurred({ answer, nextCheaper }: Found, tried: readonly Tried[], { precision }: Range): boolean {
+  const verdicts = verdictsOf(tried);
+  if (
+    answer === null ||
+    nextCheaper === null ||
+    !isCostly(tried) ||
+    verdicts.every(({ verdict }) => verdict !== 'fail')
+  )
+    return false;
+  const isUndecided = verdicts.find(({ number }) => number === nextCheaper)!.verdict === 'inconclusive';
+  const [passed, failed] = [answer, nextCheaper].map(
+    (value) => tried.find(({ number }) => number === value)!.evaluation.load ?? 0,
+  );
+  return (
+    Math.abs(nextCheaper - answer) <= BLURRED_GAP * precision * answer &&
+    (isUndecided || (passed! >= NEARLY_SATURATED && failed! >= 1))
+  );
+}
 
 /**
  * Whether the metrics that decide the search differ by less than the tolerance between the answer and the next cheaper
@@ -131,17 +152,7 @@ function isWithinTolerance(
     (value) => tried.find(({ number }) => number === value)?.evaluation,
   );
   if (met === undefined || missed === undefined || range.precision === 0) return false;
-  const isBlurred = verdictsOf(tried).some(
-    ({ number, verdict }) => number === nextCheaper && verdict === 'inconclusive',
-  );
-  const hasFailure = verdictsOf(tried).some(({ verdict }) => verdict === 'fail');
-  if (
-    isBlurred &&
-    hasFailure &&
-    isCostly(tried) &&
-    Math.abs(nextCheaper! - answer!) <= INCONCLUSIVE_GAP * range.precision * answer!
-  )
-    return true;
+
   return (
     missed.reasons.length > 0 &&
     missed.reasons.every((reason) => {

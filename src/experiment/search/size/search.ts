@@ -3,8 +3,8 @@
  *
  * The search goes up through the range until the verdict changes, doubling the value if the range is open-ended. It then
  * bisects until the answer and the next cheaper value are consecutive whole numbers, or within the precision. An
- * inconclusive value counts as not meeting the bounds. If runs are cheap, the search finally tries distant values on
- * each side of the answer, to detect results that are not monotonic. If a cheaper value passes, it continues from there.
+ * inconclusive value counts as not meeting the bounds. Finally, a distant cheaper value is tried, and a distant safer
+ * one if runs are small, to detect results that are not monotonic. If a cheaper value passes, the search continues there.
  *
  * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
  *
@@ -79,7 +79,7 @@ export function* searchSize(
     return yield* towardsSaturation(range, range.near, request);
   }
   const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
-  if (found.answer === null || !guide.isCostly?.()) yield* probeAround(range, request, found);
+  yield* probeAround(range, request, found);
   const tried = Array.from(known, ([number, verdict]) => ({ number, verdict }));
   const best = bestSoFar(tried, wanted, byDefault);
   return best.answer === found.answer ? found : yield* bisect(range, request, best);
@@ -323,7 +323,9 @@ function* probeAround(
   { goal, answer, nextCheaper }: Found,
 ): Generator<number, void, SizeVerdict> {
   const { from, to, open } = range;
-  const [low, high] = goal === 'smallest' ? [nextCheaper, answer] : [answer, nextCheaper];
+  // A value on the safe side cannot change the answer.
+  const safe = request.isCostly?.() ? null : answer;
+  const [low, high] = goal === 'smallest' ? [nextCheaper, safe] : [safe, nextCheaper];
   const far = (value: number) => (open ? Math.min(to, value * WIDE) : to);
   const probes = [
     low === null ? undefined : between(range, from, low),
