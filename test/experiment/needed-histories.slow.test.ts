@@ -55,13 +55,29 @@ test.each([
   if (name === 'stalls') expect(all.report.detail.outages).not.toEqual([]);
 });
 
+test.each(['expect: [ linearizable(app) ]', 'observe: [ progress(app) within 1s ]'])(
+  'the whole history is kept for %s',
+  (more) => {
+    const { operations } = experimentOf(STORE + more, 'needed').record.clients[0]!;
+    expect(operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
+  },
+);
+
 test.each([
-  'expect: [ linearizable(app) ]',
-  'observe: [ progress(app) within 1s ]',
-  'faults: [ { at: 2s, crash: db/1 } ]',
-])('the whole history is kept for %s', (more) => {
-  const { operations } = experimentOf(STORE + more, 'needed').record.clients[0]!;
-  expect(operations.length).toBeGreaterThan(OPERATIONS_SHOWN + 1);
+  ['late', 'faults: [ { at: 8s, for: 1s, pause: api } ]'],
+  ['before the first success', 'faults: [ { at: 0s, for: 2s, crash: api } ]'],
+  [
+    'with a check of recovery',
+    'faults: [ { at: 2s, for: 1s, crash: api } ]\nexpect: [ recovers(app) within 1s ]',
+  ],
+])('a fault gives the same report without the history: %s', (_, more) => {
+  const text = service('wait exponential(1ms)', 'arrivals: poisson(1000/s)') + more;
+  const [all, needed] = [experimentOf(text, 'all'), experimentOf(text, 'needed')];
+  expect(needed.record.clients[0]!.operations.length).toBeLessThan(
+    0.8 * all.record.clients[0]!.operations.length,
+  );
+  expect(all.report.detail.outages).not.toEqual([]);
+  expect(needed.report).toEqual(all.report);
 });
 
 test('a listener sees the simulated time advance, and does not change the run', () => {

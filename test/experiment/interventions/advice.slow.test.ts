@@ -130,6 +130,22 @@ test('shedding the work of an unbounded client is not advice', async () => {
   expect(paths.flat()).not.toContain('nodes.api.params.queueLimit');
 });
 
+test('a burst allowance that lasts only as long as the run is not advice', async () => {
+  const nodes = `
+  api: { model: traffic/gateway, params: { upstream: app, limit: 30, burst: 100 } }
+  app: { model: service }`;
+  const text = system(nodes, 'availability(users) > 99%');
+  expect((await advised(text, { 'nodes.api.params.burst': '500' })).result.verdict).toBe('pass');
+  const paths = remedyPaths(await advised(text));
+  expect(paths[0]).toEqual(['nodes.api.params.limit']);
+  expect(paths).not.toContainEqual(['nodes.api.params.burst']);
+});
+
+test('a percentile gets a remedy although one run is too small to show it', async () => {
+  const report = await advised(SHORT_TIMEOUT, { duration: '12s', expect: '[ p99(users) < 5s ]' });
+  expect(remedyPaths(report)[0]).toEqual(['nodes.api.calls.db.timeout']);
+});
+
 test('the network can be the cause, but is never advice', async () => {
   const nodes = '{ api: { model: service, params: { operations: [ wait 1ms ] } } }';
   const report = await advised(system(nodes, 'p90(users) < 100ms', 'network: { latency: 80ms }'));

@@ -256,3 +256,31 @@ test('an unfinished search has a best answer, a bracket and an estimate of the v
     nextCheaper: null,
   });
 });
+
+describe('with large runs', () => {
+  const costly = { isCostly: () => true };
+  const numbersOf = ({ tried }: Searched) => tried.map(({ number }) => number);
+
+  test('no value beyond the answer is tried', () => {
+    const tried = (guide: Guide) =>
+      numbersOf(search(whole(3, 5), from(4), undefined, 'smallest', undefined, guide));
+    expect(tried(costly)).toEqual([3, 4]);
+    expect(tried({})).toContain(5);
+  });
+
+  test('a right crossing ends a bisection in two steps, and a wrong one does not change the answer', () => {
+    const range = {
+      from: 100,
+      to: 200,
+      whole: false,
+      open: false,
+      precision: 0.01,
+      near: { value: 100, stride: 2 },
+    };
+    const guided = (at: number) =>
+      search(range, upTo(137), 'largest', 'largest', undefined, { crossing: () => at });
+    expect(guided(137).tried).toHaveLength(4);
+    for (const at of [101, 137, 150, 199])
+      expect(Math.abs(guided(at).answer! - 136.3)).toBeLessThanOrEqual(0.7);
+  });
+});
