@@ -75,12 +75,14 @@ export function beyondText(result: LimitResult): string | undefined {
   // If no load passes, the lowest loads may fail only because they give too little work to check.
   const failing = (answer === null && above.find(failsOnMetric(result))) || above[0];
   if (failing === undefined && result.interrupted) return 'No load has failed yet';
+  if (failing === undefined && nextCheaper !== null)
+    return `No load is shown to fail. At ${nextCheaper.text}: ${stepText(nextCheaper)}`;
   if (failing === undefined)
     return answer === null
       ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${stepText(steps[0]!)}`
       : 'All tested loads pass. To search further, set a higher load and a shorter duration';
-  const gap =
-    nextCheaper?.verdict === 'inconclusive' ? '. Loads in between are too close to the limit to decide' : '';
+  const why = isBracketed(result) ? 'are too close to the limit to decide' : 'need more runs';
+  const gap = nextCheaper?.verdict === 'inconclusive' ? `. Loads in between ${why}` : '';
   return `${loadText(result, failing.number)} fails: ${stepText(failing)}${gap}`;
 }
 

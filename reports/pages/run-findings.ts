@@ -55,6 +55,8 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
   // Other busy resources would compete with a confirmed cause.
   const showsUsage = isOfLoad && confirmed === undefined;
+  // Slow work matters because of the resource that it occupies.
+  const isOfWork = isOfLoad && confirmed?.every(({ role }) => role === 'work');
   const episode =
     confirmed && isBottleneck(confirmed) ? saturations.find((each) => isAt(each, confirmed)) : undefined;
   const causes = [
@@ -75,7 +77,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
     ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
-    ['Saturated', showsUsage && ofOneRun(saturatedText(awaitedFirst(saturations, result)))],
+    ['Saturated', (showsUsage || isOfWork) && ofOneRun(saturatedText(awaitedFirst(saturations, result)))],
     ['Recovery', isMinor && recovered],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
 

@@ -130,7 +130,7 @@ interface Runs extends Collector {
 }
 
 /** A long run reports its time ten times a second. This much of it can be repeated after an interrupt. */
-const REPORTS_REPEATED = 15;
+const REPORTS_REPEATED = 10;
 
 /** `reached` is the simulated time that a long run covered in those reports. */
 async function runSeeds(

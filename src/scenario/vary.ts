@@ -57,7 +57,7 @@ const ONE = new RegExp(String.raw`(?<![\w./@-])${NUMBER}(?![\w./])`, 'g');
  * @param current returns the present value at a path
  */
 export function parseVary(text: string, current: (path: string) => Current): Read<Varied> {
-  const equals = text.indexOf('=');
+  const equals = endOfPath(text);
   const path = (equals < 0 ? text : text.slice(0, equals)).trim();
   if (path === '') return fail({ offset: 0 }, 'a path such as nodes.db.count', text);
   const present = current(path);
@@ -157,4 +157,13 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   const to = whole ? Math.min(max, Math.max(FAR, value * AROUND)) : value * AROUND;
   if (from >= to) return fail(at, `a range, ${example}`, present, `the only allowed value is ${from}`);
   return ok({ path, from, to, whole, open: true, current: value, before, after: `${unit}${after}` });
+}
+
+/** The position of the `=` that ends a path, or -1. A key may contain one in parentheses, as `batch(size=8)` does. */
+export function endOfPath(text: string): number {
+  for (let [at, depth] = [0, 0]; at < text.length; at++) {
+    if (text[at] === '=' && depth === 0) return at;
+    depth += Number(text[at] === '(') - Number(text[at] === ')');
+  }
+  return -1;
 }

@@ -46,7 +46,7 @@ test('an operation whose end is not recorded fails the audit', () => {
 });
 
 test('a call that is never sent fails the audit', () => {
-  vi.spyOn(Calls.prototype, 'attempt').mockImplementationOnce(() => {});
+  vi.spyOn(Calls.prototype, 'send').mockImplementationOnce(() => {});
   expect(problems()).toEqual([unbalanced('calls')]);
 });
 

@@ -193,6 +193,6 @@ function plain<T extends object>(instance: T): T {
   const methods = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance)));
   return Object.fromEntries([
     ...Object.entries(instance),
-    ...methods.map(([name, { value }]) => [name, value.bind(instance)]),
+    ...methods.map(([name, { value, get }]) => [name, get ? get.call(instance) : value.bind(instance)]),
   ]);
 }

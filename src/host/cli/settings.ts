@@ -1,12 +1,14 @@
 /** Parses `--set path=value`. */
+
 import { NOT_SWEPT, type SweptPath } from '../../scenario/read/sweep.js';
 import type { Setting } from '../../scenario/settings.js';
 import { parseValues } from '../../scenario/sweep-values.js';
+import { endOfPath } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 
 /** Parses `path=value`. Throws {@link UsageError}. */
 export function settingOf(text: string, option = '--set'): Setting {
-  const at = text.indexOf('=');
+  const at = endOfPath(text);
   const path = text.slice(0, at).trim();
   const value = text.slice(at + 1).trimEnd();
   if (at > 0 && path !== '' && value !== '') return { path, value };
@@ -32,7 +34,7 @@ export function sweptOf(texts: readonly string[]): readonly SweptPath[] {
     }
     const values = parseValues(value);
     if (!values.ok) {
-      const offset = text.indexOf('=') + 1 + values.problem.offset;
+      const offset = endOfPath(text) + 1 + values.problem.offset;
       throw new UsageError(formatInOption('--set', text, { ...values.problem, offset }));
     }
     swept.push({ path, values: values.value });

@@ -1,4 +1,5 @@
 /** Tests the search for a size on synthetic systems whose correct size is known. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { contradiction, valuesLeft } from '../../../src/experiment/search/size/bracket.js';
@@ -8,6 +9,7 @@ import {
   type Goal,
   type Guide,
   type Range,
+  resumeSearch,
   type SizeVerdict,
   searchSize,
 } from '../../../src/experiment/search/size/search.js';
@@ -283,4 +285,14 @@ describe('with large runs', () => {
     for (const at of [101, 137, 150, 199])
       expect(Math.abs(guided(at).answer! - 136.3)).toBeLessThanOrEqual(0.7);
   });
+});
+
+test('a resumed search goes on to a failure if the only one was corrected to inconclusive', () => {
+  const tried = [
+    { number: 100, verdict: 'pass' },
+    { number: 101, verdict: 'inconclusive' },
+  ] as const;
+  const resumed = resumeSearch(whole(1, 1000), 'largest', tried, 101, {});
+  expect(resumed.next().value).toBe(107);
+  expect(resumed.next('fail').value).toEqual({ goal: 'largest', answer: 100, nextCheaper: 101 });
 });

@@ -75,7 +75,8 @@ interface Credit {
 const UNTRIED: Credit = { factor: 1, floor: 0 };
 
 /** A variant from which the search may go on. */
-interface Start extends Pick<Attempt, 'moves' | 'distance' | 'isHarmful'> {
+interface Start extends Pick<Score, 'distance' | 'isHarmful'> {
+  readonly moves: readonly Move[];
   weight: number;
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }

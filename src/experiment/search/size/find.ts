@@ -59,7 +59,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const value = await evaluateValue(positionOf(scouted.number, tried, options), tried, options);
     if (value === undefined) found = undefined;
     else tried[tried.indexOf(scouted)] = value;
-    if (found !== undefined && (value!.evaluation.verdict === 'pass') !== (scouted.leaning === 'pass'))
+    if (found !== undefined && value!.evaluation.verdict !== scouted.leaning)
       found = await follow(
         resumeSearch(range, found.goal, verdictsOf(tried), scouted.number, guide),
         tried,

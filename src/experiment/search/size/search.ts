@@ -86,18 +86,27 @@ export function* searchSize(
 }
 
 /** Continues a search after the verdict of the value `changed` has been corrected. */
-export function resumeSearch(
+export function* resumeSearch(
   range: Range,
   goal: Goal,
   tried: Verdicts,
   changed: number,
   guide: Guide,
 ): Generator<number, Found, SizeVerdict> {
-  const request = probeOf(new Map(tried.map(({ number, verdict }) => [number, verdict])), guide);
-  const best = bestSoFar(tried, goal, goal);
-  return best.nextCheaper === null
-    ? fromEstimate(range, { value: changed, stride: ACROSS }, request, goal)
-    : bisect(range, request, best);
+  const known = new Map(tried.map(({ number, verdict }) => [number, verdict]));
+  const request = probeOf(known, guide);
+  const best = () =>
+    bestSoFar(
+      Array.from(known, ([number, verdict]) => ({ number, verdict })),
+      goal,
+      goal,
+    );
+  const near = { value: changed, stride: ACROSS };
+  if (best().answer === null) return yield* fromEstimate(range, near, request, goal);
+  if (tried.every(({ verdict }) => verdict !== 'fail'))
+    for (const value of strides(range, near, goal === 'smallest' ? range.from : range.to))
+      if ((yield* request(value)) === 'fail') break;
+  return yield* bisect(range, request, best());
 }
 
 function probeOf(known: Map<number, SizeVerdict>, guide: Guide): Probe {
