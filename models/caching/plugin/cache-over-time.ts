@@ -80,22 +80,15 @@ function outcomeOf(variant: CacheVariant): string {
   return worstP99(variant) > 0 ? `p99 up to ${number(worstP99(variant))} ms` : '';
 }
 
-const NOISE_STEPS = 3;
-
 /** Describes the hit ratio of one run and its effect on the clients. */
 function courseOf(variant: CacheVariant): string {
   const ratios = measuredOf(variant).flatMap((window) => hitRatioOf(window) ?? []);
   const share = (value: number) => measuredText(Number(value.toFixed(2)), 'ratio');
   const lowest = ratios.reduce((a, b) => Math.min(a, b), 1);
   const before = highest(ratios.slice(0, ratios.indexOf(lowest)));
-  // Windows with few reads differ by chance, which the usual step between two windows measures.
-  const steps = ratios
-    .slice(1)
-    .map((ratio, i) => Math.abs(ratio - ratios[i]!))
-    .sort((a, b) => a - b);
-  const noise = NOISE_STEPS * (steps[Math.floor(0.75 * (steps.length - 1))] ?? 0);
+  // A dip is not the news if the ratio later rises by more.
   const course =
-    before - lowest >= Math.max(FALL_MIN, noise) && before - lowest > highest(ratios) - before
+    before - lowest >= Math.max(FALL_MIN, highest(ratios) - before)
       ? `falls from ${share(before)} to ${share(lowest)}`
       : `is between ${share(Math.min(lowest, highest(ratios)))} and ${share(highest(ratios))}`;
   const seconds = failingSeconds(variant);

@@ -50,12 +50,12 @@ function schema() {
     }
   };
   add(top);
-  return JSON.stringify({ ...top, $defs: used }).replaceAll('<', '\\u003c');
+  return JSON.stringify({ ...top, $defs: used });
 }
 
-/** The source of a worker, compressed to keep the page small. */
-const compressed = (name) =>
-  `<script type="text/plain" id="${name}">${deflateSync(built(`${name}.js`), { level: 9 }).toString('base64')}</script>`;
+/** The source of a worker or other text, compressed to keep the page small. */
+const compressed = (name, text = built(`${name}.js`)) =>
+  `<script type="text/plain" id="${name}">${deflateSync(text, { level: 9 }).toString('base64')}</script>`;
 
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
@@ -65,7 +65,7 @@ const PARTS = {
     `<script>${built('main.js')}</script>`,
     compressed('engine'),
     compressed('painter'),
-    `<script type="application/json" id="schema">${schema()}</script>`,
+    compressed('schema', schema()),
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,
   ].join('\n'),
 };

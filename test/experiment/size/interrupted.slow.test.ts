@@ -53,14 +53,10 @@ test('a search that is stopped without an answer says so first', async () => {
   expect(sizingFinding(result)).toMatch(/^The time limit .* ended the search after 1 value, before/);
 });
 
-test('the utilisation law leads to the answer, with the same steps for any number of threads', async () => {
+test('the estimate leads to the answer, with the same steps for any number of threads', async () => {
   const one = await size('nodes.api.params.threads', {});
   const many = await size('nodes.api.params.threads', { atOnce: 64 });
-  expect(one.steps.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual([
-    '1 fail',
-    '3 pass',
-    '2 fail',
-  ]);
+  expect(one.steps.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual(['3 pass', '2 fail']);
   expect(sizingFinding(one)).not.toContain('so far');
   const [first, answer, cheaper] = one.steps.map(({ runs }) => runs) as [number, number, number];
   expect(Math.max(first, cheaper)).toBeLessThanOrEqual(2);

@@ -65,7 +65,7 @@ test('only a run that cannot meet its bound stops early', () => {
   const runOf = (waitMs: number, stopsIfHopeless: boolean) =>
     runOne({ ...parsed(design(waitMs)), stopsIfHopeless }, models, '1').summary;
   expect(runOf(200, true).events).toBeLessThan(0.4 * runOf(200, false).events);
-  expect(runOf(90, true)).toEqual(runOf(90, false));
+  expect(runOf(90, true).digest).toBe(runOf(90, false).digest);
 });
 
 test('a search starts from the estimate if the file is heavily overloaded', () => {
