@@ -11,9 +11,9 @@ import { type Period, widthOf } from './series.js';
 import type { Span } from './span.js';
 
 /** A sampler chooses all spans until it has seen this many. */
-export const COMPLETE_UNTIL = 3000;
+export const COMPLETE_UNTIL = 10_000;
 /** After that, it chooses between one and two times this many spans in each window, if the load is steady. */
-const PER_WINDOW = 16;
+const PER_WINDOW = 64;
 /**
  * The multiples of the golden ratio, modulo 1, take the place of random numbers. They are evenly spread and have no
  * period that could match a pattern such as round-robin balancing.

@@ -4,7 +4,6 @@ import type { EditorState } from '@codemirror/state';
 import type { EditorView, Tooltip } from '@codemirror/view';
 import { hintsAt } from '../../../scenario/hints.js';
 import { byId, html } from '../dom.js';
-
 import { inflated } from '../link.js';
 
 const schema = () => new Response(inflated(byId('schema').textContent)).json();
@@ -24,7 +23,7 @@ export async function explain({ state }: EditorView, offset: number): Promise<To
   const line = state.doc.lineAt(offset);
   const pos = line.from + state.sliceDoc(line.from, offset).search(/[\w/-]*$/);
   const word = firstWord(state.sliceDoc(pos, line.to));
-  const about = word && hints(state, pos).find(({ text }) => firstWord(text) === word)?.about;
+  const about = word && (await hints(state, pos)).find(({ text }) => firstWord(text) === word)?.about;
   return about
     ? { pos, end: pos + word.length, create: () => ({ dom: html('div', { class: 'help' }, about) }) }
     : null;
