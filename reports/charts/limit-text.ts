@@ -81,8 +81,8 @@ export function beyondText(result: LimitResult): string | undefined {
     return answer === null
       ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${stepText(steps[0]!)}`
       : 'All tested loads pass. To search further, set a higher load and a shorter duration';
-  const why = isBracketed(result) ? 'are too close to the limit to decide' : 'need more runs';
-  const gap = nextCheaper?.verdict === 'inconclusive' ? `. Loads in between ${why}` : '';
+
+  const gap = nextCheaper?.verdict === 'inconclusive' ? '. Loads in between are not decided' : '';
   return `${loadText(result, failing.number)} fails: ${stepText(failing)}${gap}`;
 }
 

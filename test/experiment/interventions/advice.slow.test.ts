@@ -146,6 +146,12 @@ test('a percentile gets a remedy although one run is too small to show it', asyn
   expect(remedyPaths(report)[0]).toEqual(['nodes.api.calls.db.timeout']);
 });
 
+test('a long wait for a batch is the cause, rather than the size of the batch', async () => {
+  const nodes = `{ api: { model: service, params: { operations: [ "batch(size=50, wait=200ms)": [ wait 2ms ] ] } } }`;
+  const { result } = await advised(system(nodes, 'p90(users) < 150ms'));
+  expect(result.diagnosis!.causes[0]!.map(({ subject }) => subject)).toEqual(['the batch wait of api']);
+});
+
 test('the network can be the cause, but is never advice', async () => {
   const nodes = '{ api: { model: service, params: { operations: [ wait 1ms ] } } }';
   const report = await advised(system(nodes, 'p90(users) < 100ms', 'network: { latency: 80ms }'));

@@ -93,14 +93,29 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
   });
 }
 
-/** The size of a batch is part of a key, which no path reaches. Its settings therefore replace all steps. */
+const BATCH_ARGUMENTS = [
+  { name: 'size', pattern: /(?<=batch\((?:size=)?)\d+/g, less: 'the throughput of large batches' },
+  { name: 'wait', pattern: /(?<=batch\([^)]*wait=)[\d.]+\w+/g, less: undefined },
+];
+
+/** The arguments of a batch are part of a key, which no path reaches. Their settings therefore replace all steps. */
 function ofBatches(site: Site, stated: Stated): Candidate[] {
   const steps = JSON.stringify(site.byDefault);
-  return [...steps.matchAll(/(?<=batch\((?:size=)?)\d+/g)].flatMap(({ 0: size, index }) => {
-    const embed = (text: string) => steps.slice(0, index) + text + steps.slice(index + size.length);
-    const own = { ...site, subject: `the batch size of ${site.group}`, byDefault: size, weight: 2, embed };
-    return [change.more('overload'), change.less('latency')].flatMap((each) => ofSite(own, each, stated));
-  });
+  return BATCH_ARGUMENTS.flatMap(({ name, pattern, less }) =>
+    [...steps.matchAll(pattern)].flatMap(({ 0: value, index }) => {
+      const embed = (text: string) => steps.slice(0, index) + text + steps.slice(index + value.length);
+      const own = {
+        ...site,
+        subject: `the batch ${name} of ${site.group}`,
+        byDefault: value,
+        weight: 2,
+        embed,
+      };
+      return [change.more('overload'), change.less('latency', less ? { givesUp: less } : {})].flatMap(
+        (each) => ofSite(own, each, stated),
+      );
+    }),
+  );
 }
 
 function ofGroup(

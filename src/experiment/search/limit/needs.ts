@@ -13,13 +13,13 @@ const BEYOND = 2;
 /**
  * Finds how many nodes the bottleneck group needs to sustain the scenario's highest load.
  *
- * @param held the highest load that the current nodes sustain
+ * @param loads the highest load that the current nodes sustain, and the lowest above it that fails
  * @param group the group that has the bottleneck
  */
 export async function needsOf(
   sizing: Sizing,
   load: Load,
-  held: number,
+  { held, fails }: { readonly held: number; readonly fails: number },
   group: string,
   runner: Runner,
 ): Promise<Needs | undefined> {
@@ -29,7 +29,7 @@ export async function needsOf(
   if (resizerOf(group, scenario.nodes, models) !== undefined) return undefined;
   const nodes = scenario.nodes.find(({ name }) => name === group);
   const highest = await highestLoad(sizing, load);
-  if (nodes === undefined || highest.load <= held) return undefined;
+  if (nodes === undefined || highest.load < fails) return undefined;
   const estimate = Math.ceil((nodes.count * highest.load) / held);
   const range = { from: nodes.count, to: BEYOND * estimate, whole: true, open: false };
   const axis = near(axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }), estimate, 1.1);

@@ -7,7 +7,9 @@
  */
 
 import type { LimitResult } from '../../../analysis/results/limit.js';
+import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { isBracketed } from '../../../analysis/results/sweep.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import { SECOND } from '../../../kernel/time.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
@@ -24,6 +26,7 @@ import type { Axis } from '../size/axis.js';
 import { loadAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
+import { isCostly } from '../size/guide.js';
 import type { Tried } from '../size/outcome.js';
 import { verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
@@ -43,6 +46,8 @@ export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefi
 const CUT_SHORT =
   'The limit was found, but --for or an interrupt stopped the tests of overload and of the required size. The exit code therefore does not report a pass';
 
+const SPENT =
+  'The search reached its budget of simulated work before the requested precision. A smaller --precision or more --runs raises the budget';
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 20;
 /** Below this utilisation, queues hardly add to latency. */
@@ -65,7 +70,9 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
   const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
   const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
-  const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless }) }, runner);
+  let wasSpent = false;
+  const isSpent = (tried: readonly Tried[]) => (wasSpent ||= exceedsBudget(tried, request));
+  const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless, isSpent }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
@@ -76,7 +83,11 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
     kind: 'limit',
     rerun: found.rerun.replace('foretell size', 'foretell limit'),
-    notes: [...(found.notes ?? []), ...(ofLoad ? loadNotes(scenario, load!) : [])],
+    notes: [
+      ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
+      ...(found.notes ?? []),
+      ...(ofLoad ? loadNotes(scenario, load!) : []),
+    ],
     load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
     resources: [],
     overloads: [],
@@ -100,8 +111,16 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
       const overloads = await runOverloads(atLimit, load.stated, runner);
       const { group } = result.bottleneck?.find(({ role }) => role === 'hardware' || role === 'limit') ?? {};
+      const fails = Math.min(
+        ...found.steps.flatMap(({ verdict, number }) =>
+          verdict === 'fail' && number > chosen.number ? number : [],
+        ),
+      );
       const needs =
-        ofLoad && group && !runner.stopped && (await needsOf(sizing, load, held.stated, group, runner));
+        ofLoad &&
+        group &&
+        !runner.stopped &&
+        (await needsOf(sizing, load, { held: held.stated, fails }, group, runner));
       result = { ...result, overloads, ...(needs && { needs }) };
       if (runner.stopped) result = { ...result, notes: [...result.notes!, CUT_SHORT] };
     }
@@ -196,3 +215,22 @@ function isEndless(tried: readonly Tried[]): boolean {
   const operations = operationsPerRun(evaluated) * (isForShares ? requestedDuration / duration : 1);
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
 }
+
+/** The events after which a search of large runs economises: a fixed number, and a multiple of the first run. */
+const BUDGET = { events: 5_000_000, runs: 12, precision: 0.03 };
+
+/** The budget grows with the effort that the options ask for. */
+function exceedsBudget(
+  tried: readonly Tried[],
+  { runs = RUNS_MAX, precision = 0 }: Sizing['request'],
+): boolean {
+  if (!isCostly(tried)) return false;
+  const effort = Math.max(1, runs / RUNS_MAX) * Math.max(1, BUDGET.precision / precision);
+  const spent = sumOf(tried, ({ evaluation }) => evaluation.events * evaluation.runs);
+  return spent > effort * (BUDGET.events + BUDGET.runs * tried[0]!.evaluation.events);
+}
+
+const isWide = ({ answer, nextCheaper }: SizingResult, precision = 0): boolean =>
+  answer !== null &&
+  nextCheaper !== null &&
+  (nextCheaper.verdict !== 'fail' || nextCheaper.number - answer.number > precision * nextCheaper.number);

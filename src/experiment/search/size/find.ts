@@ -14,13 +14,23 @@ import { guideOf, isCostly } from './guide.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
 import { scoutValue } from './scout.js';
 import type { Found } from './search.js';
-import { bestSoFar, cheapestFirst, type Goal, type Range, resumeSearch, searchSize } from './search.js';
+import {
+  bestSoFar,
+  between,
+  cheapestFirst,
+  type Goal,
+  type Range,
+  resumeSearch,
+  searchSize,
+} from './search.js';
 import type { RunValue, Values } from './value-runs.js';
 
 /** Limits on the effort of a search. */
 export interface EffortLimits {
   /** Returns the maximum factor by which the runs of a value may be lengthened, given the earlier values. */
   readonly farthest?: (evaluated: SizeEvaluation, tried: readonly Tried[]) => number;
+  /** Returns true if further values should get few runs of their original length, and a wider bracket suffices. */
+  readonly isSpent?: (tried: readonly Tried[]) => boolean;
   /** Returns true if the search should stop early. It is called only while no value has failed. */
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
@@ -55,13 +65,17 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   let found = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, true);
   while (found !== undefined) {
     const scouted = scoutedEnd(found, tried);
-    if (scouted === undefined) break;
-    const value = await evaluateValue(positionOf(scouted.number, tried, options), tried, options);
-    if (value === undefined) found = undefined;
-    else tried[tried.indexOf(scouted)] = value;
-    if (found !== undefined && value!.evaluation.verdict !== scouted.leaning)
+    const number = scouted?.number ?? nearerFailure(found, tried, range);
+    if (number === undefined) break;
+    const value = await evaluateValue(positionOf(number, tried, options), tried, options);
+    if (value === undefined) {
+      found = undefined;
+      break;
+    }
+    tried[scouted ? tried.indexOf(scouted) : tried.length] = value;
+    if (value.evaluation.verdict !== (scouted?.leaning ?? 'fail'))
       found = await follow(
-        resumeSearch(range, found.goal, verdictsOf(tried), scouted.number, guide),
+        resumeSearch(range, found.goal, verdictsOf(tried), number, guide),
         tried,
         options,
         false,
@@ -73,9 +87,16 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   }
   // A scouted value is reported only if its runs suffice for a verdict, and must not become an unconfirmed answer.
   const isReported = ({ leaning, evaluation }: Tried) =>
-    leaning === undefined || (leaning === evaluation.verdict && (found !== undefined || leaning === 'fail'));
+    leaning === undefined ||
+    (leaning === evaluation.verdict &&
+      (found !== undefined || leaning === 'fail') &&
+      hasConfidence(evaluation));
   return outcomeOf(found, tried.filter(isReported), describe, options);
 }
+
+/** One run of a system that changes over time has no interval. */
+const hasConfidence = ({ runs, isGrowing, bounds }: SizeEvaluation): boolean =>
+  runs > 1 || isGrowing || bounds.some(({ metric }) => metric.ciLow !== null);
 
 /** Tries the values that a search yields, and adds them to `tried`. Returns `undefined` if it is interrupted. */
 async function follow(
@@ -90,7 +111,7 @@ async function follow(
     const best = bestSoFar(verdicts, options.goal, options.goalByDefault);
     if (tried.length > 0 && verdicts.every(({ verdict }) => verdict !== 'fail') && options.isEndless?.(tried))
       return { ...best, nextCheaper: null };
-    if (isWithinTolerance(best, tried, options) || isBlurred(best, tried, options.range)) return best;
+    if (isWithinTolerance(best, tried, options) || isBlurred(best, tried, options)) return best;
     const position = positionOf(step.value, tried, options);
     const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const value = scouted ?? (await evaluateValue(position, tried, options));
@@ -115,12 +136,39 @@ function scoutedEnd({ goal, answer, nextCheaper }: Found, tried: readonly Tried[
     .find((each) => each?.leaning !== undefined);
 }
 
+/** The nearest failure is located to within this share, even if the values before it are inconclusive. */
+const FAILURE_PRECISION = 0.2;
+
+/** A load between the inconclusive ones and a distant failure. Without it, the result would not show where the limit is. */
+function nearerFailure(
+  { goal, answer }: Found,
+  tried: readonly Tried[],
+  { whole, precision, near }: Range,
+): number | undefined {
+  if (answer === null || goal !== 'largest' || near === undefined) return undefined;
+  const above = cheapestFirst('smallest', verdictsOf(tried)).filter(({ number }) => number > answer);
+  const at = above.findIndex(({ verdict }) => verdict === 'fail');
+  return at < 1
+    ? undefined
+    : between(
+        { whole, precision: Math.max(precision, FAILURE_PRECISION) },
+        above[at - 1]!.number,
+        above[at]!.number,
+      );
+}
+
 /** A blurred boundary is located to within this multiple of the precision. */
 const BLURRED_GAP = 2.2;
 const NEARLY_SATURATED = 0.96;
+/** The same multiple, and the runs of a value, once the budget is spent. */
+const SPENT = { gap: 4, runs: 6 };
 
 /** Whether large runs have come close to an inconclusive value or to saturation, where each value takes the most runs. */
-function isBlurred({ answer, nextCheaper }: Found, tried: readonly Tried[], { precision }: Range): boolean {
+function isBlurred(
+  { answer, nextCheaper }: Found,
+  tried: readonly Tried[],
+  { range: { precision }, isSpent }: SizingOptions,
+): boolean {
   const verdicts = verdictsOf(tried);
   if (
     answer === null ||
@@ -129,6 +177,7 @@ function isBlurred({ answer, nextCheaper }: Found, tried: readonly Tried[], { pr
     verdicts.every(({ verdict }) => verdict !== 'fail')
   )
     return false;
+  if (isSpent?.(tried)) return Math.abs(nextCheaper - answer) <= SPENT.gap * precision * answer;
   const isUndecided = verdicts.find(({ number }) => number === nextCheaper)!.verdict === 'inconclusive';
   const [passed, failed] = [answer, nextCheaper].map(
     (value) => tried.find(({ number }) => number === value)!.evaluation.load ?? 0,
@@ -206,7 +255,10 @@ export async function evaluateValue(
   tried: readonly Tried[],
   options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
 ): Promise<Tried | undefined> {
-  const { scenarioAt, run, seeds: all, loadsOf, farthest } = options;
+  const { scenarioAt, run, loadsOf } = options;
+  const isSpent = options.isSpent?.(tried) === true;
+  const all = isSpent ? options.seeds.slice(0, SPENT.runs) : options.seeds;
+  const farthest = isSpent ? () => 1 : options.farthest;
   const { number } = value;
   let scenario = scenarioAt(number);
   const requestedDuration = scenario.duration;
