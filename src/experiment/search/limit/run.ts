@@ -187,6 +187,8 @@ const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
 
 /** Number of operations in a run that takes one or two seconds to simulate. */
 const MANY = 200_000;
+/** The same for operations that each take many events. */
+const MANY_EVENTS = 1_400_000;
 
 /** At or above this utilisation, queues settle so slowly that even the longest runs rarely give a verdict. */
 const SATURATED = 0.99;
@@ -206,7 +208,7 @@ const farthestFor =
       withVerdict('fail').some((failed) => Math.abs(failed - passed) <= NARROW * precision * passed),
     );
     if (isBracketed && (evaluated.load ?? 0) >= SATURATED) return 1;
-    return Math.max(3, MANY / operationsPerRun(evaluated));
+    return Math.max(3, Math.min(MANY / operationsPerRun(evaluated), MANY_EVENTS / evaluated.events));
   };
 
 /** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
