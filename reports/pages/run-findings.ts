@@ -55,7 +55,8 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
   // Other busy resources would compete with a confirmed cause.
   const showsUsage = isOfLoad && confirmed === undefined;
-  // Slow work matters because of the resource that it occupies.
+  const awaited = awaitedAmong(saturations, result);
+  // Slow work may matter because clients wait for a resource that it occupies.
   const isOfWork = isOfLoad && confirmed?.every(({ role }) => role === 'work');
   const episode =
     confirmed && isBottleneck(confirmed) ? saturations.find((each) => isAt(each, confirmed)) : undefined;
@@ -77,7 +78,10 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
     ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
-    ['Saturated', (showsUsage || isOfWork) && ofOneRun(saturatedText(awaitedFirst(saturations, result)))],
+    [
+      'Saturated',
+      (showsUsage || isOfWork) && ofOneRun(saturatedText([...awaited, ...(showsUsage ? saturations : [])])),
+    ],
     ['Recovery', isMinor && recovered],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
 
@@ -115,8 +119,8 @@ const isAt = ({ at, resource }: TimelineEvent, cause: readonly Factor[]): boolea
 /** A place delays the slowest operations if they spend this share of their time there. */
 const AWAITED_MIN = 0.1;
 
-/** Puts the places first that delay the clients, unless only a bound on something else has failed. */
-function awaitedFirst(
+/** The saturations that delay the clients, unless only a bound on something else has failed. */
+function awaitedAmong(
   saturations: readonly TimelineEvent[],
   { system, expectations }: Result,
 ): readonly TimelineEvent[] {
@@ -126,7 +130,7 @@ function awaitedFirst(
     .flatMap(({ hops, mean_ms }) =>
       hops.filter((hop) => hop.mean_ms >= AWAITED_MIN * mean_ms).map(({ at }) => at),
     );
-  return saturations.toSorted((a, b) => Number(places.includes(b.at)) - Number(places.includes(a.at)));
+  return saturations.filter(({ at }) => places.includes(at));
 }
 
 /** Describes the first saturation, and lists the other places. It does not say which of them matters. */
