@@ -4,7 +4,7 @@ import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
 import { products } from './plugin/products.js';
-import { morePartitions } from './plugin/proposals.js';
+import { morePartitions, promptRelay } from './plugin/proposals.js';
 import { processor } from './processor.js';
 import { projection } from './projection.js';
 
@@ -12,7 +12,7 @@ export const streaming = defineFamily({
   name: 'streaming',
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
-  proposals: [morePartitions],
+  proposals: [morePartitions, promptRelay],
   observers: [windowResults],
   products,
 });

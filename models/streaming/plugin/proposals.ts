@@ -1,10 +1,27 @@
-/** Proposes more partitions together with the handlers or consumers for them, because neither helps without the other. */
+/** Proposes changes that involve a log and another group. */
 import { groupsNamed, type Proposer } from '../../../src/plugin.js';
 import { consumer } from '../consumer.js';
 import { type Params, topicsOf } from '../log/params.js';
 
 const FACTORS = [1.25, 1.5, 2, 3, 4, 6, 8];
 
+/** An outbox relay waits for each group of records before it sends the next, so the linger of its log limits its rate. */
+export const promptRelay: Proposer = ({ nodes }) =>
+  nodes.flatMap(({ name, params }) => {
+    if ((params.outbox ?? 'none') === 'none') return [];
+    const log = nodes.find((each) => each.name === groupsNamed(params.upstream!)[0]);
+    if (log?.params.partitions === undefined || !log.params.linger) return [];
+    return {
+      group: name,
+      role: 'limit',
+      against: ['overload'],
+      subject: `the rate at which the outbox relay of ${name} publishes`,
+      label: `set the linger of ${log.name}, for which the outbox relay of ${name} waits, to 0s`,
+      set: { [`nodes.${log.name}.params.linger`]: '0s' },
+    };
+  });
+
+/** More partitions together with the handlers or consumers for them, because neither helps without the other. */
 export const morePartitions: Proposer = ({ nodes }) =>
   nodes.flatMap(({ name, model, count, params }) => {
     if (model !== consumer.name) return [];

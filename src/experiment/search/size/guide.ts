@@ -90,7 +90,13 @@ export async function estimatedStart(
   scenarioAt: (number: number) => Scenario,
   models: Models,
 ): Promise<Range['near']> {
-  if (!open) return undefined;
+  const first = near?.value ?? from;
+  const scenario = scenarioAt(first);
+  // A queue may absorb a burst that exceeds the capacity.
+  const isBurst =
+    changeOf({ ...scenario, faults: [] }) ||
+    scenario.clients.some(({ maxOperations }) => maxOperations < Infinity);
+  if (!open || isBurst) return undefined;
   const { estimate } = await import('../../predict/estimate/estimate.js');
   const utilisationAt = (number: number) =>
     Math.max(
@@ -99,7 +105,7 @@ export async function estimatedStart(
         (each) => each.utilisation,
       ),
     );
-  const first = near?.value ?? from;
+
   const excess = utilisationAt(first) / START.utilisation;
   const exact = goal === 'smallest' ? first * excess : first / excess;
   const value = whole ? Math.ceil(exact) : Number(exact.toPrecision(2));
