@@ -18,7 +18,6 @@ import { type Attempt, createSearch, gainOf, type Screen, settingsOf } from './s
 const GAIN = { clear: 0.15, decisive: 0.5, alike: 0.1 };
 /** No further batch of a kind of candidates starts after this many variants. */
 const ATTEMPTS_MAX = 8;
-const BATCH = 2;
 /** Once a change counts, only candidates with this priority may still beat it. */
 const RIVAL_PRIORITY = 0.2;
 /** One seed shows a gain if its metric uses this share of the bound, even if it passes. */
@@ -97,7 +96,7 @@ async function bestAttempt(
   const gain = (attempt: Attempt) => gainOf(attempt, screen.base);
   const most = () => Math.max(0, ...passed().map(gain));
   while (search.attempts.length < ATTEMPTS_MAX && most() < GAIN.decisive)
-    if (!(await search.advance(most() > 0 ? RIVAL_PRIORITY : 0, BATCH))?.length) break;
+    if (!(await search.advance(most() > 0 ? RIVAL_PRIORITY : 0))?.length) break;
   const alike = passed().filter((each) => gain(each) >= most() - GAIN.alike);
   const best = greatest(
     alike,

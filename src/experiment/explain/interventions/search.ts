@@ -41,7 +41,7 @@ export interface Search {
   /** All variants so far, in order. */
   readonly attempts: readonly Attempt[];
   /** Tries the next few variants that have at least this priority. Returns `undefined` if there are none. */
-  advance(priorityMin?: number, count?: number): Promise<readonly Attempt[] | undefined>;
+  advance(priorityMin?: number): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
   /** Takes back the moves that a variant does not need. */
@@ -122,11 +122,11 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
   return {
     attempts,
     attempt,
-    async advance(priorityMin = 0, count = BATCH) {
+    async advance(priorityMin = 0) {
       const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
       const batch =
         limits.length > 1 ? [{ start: starts[0]!, candidate: limits[0]!.candidate, moves: limits }] : [];
-      while (batch.length < count) {
+      while (batch.length < BATCH) {
         const next = takeNext(starts, credits, priorityMin);
         if (next === undefined) break;
         const moves = extended(next.start.moves, next.candidate, screen);
