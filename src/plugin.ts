@@ -11,6 +11,7 @@
 export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';
 export type { Explainer } from './analysis/check/explainer.js';
 export { WHOLE_SYSTEM } from './analysis/cost.js';
+export { isOwnKeys } from './analysis/history/own-keys.js';
 export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
 export type { Chart, Span, Spec } from './analysis/results/chart.js';
 export type { ReportData, Row } from './analysis/results/result.js';
@@ -34,7 +35,6 @@ export type { Distribution, DistributionKeyword } from './language/distributions
 export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
 export { byDefault, field } from './language/field.js';
 export { classifier, type KeyClass } from './language/keys/classes.js';
-export { isOwnKeys } from './analysis/history/own-keys.js';
 export { keyBands } from './language/keys/index.js';
 export type { KeyBand, KeyChoice } from './language/keys/key-choice.js';
 export type { Read } from './language/problem.js';
