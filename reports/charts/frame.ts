@@ -96,7 +96,7 @@ function longestStart(text: string, separator: RegExp, fits: (start: string) => 
  * Breaks a title into at most two lines. `rest` holds the clauses that do not fit, or the whole title if it was
  * truncated.
  */
-function fitTitle(title: string): { lines: string[]; rest: string | false } {
+export function fitTitle(title: string): { lines: string[]; rest: string | false } {
   const fits = (text: string) => textWidth(text, TITLE_SIZE, 'bold') <= LINE_WIDTH;
   const linesOf = (text: string): string[] => {
     if (fits(text)) return [text];

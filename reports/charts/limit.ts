@@ -1,14 +1,23 @@
 /** Draws the chart of `foretell limit`: the search, the utilisation at the limit, and the goodput under overload. */
+
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { highest, metricsUpTo, timeAxis } from './axes.js';
-import { frame, sentences, stacked } from './frame.js';
+import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { afterText, busiestText, detailTexts, limitFinding, resourceName } from './limit-text.js';
 import { group } from './marks.js';
 import { atPixels, textsAt } from './pixels.js';
 import { searchPanel } from './search-panel.js';
-import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline } from './sizing.js';
+import {
+  bottleneckTexts,
+  lastSteps,
+  metricName,
+  requiredConfidence,
+  sizing,
+  sizingHeadline,
+  sloText,
+} from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 3;
@@ -38,10 +47,7 @@ function spec(result: LimitResult): Spec {
   return frame(
     result,
     {
-      title:
-        result.parameter.path === 'load'
-          ? limitFinding(result).replace(/ \([^()]* confidence\)$/, '')
-          : sizingHeadline(result),
+      title: result.parameter.path === 'load' ? titleOf(result) : sizingHeadline(result),
       subtitle: [bottleneck !== undefined && `${bottleneck}.`],
       notes: detailTexts(result).flatMap((text) => (text === bottleneck ? [] : [`${text}.`])),
     },
@@ -129,4 +135,10 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
     };
     return { title, width, height: HEIGHT, layer };
   });
+}
+
+/** A title that does not fit would displace the bottleneck from the line below it. */
+function titleOf(result: LimitResult): string {
+  const finding = limitFinding(result).replace(` (${requiredConfidence(result)})`, '');
+  return fitTitle(finding).rest ? finding.replace(`with ${sloText(result)}`, 'within its SLO') : finding;
 }
