@@ -159,6 +159,8 @@ function nearerFailure(
 
 /** A blurred boundary is located to within this multiple of the precision. */
 const BLURRED_GAP = 2.2;
+/** A coarser precision is relaxed no further than this one. */
+const RELAXED_MAX = 0.03;
 const NEARLY_SATURATED = 0.96;
 /** The same multiple, and the runs of a value, once the budget is spent. */
 const SPENT = { gap: 4, runs: 6 };
@@ -167,7 +169,7 @@ const SPENT = { gap: 4, runs: 6 };
 function isBlurred(
   { answer, nextCheaper }: Found,
   tried: readonly Tried[],
-  { range: { precision }, isSpent }: SizingOptions,
+  { range, isSpent }: SizingOptions,
 ): boolean {
   const verdicts = verdictsOf(tried);
   if (
@@ -177,6 +179,7 @@ function isBlurred(
     verdicts.every(({ verdict }) => verdict !== 'fail')
   )
     return false;
+  const precision = Math.min(range.precision, RELAXED_MAX);
   if (isSpent?.(tried)) return Math.abs(nextCheaper - answer) <= SPENT.gap * precision * answer;
   const isUndecided = verdicts.find(({ number }) => number === nextCheaper)!.verdict === 'inconclusive';
   const [passed, failed] = [answer, nextCheaper].map(
