@@ -58,10 +58,9 @@ test('the estimate leads to the answer, with the same steps for any number of th
   const many = await size('nodes.api.params.threads', { atOnce: 64 });
   expect(one.steps.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual(['3 pass', '2 fail']);
   expect(sizingFinding(one)).not.toContain('so far');
-  const [first, answer, cheaper] = one.steps.map(({ runs }) => runs) as [number, number, number];
-  expect(Math.max(first, cheaper)).toBeLessThanOrEqual(2);
-  // The one further run is that of the distant value.
-  expect(one.runs).toBe(first + answer + cheaper + 1);
+  const [answer, cheaper] = one.steps.map(({ runs }) => runs) as [number, number];
+  expect(cheaper).toBeLessThanOrEqual(2);
+  expect(one.runs).toBe(answer + cheaper);
   expect(many.steps).toEqual(one.steps);
   expect(many.runs).toBe(one.runs);
 });
