@@ -11,7 +11,9 @@ import { note, paragraph, titled } from './page.js';
 
 const TRIED_MAX = 4;
 
-const SHORTFALLS: Readonly<Record<NonNullable<Diagnosis['closest']>['shortfall'], string>> = {
+type Closest = NonNullable<Diagnosis['closest']>;
+
+const SHORTFALLS: Readonly<Record<Closest['shortfall'], string>> = {
   misses: 'That is not enough.',
   harms: 'However, it breaks another expectation, lowers the success rate or causes a warning.',
   unconfirmed: 'However, other seeds did not confirm a pass.',
@@ -42,7 +44,7 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
   const partial = closest
     ? [
         {
-          ...remark('Partial', `${remedyText(closest)} ${SHORTFALLS[closest.shortfall]}`),
+          ...remark('Partial', `${remedyText(closest)} ${shortfallText(closest)}`),
           ...(closest.shortfall !== 'harms' && { options: setOptions(closest) }),
         },
       ]
@@ -57,6 +59,14 @@ export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Rem
     : 'The search for a remedy was interrupted.';
   if (tried.length === 0) return complete ? [] : [remark('Next', ended)];
   return [remark('Next', `${ended} The search changed ${firstFew(tried, TRIED_MAX)}`), ...partial];
+}
+
+function shortfallText({ shortfall, unmet = [], backlog }: Closest): string {
+  const remaining = [
+    ...unmet.map((text) => `${text} still fails`),
+    ...(backlog ? [`the backlog of ${backlog.group} (${backlog.resource}) still grows`] : []),
+  ];
+  return remaining.length === 0 ? SHORTFALLS[shortfall] : `That is not enough: ${listed(remaining)}.`;
 }
 
 export const remarkBlocks = ({ label, text, options }: Remark): Block[] => [

@@ -54,7 +54,7 @@ export const morePartitions: Proposer = ({ nodes }) =>
       const withConsumers = {
         ...common,
         role: 'hardware',
-        subject: `the number of nodes of ${name} that have a partition`,
+        subject: `the partitions of ${log.name} together with the node count of ${name}`,
         label: `give ${name} ${partitions} partitions and ${consumers} consumers`,
         set: { [path]: `${partitions}`, [`nodes.${name}.count`]: `${consumers}` },
       } as const;

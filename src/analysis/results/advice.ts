@@ -72,6 +72,11 @@ export const diagnosis = record('What the search for a remedy has found and trie
         'Why it is not a remedy. "misses": the failure remains. "harms": another expectation fails, fewer operations succeed, or there is a new warning. "unconfirmed": fresh seeds did not pass. "postpones": a longer run fails again. "hunt": a hunt found a violation.',
         ['misses', 'harms', 'unconfirmed', 'postpones', 'hunt'],
       ),
+      unmet: texts('With "misses": the expectations that still fail.').exactOptional(),
+      backlog: record('With "misses": a backlog that still grows.', {
+        group: text('The node group.'),
+        resource: text('The resource for which the work waits.'),
+      }).exactOptional(),
     },
   ).exactOptional(),
   tried: texts('The parts of the scenario that were changed, in the order of their first trial.'),

@@ -195,3 +195,27 @@ expect: [ linearizable(app) ]`);
     huntRuns: 50,
   });
 });
+
+test('a timeout that is far too short is raised within a few runs', async () => {
+  const { result } = await advised(SHORT_TIMEOUT, { 'nodes.db.params.operations.0': 'wait 700ms' });
+  expect(result.advice![0]!.set).toEqual({ 'nodes.api.calls.db.timeout': '800ms' });
+  expect(result.diagnosis!.runsToFirst).toBeLessThanOrEqual(8);
+});
+
+test('the concurrency of a batch is raised although the file does not mention it', async () => {
+  const nodes = `{ api: { model: service, params: { operations: [ "batch(2)": [ wait 35ms per item ] ] }, price: { node: $100/month } } }`;
+  const { result } = await advised(system(nodes, 'p90(users) < 400ms'));
+  expect(result.advice!.map(({ set }) => set['nodes.api.params.operations'])).toContain(
+    '[{"batch(size=2, wait=0s, concurrency=2)":["wait 0s + 35ms per item"]}]',
+  );
+});
+
+test('a change that is not enough is as small as its gain allows, and states what still fails', async () => {
+  const nodes = '{ api: { model: service, params: { threads: 1, operations: [ wait 30ms ] } } }';
+  const { result } = await advised(system(nodes, 'p90(users) < 1s, throughput(users) > 100/s'));
+  expect(result.diagnosis!.closest).toMatchObject({
+    shortfall: 'misses',
+    set: { 'nodes.api.params.threads': '2' },
+    unmet: ['throughput(users) > 100/s'],
+  });
+});

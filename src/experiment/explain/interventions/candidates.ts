@@ -93,29 +93,30 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
   });
 }
 
-const BATCH_ARGUMENTS = [
-  { name: 'size', pattern: /(?<=batch\((?:size=)?)\d+/g, less: 'the throughput of large batches' },
-  { name: 'wait', pattern: /(?<=batch\([^)]*wait=)[\d.]+\w+/g, less: undefined },
-];
+/** The concurrency of a batch can stand for a number of devices, such as GPUs, so it counts as hardware. */
+const BATCH_CHANGES: Changes = {
+  size: [change.more('overload'), change.less('latency', { givesUp: 'the throughput of large batches' })],
+  wait: [change.more('overload'), change.less('latency')],
+  concurrency: [{ role: 'hardware', to: 'more', against: ['overload'] }],
+};
 
 /** The arguments of a batch are part of a key, which no path reaches. Their settings therefore replace all steps. */
 function ofBatches(site: Site, stated: Stated): Candidate[] {
   const steps = JSON.stringify(site.byDefault);
-  return BATCH_ARGUMENTS.flatMap(({ name, pattern, less }) =>
-    [...steps.matchAll(pattern)].flatMap(({ 0: value, index }) => {
-      const embed = (text: string) => steps.slice(0, index) + text + steps.slice(index + value.length);
-      const own = {
-        ...site,
-        subject: `the batch ${name} of ${site.group}`,
-        byDefault: value,
-        weight: 2,
-        embed,
-      };
-      return [change.more('overload'), change.less('latency', less ? { givesUp: less } : {})].flatMap(
-        (each) => ofSite(own, each, stated),
-      );
-    }),
-  );
+  return [...steps.matchAll(/(?<=batch\()[^)]*/g)].flatMap(({ 0: list, index }) => {
+    const given: Record<string, string> = Object.fromEntries(list.split(', ').map((each) => each.split('=')));
+    const siteOf = (name: string): Site => ({
+      ...site,
+      subject: `the batch ${name} of ${site.group}`,
+      byDefault: given[name],
+      weight: name === 'concurrency' ? 1 : 2,
+      embed(text) {
+        const changed = Object.entries({ ...given, [name]: text }).map((pair) => pair.join('='));
+        return steps.slice(0, index) + changed.join(', ') + steps.slice(index + list.length);
+      },
+    });
+    return ofSection(BATCH_CHANGES, siteOf, stated);
+  });
 }
 
 function ofGroup(

@@ -40,6 +40,8 @@ export interface Observation extends Outcome {
   readonly queued: number;
   /** The mean number of events in a run. */
   readonly events: number;
+  /** Equal for two variants if their runs have the same events. */
+  readonly digest: string;
 }
 
 /** How likely a resource is to hold work back, from 0 to 1. */
@@ -90,6 +92,7 @@ export function observationOf(
     pressures: pressuresOf(scenario, merged, windows),
     queued: sumOf(queues, (length) => length),
     events: sumOf(runs, ({ events }) => events) / runs.length,
+    digest: runs.map(({ digest }) => digest).join(),
   };
 }
 

@@ -17,6 +17,7 @@ import {
   GAIN_MIN,
   gainOf,
   isClear,
+  isOfWork,
   isWithin,
   type Move,
   type Screen,
@@ -54,7 +55,10 @@ export interface Confirmation {
 
 interface Tested extends Confirmation {
   readonly moves: readonly Move[];
+  readonly remaining?: Remaining;
 }
+
+type Remaining = Pick<NonNullable<Diagnosis['closest']>, 'unmet' | 'backlog'>;
 
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
@@ -82,7 +86,7 @@ export async function searchRemedies(
     tested.push(...(await strengthen(tested.filter(failsOnlyHunt), candidates, trials)));
   const remedies = withoutNarrow(tested.filter(isRemedy)).sort(betterFirst);
   const closest =
-    remedies.length === 0 ? closestOf(tested, search.attempts, trials) : tested.find(failsOnlyHunt);
+    remedies.length === 0 ? await closestOf(tested, search, trials) : tested.find(failsOnlyHunt);
   const tried = [
     ...new Set(
       search.attempts.flatMap(({ moves }) => moves.map(({ candidate }) => candidate.factor.subject)),
@@ -101,7 +105,9 @@ export async function searchRemedies(
     advice: remedies.map(remedyOf),
     diagnosis: {
       causes: causesIn(proofs, fact),
-      ...(closest && { closest: { ...remedyOf(closest), shortfall: closest.shortfall! } }),
+      ...(closest && {
+        closest: { ...remedyOf(closest), shortfall: closest.shortfall!, ...closest.remaining },
+      }),
       tried,
       runs: trials.runs(),
       ...(runsToFirst !== undefined && { runsToFirst }),
@@ -265,9 +271,6 @@ function mostDirect(sorted: readonly (readonly Move[])[]): readonly Move[] | und
   return direct.find((moves) => moves.some(isThere)) ?? direct[0] ?? sorted[0];
 }
 
-const isOfWork = (moves: readonly Move[]): boolean =>
-  moves.every(({ candidate }) => candidate.factor.role === 'work');
-
 const simplerFirst = (a: readonly Move[], b: readonly Move[], extraCost: number): number =>
   rankOf(a) - rankOf(b) ||
   extraCost ||
@@ -309,11 +312,14 @@ async function outsideCauses(
   return confirmation && provesCause(confirmation) ? [passed.moves] : [];
 }
 
-function closestOf(
+/** A smaller size of a change that is not enough may lose this share of its gain. */
+const GAIN_LOSS_MAX = 0.05;
+
+async function closestOf(
   tested: readonly Tested[],
-  attempts: readonly Attempt[],
+  search: Search,
   trials: Trials,
-): Tested | undefined {
+): Promise<Tested | undefined> {
   if (tested.length > 0) return tested.find(provesCause) ?? tested[0];
   const movesMetric = ({ observation }: Attempt) => {
     const [before, after] = [trials.base.observation, observation].map(({ expectations }) =>
@@ -324,13 +330,35 @@ function closestOf(
       observation.missed < (1 - GAIN_MIN) * trials.base.observation.missed
     );
   };
-  const helpful = attempts.filter(
+  const helpful = search.attempts.filter(
     (each) => each.isMet || (!each.isHarmful && movesMetric(each) && gainOf(each, trials.base) >= GAIN_MIN),
   );
   const best = greatest(helpful, (each) => gainOf(each, trials.base) - GAIN_MIN * each.moves.length);
   if (best === undefined || trials.isStopped()) return undefined;
-  const shortfall = best.isHarmful ? 'harms' : best.isMet ? 'unconfirmed' : 'misses';
-  return { moves: best.moves, effect: trials.effectOf(best.observation), shortfall };
+  if (best.isMet)
+    return {
+      moves: best.moves,
+      effect: trials.effectOf(best.observation),
+      shortfall: best.isHarmful ? 'harms' : 'unconfirmed',
+    };
+  const { moves, observation } = await search.smallest(
+    best,
+    (each) => !each.isHarmful && gainOf(each, trials.base) >= (1 - GAIN_LOSS_MAX) * gainOf(best, trials.base),
+  );
+  return {
+    moves,
+    effect: trials.effectOf(observation),
+    shortfall: 'misses',
+    remaining: remainingIn(observation),
+  };
+}
+
+function remainingIn({ expectations, reasons }: Observation): Remaining {
+  const growing = reasons.find((each) => each.kind === 'growing backlog')?.backlog;
+  return {
+    unmet: expectations.filter(({ verdict }) => verdict === 'fail').map(({ text }) => text),
+    ...(growing && { backlog: { group: growing.group, resource: growing.resource } }),
+  };
 }
 
 export const remedyOf = ({ moves, effect }: Pick<Tested, 'moves' | 'effect'>): Remedy => ({

@@ -48,8 +48,8 @@ export interface Search {
   withoutNeedless(passed: Attempt): Promise<Attempt>;
   /** Replaces the moves that cost money by other capacity of the same group, where that passes and costs less. */
   cheapest(passed: Attempt): Promise<Attempt>;
-  /** Makes each move as small as it can be. */
-  smallest(passed: Attempt): Promise<Attempt>;
+  /** Makes each move as small as it can be. By default, a variant is enough if it passes as well as the given one. */
+  smallest(generous: Attempt, isEnough?: (smaller: Attempt) => boolean): Promise<Attempt>;
 }
 
 const MOVES_MAX = 3;
@@ -57,6 +57,8 @@ const MOVES_MAX = 3;
 const BATCH = 4;
 /** The factor by which a number is first changed, and then changed further. */
 const GENEROUS = 4;
+/** The further factor for a setting that acts on the run, but has not helped yet. */
+const BEYOND_THRESHOLD = 25;
 /** A variant helps if it covers this share of the distance to a pass. */
 export const GAIN_MIN = 0.1;
 /** Relieving a resource with this priority is progress even if the queue only moves to the next tier. */
@@ -78,6 +80,8 @@ const UNTRIED: Credit = { factor: 1, floor: 0 };
 interface Start extends Pick<Score, 'distance' | 'isHarmful'> {
   readonly moves: readonly Move[];
   weight: number;
+  /** The factor by which the next change enlarges a number. */
+  readonly by: number;
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }
 
@@ -89,6 +93,9 @@ export const gainOf = ({ distance }: Score, base: Score): number => 1 - distance
 /** Whether a variant passes with a clear margin. */
 export const isClear = ({ isMet, isHarmful, tightness }: Score): boolean =>
   isMet && !isHarmful && tightness <= 1;
+
+export const isOfWork = (moves: readonly Move[]): boolean =>
+  moves.every(({ candidate }) => candidate.factor.role === 'work');
 
 const keyOf = (moves: readonly Move[]): string =>
   settingsOf(moves)
@@ -129,7 +136,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       while (batch.length < BATCH) {
         const next = takeNext(starts, credits, priorityMin);
         if (next === undefined) break;
-        const moves = extended(next.start.moves, next.candidate, screen);
+        const moves = extended(next.start.moves, next.candidate, screen, next.start.by);
         if (moves === undefined || isRedundant(moves)) continue;
         known.set(keyOf(moves), undefined);
         decay(next.start, next.candidate);
@@ -146,13 +153,18 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
           credits.set(candidate, { factor: 1 + gain, floor: Math.min(PRESSED, 2 * gain) });
         else if (gain < GAIN_NOTICEABLE && !clues.isOfSafety && !relieves(candidate, parent))
           discredit(candidate, DECAY.useless);
-        starts.push(...startsAfter(found[i], parent, candidate, candidates, clues));
+        if (isClear(found[i])) continue;
+        starts.push(
+          ...startsAfter(found[i], parent, candidate, candidates, clues),
+          ...enlargements(found[i], parent, candidate, attempts, clues),
+        );
       }
       return found.filter((each) => each !== undefined);
     },
     withoutNeedless: (passed) => withoutNeedless(passed, attempt),
     cheapest: (passed) => cheapest(passed, candidates, screen, attempt),
-    smallest: (passed) => smallest(passed, attempt),
+    smallest: (generous, isEnough = (smaller) => suffices(smaller, generous)) =>
+      smallest(generous, isEnough, attempt),
   };
 }
 
@@ -187,6 +199,7 @@ function startAt(
     distance,
     isHarmful,
     weight,
+    by: GENEROUS,
     open: candidates.filter(isOpen).map((candidate) => ({ candidate, priority: priorityOf(candidate) })),
   };
 }
@@ -199,7 +212,6 @@ function startsAfter(
   candidates: readonly Candidate[],
   clues: Clues,
 ): Start[] {
-  if (isClear(found)) return [];
   const gain = gainOf(found, parent);
   const isRelief = relieves(last, parent);
   // A violation is no measure of progress, so guarantees are combined blindly.
@@ -220,9 +232,27 @@ function startsAfter(
     ...(isNew && isGuarantee(last)
       ? [startAt(found, 0.15 / found.moves.length, candidates.filter(isGuarantee), clues)]
       : []),
-    // A threshold, such as a timeout, may have no effect until it is much larger.
-    startAt(found, isNew && gain >= 0 ? 0.4 : 0.1, [last], clues),
   ];
+}
+
+/** Decides whether to try a much larger size of the last move. */
+function enlargements(
+  found: Attempt,
+  parent: Attempt,
+  last: Candidate,
+  attempts: readonly Attempt[],
+  clues: Clues,
+): Start[] {
+  const isInert = found.observation.digest === parent.observation.digest;
+  // The runs never reached this limit, so they will not reach a higher one either.
+  if (isInert && last.direction === 'more') return [];
+  const isPromising = found.moves.length > parent.moves.length && gainOf(found, parent) > -GAIN_NOTICEABLE;
+  // A threshold, such as a timeout or a TTL, may not help at all until it is much larger.
+  const isThreshold = last.factor.role === 'setting' && last.direction === 'more' && last.isStated;
+  const hasRemedy = attempts.some((each) => isClear(each) && !isOfWork(each.moves));
+  if (isPromising && isThreshold && !hasRemedy)
+    return [{ ...startAt(found, 1 / DECAY.useless, [last], clues), by: BEYOND_THRESHOLD }];
+  return [startAt(found, isPromising ? 0.4 : 0.1, [last], clues)];
 }
 
 /** Whether the candidate enlarges a resource that is under pressure in this variant. */
@@ -357,15 +387,19 @@ async function cheapest(
   return best;
 }
 
-async function smallest(passed: Attempt, attempt: Search['attempt']): Promise<Attempt> {
-  let best = passed;
-  for (const { candidate, step } of passed.moves)
+async function smallest(
+  generous: Attempt,
+  isEnough: (smaller: Attempt) => boolean,
+  attempt: Search['attempt'],
+): Promise<Attempt> {
+  let best = generous;
+  for (const { candidate, step } of generous.moves)
     for (let [tooSmall, enough] = [-1, step]; enough - tooSmall > 1; ) {
       const middle = (tooSmall + enough) >> 1;
       const smaller = await attempt(
         best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),
       );
-      if (suffices(smaller, passed)) [best, enough] = [smaller, middle];
+      if (smaller !== undefined && isEnough(smaller)) [best, enough] = [smaller, middle];
       else tooSmall = middle;
     }
   return best;

@@ -133,7 +133,7 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector) {
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
     // An episode can join several periods of saturation, with spare capacity between them.
     const often = mean < MOSTLY ? ' intermittently' : '';
-    const isPlural = gauge.name.endsWith('s');
+    const isPlural = /s( in |$)/.test(gauge.name);
     const what =
       gauge.size === 1 && !isPlural
         ? `The ${gauge.name} of ${at} is saturated${often}${where}: it is busy`
