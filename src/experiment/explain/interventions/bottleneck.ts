@@ -13,6 +13,7 @@ import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
 import { type Score, usedBy } from './score.js';
 import { type Attempt, createSearch, gainOf, type Screen, settingsOf } from './search.js';
+import { withoutNeedless } from './shrink.js';
 
 /** Gains as shares of the failed metric: the least that counts, one that ends the search, and a negligible difference. */
 const GAIN = { clear: 0.15, decisive: 0.5, alike: 0.1 };
@@ -102,7 +103,7 @@ async function bestAttempt(
     alike,
     (each) => gain(each) - sumOf(each.moves, ({ candidate }) => rankOf(candidate)),
   );
-  return best && search.withoutNeedless(best);
+  return best && withoutNeedless(best, search);
 }
 
 /** A limit may only wait for hardware, more nodes enlarge all resources of a group, and less work always helps. */

@@ -24,6 +24,7 @@ import {
   type Search,
   settingsOf,
 } from './search.js';
+import { cheapest, smallest, withoutNeedless } from './shrink.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {
@@ -162,11 +163,11 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
         (each) =>
           each.isMet && each.moves.length < attempt.moves.length && isWithin(each.moves, attempt.moves),
       );
-      const fitting = attempt.isHarmful && !extendsPass ? await search.smallest(attempt) : attempt;
+      const fitting = attempt.isHarmful && !extendsPass ? await smallest(attempt, search) : attempt;
       if (fitting.isHarmful) continue;
       onPass();
-      const needed = await search.withoutNeedless(fitting);
-      passed.push(await search.cheapest(needed), needed);
+      const needed = await withoutNeedless(fitting, search);
+      passed.push(await cheapest(needed, search), needed);
     }
     const hasSetting = passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.givesUp);
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
@@ -188,10 +189,10 @@ function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
 
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
 async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
-  const smallest = await search.smallest(generous);
-  const { moves: least } = smallest;
+  const shrunk = await smallest(generous, search);
+  const { moves: least } = shrunk;
   // If the generous size passes just as narrowly, a larger one would only get another chance with luckier seeds.
-  const factors = isClear(smallest) || smallest === generous ? [1.3, 3] : [];
+  const factors = isClear(shrunk) || shrunk === generous ? [1.3, 3] : [];
   const sizes = new Map(
     [least, ...factors.map((by) => enlarged(least, by, trials))].map((moves) => [
       JSON.stringify(settingsOf(moves)),
@@ -341,8 +342,9 @@ async function closestOf(
       effect: trials.effectOf(best.observation),
       shortfall: best.isHarmful ? 'harms' : 'unconfirmed',
     };
-  const { moves, observation } = await search.smallest(
+  const { moves, observation } = await smallest(
     best,
+    search,
     (each) => !each.isHarmful && gainOf(each, trials.base) >= (1 - GAIN_LOSS_MAX) * gainOf(best, trials.base),
   );
   return {

@@ -2,9 +2,8 @@
  * A best-first search for changes that remove a failure.
  *
  * Each candidate is first tried at a generous size. A variant that helps, or that relieves a saturated resource, becomes
- * a starting point for further changes. A variant that passes is then shrunk as a counterexample is: changes that it does
- * not need are taken back, and the others are bisected to their smallest round size. The order of trials depends only
- * on their results, and not on the number of threads.
+ * a starting point for further changes. The order of trials depends only on their results, and not on the number of
+ * threads.
  */
 
 import { greatest, put } from '../../../kernel/collect.js';
@@ -15,7 +14,6 @@ import { pressureAt } from './observation.js';
 import type { Clues } from './priority.js';
 import { priorityIn } from './priority.js';
 import type { Score } from './score.js';
-import { compareCosts } from './score.js';
 
 /** A candidate at one of its sizes. */
 export interface Move {
@@ -38,18 +36,14 @@ export interface Screen {
 }
 
 export interface Search {
+  readonly candidates: readonly Candidate[];
+  readonly screen: Screen;
   /** All variants so far, in order. */
   readonly attempts: readonly Attempt[];
   /** Tries the next few variants that have at least this priority. Returns `undefined` if there are none. */
   advance(priorityMin?: number): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
-  /** Takes back the moves that a variant does not need. */
-  withoutNeedless(passed: Attempt): Promise<Attempt>;
-  /** Replaces the moves that cost money by other capacity of the same group, where that passes and costs less. */
-  cheapest(passed: Attempt): Promise<Attempt>;
-  /** Makes each move as small as it can be. By default, a variant is enough if it passes as well as the given one. */
-  smallest(generous: Attempt, isEnough?: (smaller: Attempt) => boolean): Promise<Attempt>;
 }
 
 const MOVES_MAX = 3;
@@ -127,6 +121,8 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
   const isRedundant = (moves: readonly Move[]) =>
     known.has(keyOf(moves)) || attempts.some((each) => isClear(each) && isWithin(each.moves, moves));
   return {
+    candidates,
+    screen,
     attempts,
     attempt,
     async advance(priorityMin = 0) {
@@ -161,10 +157,6 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       }
       return found.filter((each) => each !== undefined);
     },
-    withoutNeedless: (passed) => withoutNeedless(passed, attempt),
-    cheapest: (passed) => cheapest(passed, candidates, screen, attempt),
-    smallest: (generous, isEnough = (smaller) => suffices(smaller, generous)) =>
-      smallest(generous, isEnough, attempt),
   };
 }
 
@@ -256,22 +248,13 @@ function enlargements(
 }
 
 /** Whether the candidate enlarges a resource that is under pressure in this variant. */
-function relieves(candidate: Candidate, { observation }: Score): boolean {
+export function relieves(candidate: Candidate, { observation }: Score): boolean {
   const { group, resource } = candidate.factor;
   return addsCapacity(candidate) && pressureAt(observation, group, resource) >= PRESSED;
 }
 
-const pressureIn = ({ observation }: Score, group: string, resource: string) =>
+export const pressureIn = ({ observation }: Score, group: string, resource: string) =>
   observation.pressures.find((each) => each.group === group && each.resource === resource);
-
-/** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
-const UTILISATION_MAX = 0.9;
-
-const losesHeadroom = (before: Score, after: Score): boolean =>
-  after.observation.pressures.some(
-    ({ group, resource, utilisation }) =>
-      utilisation > Math.max(UTILISATION_MAX, 0.05 + (pressureIn(before, group, resource)?.utilisation ?? 0)),
-  );
 
 /** Limits cost nothing and hide each other, so those under pressure are also raised all at once. */
 function pressedLimits({ open }: Start, screen: Screen): readonly Move[] {
@@ -341,66 +324,4 @@ export function extended(
   )
     if (screen.accepts(settingsOf([...others, { candidate, step }]))) return [...others, { candidate, step }];
   return undefined;
-}
-
-/** Whether a smaller variant passes as well as the generous one, or with a clear margin. */
-function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is Attempt {
-  if (smaller === undefined || !smaller.isMet || (smaller.isHarmful && !generous.isHarmful)) return false;
-  if (smaller.observation.isUnsettled && !generous.observation.isUnsettled) return false;
-  if (losesHeadroom(generous, smaller)) return false;
-  return smaller.tightness <= Math.max(1, 1.02 * generous.tightness);
-}
-
-async function withoutNeedless(passed: Attempt, attempt: Search['attempt']): Promise<Attempt> {
-  let best = passed;
-  for (const move of passed.moves) {
-    const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
-    const smaller = rest.length === 0 ? undefined : await attempt(rest);
-    if (suffices(smaller, passed)) best = smaller;
-  }
-  return best;
-}
-
-async function cheapest(
-  passed: Attempt,
-  candidates: readonly Candidate[],
-  screen: Screen,
-  attempt: Search['attempt'],
-): Promise<Attempt> {
-  let best = passed;
-  for (const { candidate: bought } of passed.moves) {
-    const rest = best.moves.filter(({ candidate }) => candidate !== bought);
-    if (bought.factor.role !== 'hardware' || compareCosts(best, screen.base) <= 0) continue;
-    const without = rest.length === 0 ? screen.base : await attempt(rest);
-    const substitutes = candidates.filter(
-      (each) =>
-        each.factor.group === bought.factor.group &&
-        canJoin(rest, each) &&
-        without &&
-        relieves(each, without),
-    );
-    for (const moves of substitutes.map((each) => extended(rest, each, screen))) {
-      const other = moves && (await attempt(moves));
-      if (suffices(other, passed) && compareCosts(other, best) < 0) best = other;
-    }
-  }
-  return best;
-}
-
-async function smallest(
-  generous: Attempt,
-  isEnough: (smaller: Attempt) => boolean,
-  attempt: Search['attempt'],
-): Promise<Attempt> {
-  let best = generous;
-  for (const { candidate, step } of generous.moves)
-    for (let [tooSmall, enough] = [-1, step]; enough - tooSmall > 1; ) {
-      const middle = (tooSmall + enough) >> 1;
-      const smaller = await attempt(
-        best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),
-      );
-      if (smaller !== undefined && isEnough(smaller)) [best, enough] = [smaller, middle];
-      else tooSmall = middle;
-    }
-  return best;
 }

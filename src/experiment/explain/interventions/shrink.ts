@@ -1,0 +1,78 @@
+/**
+ * Shrinks a variant that passes, as a counterexample is shrunk: changes that it does not need are taken back, and the others
+ * are bisected to their smallest round size.
+ */
+
+import type { Score } from './score.js';
+import { compareCosts } from './score.js';
+import type { Attempt, Search } from './search.js';
+import { canJoin, extended, pressureIn, relieves } from './search.js';
+
+/** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
+const UTILISATION_MAX = 0.9;
+
+const losesHeadroom = (before: Score, after: Score): boolean =>
+  after.observation.pressures.some(
+    ({ group, resource, utilisation }) =>
+      utilisation > Math.max(UTILISATION_MAX, 0.05 + (pressureIn(before, group, resource)?.utilisation ?? 0)),
+  );
+
+/** Whether a smaller variant passes as well as the generous one, or with a clear margin. */
+function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is Attempt {
+  if (smaller === undefined || !smaller.isMet || (smaller.isHarmful && !generous.isHarmful)) return false;
+  if (smaller.observation.isUnsettled && !generous.observation.isUnsettled) return false;
+  if (losesHeadroom(generous, smaller)) return false;
+  return smaller.tightness <= Math.max(1, 1.02 * generous.tightness);
+}
+
+/** Takes back the moves that a variant does not need. */
+export async function withoutNeedless(passed: Attempt, { attempt }: Search): Promise<Attempt> {
+  let best = passed;
+  for (const move of passed.moves) {
+    const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
+    const smaller = rest.length === 0 ? undefined : await attempt(rest);
+    if (suffices(smaller, passed)) best = smaller;
+  }
+  return best;
+}
+
+/** Replaces the moves that cost money by other capacity of the same group, where that passes and costs less. */
+export async function cheapest(passed: Attempt, { candidates, screen, attempt }: Search): Promise<Attempt> {
+  let best = passed;
+  for (const { candidate: bought } of passed.moves) {
+    const rest = best.moves.filter(({ candidate }) => candidate !== bought);
+    if (bought.factor.role !== 'hardware' || compareCosts(best, screen.base) <= 0) continue;
+    const without = rest.length === 0 ? screen.base : await attempt(rest);
+    const substitutes = candidates.filter(
+      (each) =>
+        each.factor.group === bought.factor.group &&
+        canJoin(rest, each) &&
+        without &&
+        relieves(each, without),
+    );
+    for (const moves of substitutes.map((each) => extended(rest, each, screen))) {
+      const other = moves && (await attempt(moves));
+      if (suffices(other, passed) && compareCosts(other, best) < 0) best = other;
+    }
+  }
+  return best;
+}
+
+/** Makes each move as small as it can be. By default, a variant is enough if it passes as well as the given one. */
+export async function smallest(
+  generous: Attempt,
+  { attempt }: Search,
+  isEnough: (smaller: Attempt) => boolean = (smaller) => suffices(smaller, generous),
+): Promise<Attempt> {
+  let best = generous;
+  for (const { candidate, step } of generous.moves)
+    for (let [tooSmall, enough] = [-1, step]; enough - tooSmall > 1; ) {
+      const middle = (tooSmall + enough) >> 1;
+      const smaller = await attempt(
+        best.moves.map((move) => (move.candidate === candidate ? { candidate, step: middle } : move)),
+      );
+      if (smaller !== undefined && isEnough(smaller)) [best, enough] = [smaller, middle];
+      else tooSmall = middle;
+    }
+  return best;
+}
