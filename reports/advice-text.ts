@@ -9,9 +9,9 @@ import { listed, quoted } from '../src/kernel/text.js';
 import { capital } from './charts/text.js';
 import { formatterOf } from './expectation-reason.js';
 
-/** Whether a cause is the size of resources. */
+/** Whether a cause is that resources are too small. */
 export const isBottleneck = (cause: readonly Factor[]): boolean =>
-  cause.every(({ role }) => role === 'limit' || role === 'hardware');
+  cause.every(({ role, isExcess }) => role === 'limit' || (role === 'hardware' && !isExcess));
 
 /** Names the parts of a cause with their values, as in `the cores of api (1) and the cores of db (2)`. */
 export const causeText = (cause: readonly Factor[]): string =>

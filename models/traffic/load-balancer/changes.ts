@@ -8,7 +8,7 @@ export const changes = {
     change.to('none', 'overload', { givesUp: 'locality' }),
   ],
   balance: [
-    change.to('least-connections', ['latency', 'overload'], {
+    change.to('least-connections', ['latency', 'overload', 'imbalance', 'faults'], {
       from: ['round-robin', 'smooth-weighted', 'static-round-robin', 'first', 'random'],
     }),
     change.to('least-connections', 'overload', {

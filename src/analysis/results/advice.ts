@@ -26,6 +26,7 @@ export const factor = record('A part of the scenario that an experiment has chan
   group: text('The group that it belongs to.').exactOptional(),
   callee: text('For a call policy, the group that is called.').exactOptional(),
   resource: text('The resource whose size it sets.').exactOptional(),
+  isExcess: flag('True for hardware of which there is too much for a bound on cost.').exactOptional(),
 });
 
 const beforeAndAfter = {

@@ -55,7 +55,7 @@ const tightestFirst = (expectations: readonly ExpectationResult[]): ExpectationR
 
 /** For a share such as availability, this is the part of the error budget that is used. */
 export function usedShare({ value, bound, better, unit }: MetricResult): number {
-  if (currencyOf(unit) !== undefined) return -1;
+  if (currencyOf(unit) !== undefined && value! < bound) return -1;
   const [used, allowed] =
     better === 'lower' ? [value!, bound] : unit === 'ratio' ? [1 - value!, 1 - bound] : [bound, value!];
   return allowed > 0 ? used / allowed : 0;

@@ -1,6 +1,7 @@
 /** The search for causes and remedies, on small systems in which the busiest resource misleads. */
 
 import { expect, test } from 'vitest';
+import { isBottleneck } from '../../../reports/advice-text.js';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { titleOf } from '../../../reports/charts/system/title.js';
 import { runOverview } from '../../../reports/pages/run-overview.js';
@@ -218,4 +219,26 @@ test('a change that is not enough is as small as its gain allows, and states wha
     set: { 'nodes.api.params.threads': '2' },
     unmet: ['throughput(users) > 100/s'],
   });
+});
+
+test('a design over its budget gives up the cores that it does not need, which are no bottleneck', async () => {
+  const nodes =
+    '{ api: { model: service, params: { cores: 4, operations: [ compute 28ms ] }, price: { core: $100/month } } }';
+  const report = await advised(system(nodes, 'p90(users) < 400ms, cost < $250/month'));
+  // 40/s × 28 ms keep 1.1 cores busy.
+  expect(report.result.advice![0]!.set).toEqual({ 'nodes.api.params.cores': '2' });
+  expect(isBottleneck(report.result.diagnosis!.causes[0]!)).toBe(false);
+});
+
+test('a larger cache is preferred to the hardware that hides its misses', async () => {
+  const nodes = `
+  api: { model: service, params: { operations: { read: [ call cache, if missing: [ call db, call cache.fill ] ] } } }
+  cache: { model: caching/cache, params: { capacity: 5 } }
+  db: { model: database, params: { cores: 1, service: 30ms }, price: { core: $100/month } }`;
+  const file = system(nodes, 'p90(users) < 200ms').replace(
+    '{ get: 100% }',
+    '{ read: 100% }, keys: uniform(200)',
+  );
+  const paths = remedyPaths(await advised(file));
+  expect(paths.slice(0, 2)).toEqual([['nodes.cache.params.capacity'], ['nodes.db.params.cores']]);
 });

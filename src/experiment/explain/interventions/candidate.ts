@@ -34,3 +34,7 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
 /** Whether the candidate makes a resource larger. */
 export const addsCapacity = ({ factor: { role }, direction }: Candidate): boolean =>
   (role === 'limit' || role === 'hardware') && direction !== 'less';
+
+/** Whether the candidate needs neither hardware nor new code. It may give something up only if the file chose the value. */
+export const isFree = ({ factor: { role }, givesUp, isStated }: Candidate): boolean =>
+  role === 'limit' || (role === 'setting' && (givesUp === undefined || isStated));

@@ -5,7 +5,7 @@ import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advic
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Candidate } from './candidate.js';
-import { addsCapacity } from './candidate.js';
+import { addsCapacity, isFree } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { compareCosts, usedBy } from './score.js';
@@ -67,6 +67,8 @@ const STRENGTHENING = { factor: 10, variantsMax: 6 };
 const OVERDRAFT = { first: 2, further: 1.25 };
 /** After the first pass, the search looks for better remedies among this many likely variants. */
 const ALTERNATIVES = { afterSetting: 8, otherwise: 16, priorityMin: 0.15, spentMax: 0.25 };
+/** If only hardware has passed, it then tries this many variants that cost nothing. */
+const FREE = { variantsMax: 12, priorityMin: 0.03, spentMax: 0.5 };
 
 export async function searchRemedies(
   candidates: readonly Candidate[],
@@ -151,29 +153,45 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
   const passed: Attempt[] = [];
   // A design may be close to its bound for other reasons. A narrow pass then counts if the change did most of the work.
   const isConvincing = (each: Attempt) => isClear(each) || gainOf(each, trials.base) >= 0.5;
+  const take = async (found: readonly Attempt[]) => {
+    for (const attempt of found.filter(({ isMet }) => isMet))
+      passed.push(...(await shrunkPasses(attempt, search, onPass)));
+  };
+  const bestRank = () => Math.min(...passed.filter(isConvincing).map(({ moves }) => rankOf(moves)));
   let sinceFirst = 0;
   while (trials.spent() < 1 && !trials.isStopped()) {
-    const hasClear = passed.some(isConvincing);
-    const found = await search.advance(hasClear ? ALTERNATIVES.priorityMin : 0);
+    const found = await search.advance(passed.some(isConvincing) ? ALTERNATIVES.priorityMin : 0);
     if (found === undefined) break;
     if (passed.length > 0) sinceFirst += found.length;
-    for (const attempt of found.filter(({ isMet }) => isMet)) {
-      // A generous change may break a bound, such as that on cost, which a smaller one keeps.
-      const extendsPass = search.attempts.some(
-        (each) =>
-          each.isMet && each.moves.length < attempt.moves.length && isWithin(each.moves, attempt.moves),
-      );
-      const fitting = attempt.isHarmful && !extendsPass ? await smallest(attempt, search) : attempt;
-      if (fitting.isHarmful) continue;
-      onPass();
-      const needed = await withoutNeedless(fitting, search);
-      passed.push(await cheapest(needed, search), needed);
-    }
-    const hasSetting = passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.givesUp);
+    await take(found);
+    const hasSetting = bestRank() < RANK.givesUp;
     if (sinceFirst >= (hasSetting ? ALTERNATIVES.afterSetting : ALTERNATIVES.otherwise)) break;
     if (hasSetting && sinceFirst > 0 && trials.spent() > ALTERNATIVES.spentMax) break;
   }
+  // Hardware hides most mistakes in the settings, such as a short TTL, and its candidates come first.
+  for (let tried = 0; tried < FREE.variantsMax && bestRank() === RANK.hardware; ) {
+    const found =
+      trials.spent() < FREE.spentMax &&
+      !trials.isStopped() &&
+      (await search.advance(FREE.priorityMin, isFree));
+    if (!found) break;
+    tried += found.length;
+    await take(found);
+  }
   return [...new Set(passed.some(isConvincing) ? passed.filter(isConvincing) : passed)];
+}
+
+/** The forms of a passing variant without needless and costly moves. There are none if it does harm. */
+async function shrunkPasses(attempt: Attempt, search: Search, onPass: () => void): Promise<Attempt[]> {
+  // A generous change may break a bound, such as that on cost, which a smaller one keeps.
+  const extendsPass = search.attempts.some(
+    (each) => each.isMet && each.moves.length < attempt.moves.length && isWithin(each.moves, attempt.moves),
+  );
+  const fitting = attempt.isHarmful && !extendsPass ? await smallest(attempt, search) : attempt;
+  if (fitting.isHarmful) return [];
+  onPass();
+  const needed = await withoutNeedless(fitting, search);
+  return [await cheapest(needed, search), needed];
 }
 
 /** The best variants come first. Faster code gets the last place among the remedies, because it also names a cause. */

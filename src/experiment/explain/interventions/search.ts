@@ -9,7 +9,7 @@
 import { greatest, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Candidate } from './candidate.js';
-import { addsCapacity } from './candidate.js';
+import { addsCapacity, isFree } from './candidate.js';
 import { pressureAt } from './observation.js';
 import type { Clues } from './priority.js';
 import { priorityIn } from './priority.js';
@@ -40,8 +40,15 @@ export interface Search {
   readonly screen: Screen;
   /** All variants so far, in order. */
   readonly attempts: readonly Attempt[];
-  /** Tries the next few variants that have at least this priority. Returns `undefined` if there are none. */
-  advance(priorityMin?: number): Promise<readonly Attempt[] | undefined>;
+  /**
+   * Tries the next few variants that have at least this priority. Returns `undefined` if there are none.
+   *
+   * @param isWanted restricts the variants to those that consist of such candidates
+   */
+  advance(
+    priorityMin?: number,
+    isWanted?: (candidate: Candidate) => boolean,
+  ): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
 }
@@ -125,12 +132,12 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     screen,
     attempts,
     attempt,
-    async advance(priorityMin = 0) {
+    async advance(priorityMin = 0, isWanted = () => true) {
       const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
       const batch =
         limits.length > 1 ? [{ start: starts[0]!, candidate: limits[0]!.candidate, moves: limits }] : [];
       while (batch.length < BATCH) {
-        const next = takeNext(starts, credits, priorityMin);
+        const next = takeNext(starts, credits, priorityMin, isWanted);
         if (next === undefined) break;
         const moves = extended(next.start.moves, next.candidate, screen, next.start.by);
         if (moves === undefined || isRedundant(moves)) continue;
@@ -152,7 +159,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
         if (isClear(found[i])) continue;
         starts.push(
           ...startsAfter(found[i], parent, candidate, candidates, clues),
-          ...enlargements(found[i], parent, candidate, attempts, clues),
+          ...otherSizes(found[i], parent, candidate, attempts, clues),
         );
       }
       return found.filter((each) => each !== undefined);
@@ -227,22 +234,33 @@ function startsAfter(
   ];
 }
 
-/** Decides whether to try a much larger size of the last move. */
-function enlargements(
+/** Decides whether to try another size of the last move. */
+function otherSizes(
   found: Attempt,
   parent: Attempt,
   last: Candidate,
   attempts: readonly Attempt[],
   clues: Clues,
 ): Start[] {
+  // Giving up too much capacity overloads the design, so the next try gives up less.
+  if (
+    last.factor.role === 'hardware' &&
+    last.direction === 'less' &&
+    (found.isHarmful || (!found.isMet && gainOf(found, parent) < 0))
+  ) {
+    const { factor } = last.steps[found.moves.at(-1)!.step]!;
+    return [{ ...startAt(parent, 1 / DECAY.useless, [last], clues), by: Math.sqrt(factor) }];
+  }
   const isInert = found.observation.digest === parent.observation.digest;
   // The runs never reached this limit, so they will not reach a higher one either.
   if (isInert && last.direction === 'more') return [];
   const isPromising = found.moves.length > parent.moves.length && gainOf(found, parent) > -GAIN_NOTICEABLE;
   // A threshold, such as a timeout or a TTL, may not help at all until it is much larger.
   const isThreshold = last.factor.role === 'setting' && last.direction === 'more' && last.isStated;
-  const hasRemedy = attempts.some((each) => isClear(each) && !isOfWork(each.moves));
-  if (isPromising && isThreshold && !hasRemedy)
+  const hasFreeRemedy = attempts.some(
+    (each) => isClear(each) && each.moves.every(({ candidate }) => isFree(candidate)),
+  );
+  if (isPromising && isThreshold && !hasFreeRemedy)
     return [{ ...startAt(found, 1 / DECAY.useless, [last], clues), by: BEYOND_THRESHOLD }];
   return [startAt(found, isPromising ? 0.4 : 0.1, [last], clues)];
 }
@@ -276,20 +294,28 @@ const movesPressure = (before: Score, after: Score): boolean =>
     return value >= PRESSED && (value > (old?.value ?? 0) + GAIN_MIN || (isUneven && !old?.isUneven));
   });
 
-function takeNext(starts: readonly Start[], credits: ReadonlyMap<Candidate, Credit>, priorityMin: number) {
+function takeNext(
+  starts: readonly Start[],
+  credits: ReadonlyMap<Candidate, Credit>,
+  priorityMin: number,
+  isWanted: (candidate: Candidate) => boolean,
+) {
   // Combinations that lag behind the best one are dropped gradually. Single changes keep their turn.
-  const least = Math.min(...starts.flatMap(({ distance, isHarmful }) => (isHarmful ? [] : distance)));
+  const wanted = starts.filter(({ moves }) => moves.every(({ candidate }) => isWanted(candidate)));
+  const least = Math.min(...wanted.flatMap(({ distance, isHarmful }) => (isHarmful ? [] : distance)));
   const leadOf = ({ moves, distance }: Start) =>
     moves.length === 0 ? 1 : Math.min(1, (1 + least) / (1 + distance));
-  const all = starts.flatMap((start) =>
-    start.open.map((entry) => {
-      const { factor, floor } = credits.get(entry.candidate) ?? UNTRIED;
-      return {
-        start,
-        entry,
-        priority: leadOf(start) * start.weight * Math.max(floor, entry.priority) * factor,
-      };
-    }),
+  const all = wanted.flatMap((start) =>
+    start.open
+      .filter(({ candidate }) => isWanted(candidate))
+      .map((entry) => {
+        const { factor, floor } = credits.get(entry.candidate) ?? UNTRIED;
+        return {
+          start,
+          entry,
+          priority: leadOf(start) * start.weight * Math.max(floor, entry.priority) * factor,
+        };
+      }),
   );
   const best = greatest(all, ({ priority }) => priority);
   if (best === undefined || best.priority <= priorityMin) return undefined;

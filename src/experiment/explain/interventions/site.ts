@@ -80,6 +80,7 @@ export function ofSite(site: Site, declared: Change, stated: Stated): Candidate[
       ...(group && { group }),
       ...(callee && { callee }),
       ...(resource && { resource }),
+      ...(role === 'hardware' && to === 'less' && { isExcess: true }),
     },
     against,
     ...(givesUp && { givesUp }),
