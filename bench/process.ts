@@ -21,7 +21,10 @@ const NOTE_USAGE = `data:text/javascript,${encodeURIComponent(`
 const VERDICT_MAX = 2;
 
 /** Runs in a temporary folder, in which `scenario` is saved as `scenario.yaml`. */
-export function measureNode(args: readonly string[], { scenario = '', isPinned = true } = {}): Usage {
+export function measureNode(
+  args: readonly string[],
+  { scenario = '', isPinned = true, env = {} } = {},
+): Usage {
   const cwd = mkdtempSync(join(tmpdir(), 'foretell-bench-'));
   writeFileSync(join(cwd, 'scenario.yaml'), scenario);
   const [program, ...before] = [...(isPinned ? pinning() : []), process.execPath];
@@ -29,6 +32,7 @@ export function measureNode(args: readonly string[], { scenario = '', isPinned =
   try {
     const { status, stdout, stderr } = spawnSync(program!, [...before, '--import', NOTE_USAGE, ...args], {
       cwd,
+      env: { ...process.env, ...env },
       encoding: 'utf8',
     });
     const clockMs = performance.now() - began;

@@ -40,10 +40,9 @@ const ORDERS = {
   ...SERVICES,
   scenario: (folder: string) => readFileSync(`${folder}/../scenarios/services/orders.yaml`, 'utf8'),
 };
-const PHOTO_FEED = {
-  ...SERVICES,
-  scenario: () => readFileSync(new URL('../../../bench/beside/photo-feed.yaml', import.meta.url), 'utf8'),
-};
+const ownFile = (name: string) => () =>
+  readFileSync(new URL(`../../../bench/beside/${name}.yaml`, import.meta.url), 'utf8');
+const PHOTO_FEED = { ...SERVICES, scenario: ownFile('photo-feed') };
 const LONG_RUN = ['run', '--set', 'duration=4000s', '--runs', '1'];
 const SIZE = [
   ...['size', '--vary', 'nodes.api.count', '--set', 'clients.shoppers.arrivals=poisson(750/s)'],
@@ -58,6 +57,7 @@ const ofBaseline = (file: string) =>
     scenario: (_: string, old: string) => readFileSync(`${old}/../scenarios/${file}.yaml`, 'utf8'),
   }) as const;
 const WEB_STACK = ofBaseline('designs/web-stack');
+const OVERLOADED = { ...WEB_STACK, scenario: ownFile('overloaded-chat'), args: ['run', '--runs', '1'] };
 const WEB_SIZE = ['size', '--vary', 'nodes.postgres.count=3..5', '--slo', 'p99(users) < 100ms'];
 
 function designsIn(old: string): readonly string[] {
@@ -79,6 +79,8 @@ export const COMMANDS: Readonly<Record<string, CommandRow>> = {
     target: 0.5,
     args: ['run', '--runs', '1'],
   },
+  overload: { ...OVERLOADED, unit: 'run, report', target: 0.33 },
+  'overload-memory': { ...OVERLOADED, unit: 'run, report', target: 1, by: 'memory' },
   requests: {
     ...ofBaseline('services/orders'),
     unit: 'long run',
@@ -118,6 +120,8 @@ export function measureCommand(name: string, folder: string, old: string): numbe
     const { cpuMs, clockMs, peakBytes } = measureNode([cli, ...args, 'scenario.yaml'], {
       scenario: text,
       isPinned: by === 'processor',
+      // Earlier builds have no search for remedies. Only `limit` and `size` count it, for their bottleneck.
+      env: args[0] === 'run' ? { FORETELL_NO_ADVICE: '1' } : {},
     });
     return by === 'memory' ? peakBytes : (by === 'clock' ? clockMs : cpuMs) * 1e6;
   });

@@ -56,11 +56,19 @@ const importsByLoader = {
     ),
 };
 
+/**
+ * After a backlog, V8 would allocate all later requests in the old generation, where they stay until a full collection.
+ * The flag precedes the chunks, because the code cache is valid only for the flags with which it was made.
+ */
+const YOUNG_OBJECTS = `import { setFlagsFromString } from 'node:v8';
+setFlagsFromString('--no-allocation-site-pretenuring');`;
+
 /** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {
   const loader = "import { evaluate, useCache } from './code-cache.js';";
   const start = `${loader}\nuseCache('${name}');`;
-  if (name === 'cli') return `#!/usr/bin/env node\n${start}\nawait evaluate('${fileName}').finished;\n`;
+  if (name === 'cli')
+    return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
   if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
   const [imports, packages] =
     name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];

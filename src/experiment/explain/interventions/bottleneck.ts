@@ -12,7 +12,7 @@ import type { Bench } from './bench.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
 import { type Score, usedBy } from './score.js';
-import { type Attempt, createSearch, gainOf, type Screen, settingsOf } from './search.js';
+import { type Attempt, BATCH_SIZE, createSearch, gainOf, type Screen, settingsOf } from './search.js';
 import { withoutNeedless } from './shrink.js';
 
 /** Gains as shares of the failed metric: the least that counts, one that ends the search, and a negligible difference. */
@@ -96,8 +96,13 @@ async function bestAttempt(
     search.attempts.filter(({ isMet, isHarmful }) => isMet && (!isHarmful || candidates.every(addsCapacity)));
   const gain = (attempt: Attempt) => gainOf(attempt, screen.base);
   const most = () => Math.max(0, ...passed().map(gain));
+  // The most likely candidate runs alone, because no other could displace hardware that removes nearly all of the metric.
+  const [first] = (await search.advance({ priorityMin: 0, size: 1 })) ?? [];
+  if (first && most() >= 1 - GAIN.alike && sumOf(first.moves, ({ candidate }) => rankOf(candidate)) === 1)
+    return first;
+  await search.advance({ priorityMin: 0, size: BATCH_SIZE - 1 });
   while (search.attempts.length < ATTEMPTS_MAX && most() < GAIN.decisive)
-    if (!(await search.advance(most() > 0 ? RIVAL_PRIORITY : 0))?.length) break;
+    if (!(await search.advance({ priorityMin: most() > 0 ? RIVAL_PRIORITY : 0 }))?.length) break;
   const alike = passed().filter((each) => gain(each) >= most() - GAIN.alike);
   const best = greatest(
     alike,

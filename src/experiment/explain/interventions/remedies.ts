@@ -160,7 +160,9 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
   const bestRank = () => Math.min(...passed.filter(isConvincing).map(({ moves }) => rankOf(moves)));
   let sinceFirst = 0;
   while (trials.spent() < 1 && !trials.isStopped()) {
-    const found = await search.advance(passed.some(isConvincing) ? ALTERNATIVES.priorityMin : 0);
+    const found = await search.advance({
+      priorityMin: passed.some(isConvincing) ? ALTERNATIVES.priorityMin : 0,
+    });
     if (found === undefined) break;
     if (passed.length > 0) sinceFirst += found.length;
     await take(found);
@@ -173,7 +175,7 @@ async function nextPassing(search: Search, trials: Trials, onPass: () => void): 
     const found =
       trials.spent() < FREE.spentMax &&
       !trials.isStopped() &&
-      (await search.advance(FREE.priorityMin, isFree));
+      (await search.advance({ priorityMin: FREE.priorityMin, isWanted: isFree }));
     if (!found) break;
     tried += found.length;
     await take(found);
@@ -324,9 +326,10 @@ async function outsideCauses(
   trials: Trials,
 ): Promise<(readonly Move[])[]> {
   const strongest = candidates.map((each) => ({ ...each, steps: each.steps.slice(-1) }));
-  const passed = (await createSearch(strongest, clues, trials).advance(ALTERNATIVES.priorityMin))?.find(
-    isClear,
-  );
+  const found = await createSearch(strongest, clues, trials).advance({
+    priorityMin: ALTERNATIVES.priorityMin,
+  });
+  const passed = found?.find(isClear);
   const confirmation = passed && (await trials.confirm(settingsOf(passed.moves)));
   return confirmation && provesCause(confirmation) ? [passed.moves] : [];
 }

@@ -35,27 +35,27 @@ export interface Screen {
   score(variants: readonly (readonly Setting[])[]): Promise<readonly (Score | undefined)[]>;
 }
 
+interface Batch {
+  readonly priorityMin: number;
+  /** The number of variants that run side by side. */
+  readonly size?: number;
+  /** Restricts the variants to those that consist of such candidates. */
+  readonly isWanted?: (candidate: Candidate) => boolean;
+}
+
 export interface Search {
   readonly candidates: readonly Candidate[];
   readonly screen: Screen;
   /** All variants so far, in order. */
   readonly attempts: readonly Attempt[];
-  /**
-   * Tries the next few variants that have at least this priority. Returns `undefined` if there are none.
-   *
-   * @param isWanted restricts the variants to those that consist of such candidates
-   */
-  advance(
-    priorityMin?: number,
-    isWanted?: (candidate: Candidate) => boolean,
-  ): Promise<readonly Attempt[] | undefined>;
+  /** Tries the next few variants. Returns `undefined` if there are none. */
+  advance(batch: Batch): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
 }
 
 const MOVES_MAX = 3;
-/** The number of variants that run side by side. */
-const BATCH = 4;
+export const BATCH_SIZE = 4;
 /** The factor by which a number is first changed, and then changed further. */
 const GENEROUS = 4;
 /** The further factor for a setting that acts on the run, but has not helped yet. */
@@ -132,11 +132,11 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     screen,
     attempts,
     attempt,
-    async advance(priorityMin = 0, isWanted = () => true) {
+    async advance({ priorityMin, size = BATCH_SIZE, isWanted = () => true }) {
       const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
       const batch =
         limits.length > 1 ? [{ start: starts[0]!, candidate: limits[0]!.candidate, moves: limits }] : [];
-      while (batch.length < BATCH) {
+      while (batch.length < size) {
         const next = takeNext(starts, credits, priorityMin, isWanted);
         if (next === undefined) break;
         const moves = extended(next.start.moves, next.candidate, screen, next.start.by);

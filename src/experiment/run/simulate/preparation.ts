@@ -3,6 +3,7 @@ import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import type { Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
+import { isSameData } from '../same-data.js';
 
 type Simulate = (
   scenario: Scenario,
@@ -10,21 +11,30 @@ type Simulate = (
   options: { readonly seed: string; readonly preparation: Preparation },
 ) => { readonly record: RunRecord };
 
+/** A search loads a variant again for each of its phases, so the preparations of the last few variants are kept. */
+const RECENT_MAX = 4;
+const recent: { readonly content: unknown; readonly preparation: Preparation }[] = [];
+
 /** Returns `undefined` if every node begins in its model's default initial state. */
 export const preparationOf = cached(
   (scenario: Scenario, models: Models, simulate: Simulate): Preparation | undefined => {
-    const pilot = (variant: Scenario, seed: string, initial: Preparation['initial']) =>
-      simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record;
-    const all: Preparation[] = [];
-    for (const { preparations } of scenario.families)
-      for (const prepare of preparations) {
-        const preparation = prepare(scenario, pilot);
-        if (preparation !== undefined) all.push(preparation);
-      }
-    if (all.length === 0) return undefined;
-    return {
-      initial: (...node) => all.map((each) => each.initial(...node)).find((value) => value !== undefined),
-      facts: new Map(all.flatMap(({ facts }) => [...facts])),
-    };
+    const content = [{ ...scenario, stopsIfHopeless: false }, models];
+    const known = recent.find((each) => isSameData(each.content, content));
+    const preparation = known?.preparation ?? prepare(scenario, models, simulate);
+    if (!known && preparation && recent.push({ content, preparation }) > RECENT_MAX) recent.shift();
+    return preparation;
   },
 );
+
+function prepare(scenario: Scenario, models: Models, simulate: Simulate): Preparation | undefined {
+  const pilot = (variant: Scenario, seed: string, initial: Preparation['initial']) =>
+    simulate(variant, models, { seed, preparation: { initial, facts: new Map() } }).record;
+  const all = scenario.families.flatMap(({ preparations }) =>
+    preparations.flatMap((preparer) => preparer(scenario, pilot) ?? []),
+  );
+  if (all.length === 0) return undefined;
+  return {
+    initial: (...node) => all.map((each) => each.initial(...node)).find((value) => value !== undefined),
+    facts: new Map(all.flatMap(({ facts }) => [...facts])),
+  };
+}

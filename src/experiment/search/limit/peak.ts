@@ -18,8 +18,10 @@ export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
  * recovery check would be inconclusive.
  */
 const OPERATIONS_MIN = 400;
-/** Maximum number of operations at the limit in that period, so that their history fits into memory. */
+/** The approximate maximum number of operations at the limit in that period. All overloads have about 25 times as many. */
 const OPERATIONS_MAX = 15_000;
+/** A window is rounded up to a round length, by a factor between 1 and 2.5. */
+const ROUNDING = 1.6;
 const LONGEST = 60 * 86_400 * SECOND;
 
 /**
@@ -34,7 +36,7 @@ export function stepOf(
   usual: number,
 ): Duration {
   const operations = Math.min(
-    OPERATIONS_MAX,
+    OPERATIONS_MAX / ROUNDING,
     Math.max(OPERATIONS_MIN / usual, (perS * duration) / 2 / SECOND),
   );
   const step = Math.max(Math.round((operations / perS) * SECOND) / (TO - FROM), warmUp / FROM);

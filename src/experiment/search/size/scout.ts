@@ -17,7 +17,7 @@ import type { Tried } from './outcome.js';
 import type { RunValue, Values } from './value-runs.js';
 
 /** One run suffices if the tightest metric uses less or more of its bound than this. */
-const UNCLEAR = { from: 0.85, to: 1.2 };
+const UNCLEAR = { from: 0.95, to: 1.1 };
 
 /** Returns `undefined` if it is interrupted, or if the value needs a full evaluation. */
 export async function scoutValue(
