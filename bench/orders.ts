@@ -23,8 +23,15 @@ const [RATE_PER_S, WARM_UP_S] = [250, 5];
 
 function foretell(): Measured {
   const { cpuMs, stdout } = measureNode([
-    ...[`${ROOT}/dist/bundle/cli.js`, 'run', `${ROOT}/scenarios/services/orders.yaml`],
-    ...['--set', `duration=${SECONDS}s`, '--runs', '1', '--no-report', '--json'],
+    `${ROOT}/dist/bundle/cli.js`,
+    'run',
+    `${ROOT}/scenarios/services/orders.yaml`,
+    '--set',
+    `duration=${SECONDS}s`,
+    '--runs',
+    '1',
+    '--no-report',
+    '--json',
   ]);
   const { rows } = JSON.parse(stdout) as Result;
   const latency = (share: number) =>

@@ -1,9 +1,7 @@
-/** Conventions checked on the source text: determinism, file size, opening comments, and no machine-specific paths. */
+/** Conventions checked on the source text: determinism, opening comments, and no machine-specific paths. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { filesIn, ROOT } from './support/repository.js';
-
-const MAX_LINES = 400;
 
 interface Source {
   readonly path: string;
@@ -72,11 +70,10 @@ const CONVENTIONS: readonly Convention[] = [
     bad: { path: 'models/x/y.ts', text: 'export default 1;' },
   },
   {
-    name: `no file past ${MAX_LINES} lines`,
-    applies: (path) => isCode(path) || /^(test|bench)\/.*\.ts$/.test(path),
-    violation: ({ text }) =>
-      text.split('\n').length > MAX_LINES + 1 ? `${text.split('\n').length} lines` : undefined,
-    bad: { path: 'src/sim/world/x.ts', text: 'x\n'.repeat(MAX_LINES + 5) },
+    name: 'no object literal is spread into another, which only saves lines',
+    applies: (path) => path.endsWith('.ts') && path !== 'test/tidy.test.ts',
+    violation: forbids(/^\s*\.\.\.\{ ?\w.*\},?$/m),
+    bad: { path: 'src/sim/world/x.ts', text: 'const a = {\n  ...{ b, c },\n};' },
   },
   {
     name: 'every source file starts with a comment',

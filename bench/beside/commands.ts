@@ -45,8 +45,15 @@ const ownFile = (name: string) => () =>
 const PHOTO_FEED = { ...SERVICES, scenario: ownFile('photo-feed') };
 const LONG_RUN = ['run', '--set', 'duration=4000s', '--runs', '1'];
 const SIZE = [
-  ...['size', '--vary', 'nodes.api.count', '--set', 'clients.shoppers.arrivals=poisson(750/s)'],
-  ...['--slo', 'p99(shoppers) < 900ms', '--slo', 'availability(shoppers) > 99.9%'],
+  'size',
+  '--vary',
+  'nodes.api.count',
+  '--set',
+  'clients.shoppers.arrivals=poisson(750/s)',
+  '--slo',
+  'p99(shoppers) < 900ms',
+  '--slo',
+  'availability(shoppers) > 99.9%',
 ];
 
 /** The baseline for the commands of the README. Both builds read its files. */

@@ -16,13 +16,11 @@ const READ = ['call cache', { 'if missing': ['call db', 'call cache.fill'] }];
 
 const db = { model: 'service', params: { operations: ['wait 2ms'] } };
 const users = (target: string, more?: object) => ({
-  ...{
-    target,
-    arrivals: 'poisson(1000/s)',
-    operations: { read: '100%' },
-    keys: 'zipf(50000, 0.9)',
-    history: false,
-  },
+  target,
+  arrivals: 'poisson(1000/s)',
+  operations: { read: '100%' },
+  keys: 'zipf(50000, 0.9)',
+  history: false,
   ...more,
 });
 

@@ -49,7 +49,9 @@ export const monitoring: Model<Monitoring> = {
       targets!.map((group) => [group, new Scraper(control, group, bucketsOf(buckets), initialised)]),
     );
     const state: State = {
-      ...{ scrapers, active: new Map(), firing: new Set() },
+      scrapers,
+      active: new Map(),
+      firing: new Set(),
       scrapeAt: nextOnGrid(control.now(), scrapeInterval, 0),
       evaluateAt: nextOnGrid(control.now(), evaluationInterval, evaluationOffset),
     };

@@ -47,7 +47,10 @@ export const serverless: Model<Serverless> = {
     const state: State = {
       group: ctx.groupName(upstream[0]!),
       policy: { timeout, balance: { kind: 'pinned' } },
-      ...{ warm: new Map(), available: [], waiting: [], started: 0 },
+      warm: new Map(),
+      available: [],
+      waiting: [],
+      started: 0,
     };
     for (const { node } of ctx.controlPlane().deployment(state.group)!.instances()) adopt(state, node, ctx);
     startInstances(state, ctx);

@@ -79,8 +79,13 @@ function spec(result: SweepResult): Spec {
     curvePanel({
       rows: variants.flatMap((variant) => curveOf(variant, at)),
       limits: limitsOf(result.points, at),
-      ...{ names, legend: variantTitle(result, axis), title: `${name} (${unit})`, log: false },
-      ...{ height: 300 / metrics.length, xs: axis.values, xUnit: axis.parameter.unit },
+      names,
+      legend: variantTitle(result, axis),
+      title: `${name} (${unit})`,
+      log: false,
+      height: 300 / metrics.length,
+      xs: axis.values,
+      xUnit: axis.parameter.unit,
       xTitle: i === metrics.length - 1 ? parameterTitle(axis.parameter) : null,
     }),
   );

@@ -128,7 +128,9 @@ export const lineOf = (
   step: number,
   values: readonly (number | null)[],
 ): Line => ({
-  ...{ name, color, step },
+  name,
+  color,
+  step,
   points: values.map((value, i) => ({ time_s: tidy(i * step, 12), value })),
 });
 
@@ -165,11 +167,9 @@ export function panelsOf(
   const sizes = course.groups.slice(0, GROUPS_MAX).map(({ name, desired, ready }, i): Panel => {
     const alike = all.flatMap(({ groups }) => groups.filter((each) => each.name === name));
     return {
-      ...{
-        title: prefix || i > 0 ? `${prefix}${short(name, 10)}` : `nodes of ${short(name, 9)}`,
-        unit: 'count',
-        height: i === 0 ? height : 60,
-      },
+      title: prefix || i > 0 ? `${prefix}${short(name, 10)}` : `nodes of ${short(name, 9)}`,
+      unit: 'count',
+      height: i === 0 ? height : 60,
       lines: [
         { ...lineOf('ready', OKABE_ITO.green, course.step_s, ready), isFilled: true },
         lineOf('desired', OKABE_ITO.orange, course.step_s, desired),
@@ -186,7 +186,8 @@ export function panelsOf(
     const span: Span = [0, course.duration_s];
     return {
       title: `${prefix}${isErrors ? 'errors' : prefix ? name.replace(/\(.*| of .*/, '') : short(name, 18)}`,
-      ...{ unit, height: isErrors ? 60 : height },
+      unit,
+      height: isErrors ? 60 : height,
       lines: [{ ...lineOf(name, isErrors ? FAILING : OKABE_ITO.blue, step_s, values), isFilled: isErrors }],
       domain: upTo(
         alike.flatMap((each) => [...each.values, 1.2 * (each.bound ?? 0)]),

@@ -106,7 +106,11 @@ function columnLayers({ cells }: BarColumn, { left, width, top, rowHeight }: Box
   const rows = cells.map((cell, i) => ({ ...cell, y: top + (i + 0.5) * rowHeight }));
   const measured = rows.flatMap((row) => (row.value === null ? [] : [{ ...row, value: row.value }]));
   const bars = measured.map(({ value, y, bound }) => ({
-    ...{ value, x: start, x2: pixel(value), y: y - BAR / 2, y2: y + BAR / 2 },
+    value,
+    x: start,
+    x2: pixel(value),
+    y: y - BAR / 2,
+    y2: y + BAR / 2,
     color: bound?.fails ? OKABE_ITO.vermillion : OKABE_ITO.sky,
   }));
   const intervals = measured.flatMap(({ low, high, y }) =>

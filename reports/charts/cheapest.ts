@@ -62,7 +62,10 @@ function panel(result: CheapestResult): Spec {
   const isOnScale = ({ value }: TestedDesign) => value !== null && by * value <= (top || Infinity);
   const place = (value: number | null) => (value === null ? null : Math.min(top || Infinity, by * value));
   const rowOf = (each: TestedDesign) => ({
-    ...{ x: each.cost, value: place(each.value), low: place(each.ciLow), high: place(each.ciHigh) },
+    x: each.cost,
+    value: place(each.value),
+    low: place(each.ciLow),
+    high: place(each.ciHigh),
     verdict: VERDICTS[each.verdict].label,
   });
   const measured = designs.filter(isOnScale).map(rowOf);

@@ -12,7 +12,8 @@ export function sideOf(row: ComparedRow, side: 'a' | 'b') {
   const { [`${side}_missing` as const]: missing, [`${side}_at_least_ms` as const]: at_least_ms } = row;
   const succeeded = row[`${side}_succeeded`];
   return {
-    ...{ value: row[side], unit: row.unit },
+    value: row[side],
+    unit: row.unit,
     ...(missing !== undefined && { missing }),
     ...(at_least_ms !== undefined && { at_least_ms }),
     ...(succeeded !== undefined && { succeeded }),

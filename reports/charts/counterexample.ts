@@ -70,7 +70,10 @@ function spec(all: ReportData, example: Counterexample, colors: Readonly<Record<
   const rows = example.bars
     .filter(({ lane, from_s, to_s }) => lanes.includes(lane) && to_s >= span[0] && from_s <= span[1])
     .map(({ lane, from_s, to_s, kind, label }) => ({
-      ...{ lane: names[lanes.indexOf(lane)]!, kind, label, ...clipped(from_s, to_s) },
+      lane: names[lanes.indexOf(lane)]!,
+      kind,
+      label,
+      ...clipped(from_s, to_s),
       what: `${lane}: ${kind}, ${seconds(from_s)} to ${seconds(to_s)}`,
     }));
   const kinds = Object.keys(colors).filter((kind) => rows.some((row) => row.kind === kind));

@@ -15,7 +15,9 @@ export const isOfErrors = ({ statistic, measuredAt }: BoundSeries): boolean =>
 
 /** The error rate of the operations that a bound covers, grouped by their start time. */
 export const errorsOf = (series: BoundSeries): Line => ({
-  ...{ ...ERRORS, name: populationOf(series), step: windowStep(series.errors) },
+  ...ERRORS,
+  name: populationOf(series),
+  step: windowStep(series.errors),
   points: series.errors,
 });
 

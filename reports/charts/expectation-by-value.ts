@@ -143,13 +143,13 @@ function curvesSpec(result: SweepResult): Spec {
     curvePanel({
       rows: variants.flatMap((variant) => curveOf(variant, at)),
       limits: limitsOf(result.points, at),
-      ...{
-        names,
-        legend: variantTitle(result, axis),
-        title: i === 0 ? withUnit(name, unit) : 'error rate (%)',
-      },
-      ...{ height: metrics.length === 1 ? 280 : [220, 85][i]!, isUnlabelled: i > 0 },
-      ...{ xs: axis.values, xUnit: axis.parameter.unit },
+      names,
+      legend: variantTitle(result, axis),
+      title: i === 0 ? withUnit(name, unit) : 'error rate (%)',
+      height: metrics.length === 1 ? 280 : [220, 85][i]!,
+      isUnlabelled: i > 0,
+      xs: axis.values,
+      xUnit: axis.parameter.unit,
       xTitle: i === metrics.length - 1 ? parameterTitle(axis.parameter) : null,
       ...(metrics.length > 1 && { log: false }),
       ...(variants.length === 1 && {

@@ -155,7 +155,9 @@ function draw(
   const cells = blocks.flatMap(({ rows }, block) =>
     rows.flatMap((row, line) =>
       row.map(({ found, text = SIGNS[found] }, i) => ({
-        ...{ x: start(block) + i * cell, y: ROW * line, color: COLORS[found] },
+        x: start(block) + i * cell,
+        y: ROW * line,
+        color: COLORS[found],
         label: fits(text) ? text : SIGNS[found],
       })),
     ),

@@ -91,7 +91,10 @@ function spec(result: SweepResult): Spec {
     const { value, why } = each;
     const kind = kindOf(each, view);
     return {
-      ...{ x: columns[each.x]!, y: rows[each.y]!, value, kind },
+      x: columns[each.x]!,
+      y: rows[each.y]!,
+      value,
+      kind,
       text: value === null ? (fits(why) ? why : '×') : hasNumbers ? compact(value / unit.ms) : '',
       ...(kind === 'scaled' ? value! >= dark && { ink: 'white' } : { fill: FILLS[kind] }),
     };
@@ -147,8 +150,10 @@ function boundary(
   const kinds = new Map(view.all.map((each) => [`${each.x} ${each.y}`, kindOf(each, view)]));
   const isOver = (x: number, y: number) => ['over', 'overloaded'].includes(kinds.get(`${x} ${y}`) ?? '');
   const edge = (x: number, y: number, x2: number, y2: number) => ({
-    ...{ x: Math.round(x * width), x2: Math.round(x2 * width) },
-    ...{ y: Math.round(total - y * height), y2: Math.round(total - y2 * height) },
+    x: Math.round(x * width),
+    x2: Math.round(x2 * width),
+    y: Math.round(total - y * height),
+    y2: Math.round(total - y2 * height),
   });
   return view.all
     .filter((each) => kindOf(each, view) === 'within')

@@ -63,7 +63,10 @@ export function heatView(result: SweepResult): HeatView | undefined {
       const metric = point && rowAt(point, subject, level);
       const value = metric?.value ?? null;
       return {
-        ...{ x, y, value, why: value === null ? whyNot(point, metric, subject) : '' },
+        x,
+        y,
+        value,
+        why: value === null ? whyNot(point, metric, subject) : '',
         unmeasurable: isUnbounded(metric?.missing),
         saturated: point !== undefined && isSaturated(point),
       };

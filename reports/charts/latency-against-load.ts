@@ -85,8 +85,13 @@ function panelsOf(result: SweepResult, view: LoadView): SweptPanel[] {
   const parts = isCompared ? byVariant(view) : byLevel(view);
   const height = Math.max(100, Math.round((HEIGHT - (hasErrors ? ERRORS_HEIGHT : 0)) / parts.length));
   return [...parts, ...(hasErrors ? [errorRate(result, view)] : [])].map((part, i, all) => ({
-    ...{ names, legend, height, width: curveWidth(names, legend), log: view.log.y },
-    ...{ xs: axis.values, xUnit: axis.parameter.unit },
+    names,
+    legend,
+    height,
+    width: curveWidth(names, legend),
+    log: view.log.y,
+    xs: axis.values,
+    xUnit: axis.parameter.unit,
     xTitle: i === all.length - 1 ? parameterTitle(axis.parameter) : null,
     ...part,
   }));
@@ -127,7 +132,8 @@ function byLevel(view: LoadView): Part[] {
         : { title: `${subjectName(each)} (ms)` }),
       rows: levels.flatMap((level) => rowsOf(only, each, level, levelName(level))),
       colors: levels.map((level) => LEVELS.find((known) => known.level === level)!.color),
-      ...{ limits, places },
+      limits,
+      places,
       ...(isKnee &&
         !view.hasErrors &&
         knee.highest.y < (view.limit ?? Infinity) && {

@@ -68,7 +68,9 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
         ...(drawn.length === 1 && { low, high }),
       }));
     return {
-      ...{ name: series, color: SERIES[i]!, rows },
+      name: series,
+      color: SERIES[i]!,
+      rows,
       ending:
         open !== undefined &&
         `The curve of ${series} ends early, because over ${quantity(1 - open.quantile, 'ratio')} of its requests fail.`,

@@ -87,7 +87,10 @@ function spec(data: ReportData): Spec {
   const failing = failingTimes(unanswered, step, errors);
   const latency: Panel = {
     title: lead && lines.length > 1 ? 'latency' : `${statistic} latency`,
-    ...{ unit: 'ms', lines, height: hasErrors(errors) ? 180 : 250, bounds: lead ? [lead] : [] },
+    unit: 'ms',
+    lines,
+    height: hasErrors(errors) ? 180 : 250,
+    bounds: lead ? [lead] : [],
     behind: (width) => unansweredLayers(failing.times, failing.step, span, width),
   };
   const notes = [
@@ -124,7 +127,10 @@ function boundedView(data: ReportData, lead: BoundedSeries): View {
   const isComplete = main.points.every(({ value }) => value !== null);
   const unanswered = series.windows.filter((each) => each.isUnanswered).map(({ time_s }) => time_s);
   return {
-    ...{ title: verdictTitle(lead), statistic, errors, unanswered },
+    title: verdictTitle(lead),
+    statistic,
+    errors,
+    unanswered,
     lines: statistic !== 'p50' && medians.some(isMeasured) ? [main, median] : [main],
     remarks: [
       sentences(
@@ -166,13 +172,19 @@ function plainView(data: ReportData): View {
   const unanswered = shown.filter((row) => !isMeasured(row)).map(({ time_s }) => time_s);
   const statistic = quantileName(quantile);
   return {
-    ...{ title: finding(lines, statistic, unanswered), statistic, lines, errors, unanswered },
+    title: finding(lines, statistic, unanswered),
+    statistic,
+    lines,
+    errors,
+    unanswered,
     remarks: [errorText(errors), notDrawn(kinds.length - kept.length, 'more operation')],
   };
 }
 
 const lineOf = (name: string, color: string, rows: readonly Window[], step: number): Line => ({
-  ...{ name, color, step },
+  name,
+  color,
+  step,
   points: rows
     .map((row) => ({ time_s: row.time_s, value: isMeasured(row) ? row.latency_ms : null }))
     .sort((a, b) => a.time_s - b.time_s),

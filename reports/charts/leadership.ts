@@ -190,7 +190,10 @@ function visible(rows: readonly Point[], [from, to]: Span): Point[] {
 }
 
 const laneRow = ({ node, series, value, from_s, to_s }: Point): LaneRow => ({
-  ...{ lane: node, value: String(value), from_s, to_s },
+  lane: node,
+  value: String(value),
+  from_s,
+  to_s,
   what: `${node}: ${series} ${value}, ${seconds(from_s)} to ${seconds(to_s)}`,
 });
 

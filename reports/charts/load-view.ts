@@ -66,7 +66,14 @@ export function loadView(result: SweepResult): LoadView {
   // logarithmic scale hides the knee and cannot show an error rate of 0.
   const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
-    ...{ axis, subject, others, variants, main, limit, hasErrors, variantsAll: reported.length },
+    axis,
+    subject,
+    others,
+    variants,
+    main,
+    limit,
+    hasErrors,
+    variantsAll: reported.length,
     subjectsLeft: subjects.length - 1 - others.length,
     levels: levelsOf(points, subject, main),
     log: { x: isLogAxis(axis.values), y: !hasErrors && spreadsWidely([...mainMetrics, limit ?? 0]) },

@@ -102,14 +102,12 @@ function viewOf(result: SweepResult): View {
   const same = axis !== undefined && variants.length > SERIES.length ? variants.filter(isFlat) : [];
   const flat = same.length === variants.length ? [] : same;
   return {
-    ...{
-      axis,
-      statistics: metrics,
-      variants,
-      flat,
-      metricsAll: all.length,
-      variantsAll: everyVariant.length,
-    },
+    axis,
+    statistics: metrics,
+    variants,
+    flat,
+    metricsAll: all.length,
+    variantsAll: everyVariant.length,
     isMany: axis !== undefined && variants.length - flat.length > SERIES.length,
   };
 }
@@ -187,7 +185,9 @@ function curvesOf(result: SweepResult, { statistics: metrics, flat, ...view }: V
       legend: variantTitle(result, axis),
       title: axisTitle(metric, metrics),
       height: Math.round(280 / metrics.length),
-      ...{ log, xs: axis.values, xUnit: axis.parameter.unit },
+      log,
+      xs: axis.values,
+      xUnit: axis.parameter.unit,
       xTitle: i === metrics.length - 1 ? parameterTitle(axis.parameter) : null,
       ...(metrics.length > 1 && { heading: nameOf(metric, metrics) }),
     }),

@@ -85,7 +85,9 @@ function specOf(result: CacheResult, metric: Metric): Spec {
     100 * (row[column] ?? row[metric.value]!);
   const sizes = distinct(result.rows, 'size');
   const rows = result.rows.map((row, i) => ({
-    ...{ series: row.policy, x: row.size, value: percent(row, metric.value) },
+    series: row.policy,
+    x: row.size,
+    value: percent(row, metric.value),
     ...(sampled && { low: percent(row, metric.low), high: percent(row, metric.high) }),
     // The approximation does not depend on the policy, so only the first curve carries it.
     ...(metric.of === 'requests' && i < sizes.length && row.che !== null && { theory: 100 * row.che }),
@@ -95,8 +97,15 @@ function specOf(result: CacheResult, metric: Metric): Spec {
   const labels = JSON.stringify(Object.fromEntries(sizes.map((size) => [size, sizeText(result, size)])));
   const names = distinct(result.rows, 'policy');
   const body = (names.length > SERIES.length ? smallMultiples : curvePanel)({
-    ...{ rows, names, legend: null, title: `${metric.of} missed (%)`, log: false, height: 300 },
-    ...{ xs: sizes, xTitle, xUnit: null },
+    rows,
+    names,
+    legend: null,
+    title: `${metric.of} missed (%)`,
+    log: false,
+    height: 300,
+    xs: sizes,
+    xTitle,
+    xUnit: null,
     x: { ...x, axis: { ...(x.axis as Spec), values: sizes, labelExpr: `${labels}[datum.value]` } },
   });
   const requests = formatCount(result.requests, 'request');

@@ -69,7 +69,9 @@ function spec(data: ReportData): Spec {
           lanes.length === processes.length &&
           `${drawn.length} of the operations are drawn.`,
       ],
-      ...{ notes: [outcomes], span, oneRun: true },
+      notes: [outcomes],
+      span,
+      oneRun: true,
     },
     panel(lanes, Math.max(48, lanes.length * 16), laneRows(drawn, lanes, span, outcomeColors(drawn))),
   );

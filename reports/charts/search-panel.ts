@@ -36,7 +36,10 @@ export function searchPanel(
   const top = SCALE_MAX * highest([bound, ...passing]) || Infinity;
   const place = (value: number | null) => (value === null ? null : Math.min(top, by * value));
   const all = steps.map((step) => ({
-    ...{ x: step.number, value: place(step.value), low: place(step.ciLow), high: place(step.ciHigh) },
+    x: step.number,
+    value: place(step.value),
+    low: place(step.ciLow),
+    high: place(step.ciHigh),
     verdict: VERDICTS[step.verdict].label,
   }));
   const rows = all.filter(({ value }) => value !== null && value < top);
@@ -116,7 +119,10 @@ function labels(
 ): Spec[] {
   const levelOf = (value: number) => height - pixelOn(y, value, height);
   const around = (left: number, level: number, dx: number, dy = dx): Box => ({
-    ...{ x: left - dx, x2: left + dx, y: level - dy, y2: level + dy },
+    x: left - dx,
+    x2: left + dx,
+    y: level - dy,
+    y2: level + dy,
   });
   const points = rows.map((row) => ({ row, x: pixelOn(x, row.x, width), y: levelOf(row.value!) }));
   const taken = [

@@ -61,13 +61,11 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
   const { bound, verdict, metric } = boundOn(row, expectations) ?? {};
   const sign = metric?.better === 'higher' && isRowOf(metric, row) ? '>' : '<';
   return {
-    ...{
-      value,
-      low,
-      high,
-      theory,
-      text: value === null ? unmeasuredText(row.missing) : measuredText(value, unit),
-    },
+    value,
+    low,
+    high,
+    theory,
+    text: value === null ? unmeasuredText(row.missing) : measuredText(value, unit),
     ...(bound !== undefined && {
       bound: { value: bound, text: `${sign} ${brief(bound, unit)}`, fails: verdict === 'fail' },
     }),

@@ -90,9 +90,12 @@ function spec(result: SweepResult): Spec {
       title: {
         text: isByClient ? lines.join(' ') : lines.slice(0, 2),
         subtitle: `${isByClient ? `${client}: ` : ''}${measuredText(rounded(errors), 'ratio')} errors`,
-        ...{ offset: 3, subtitlePadding: 2, limit: width + gap - 6 },
+        offset: 3,
+        subtitlePadding: 2,
+        limit: width + gap - 6,
       },
-      ...{ width, height },
+      width,
+      height,
       layer: [
         { ...own, encoding: { ...encoding, y } },
         ...group(limits, { y: { field: 'y', type: 'quantitative' } }, [

@@ -57,7 +57,10 @@ function spec(data: ReportData): Spec {
   else if (drawn.length === 1 && hasErrors(errors))
     lines.push({ name: 'all requests', color: INK.line, step, points: totals(own) });
   const rates: Panel = {
-    ...{ title: 'requests per s', unit: '1/s', lines, bounds: bound ? [bound] : [] },
+    title: 'requests per s',
+    unit: '1/s',
+    lines,
+    bounds: bound ? [bound] : [],
     height: isAboutErrors ? 110 : hasErrors(errors) ? 170 : 240,
   };
   const panels = isAboutErrors

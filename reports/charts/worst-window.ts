@@ -55,8 +55,12 @@ function spec(data: ReportData): Spec {
   const mark =
     metric.value === null ? [] : [{ time_s: middle, value: metric.value, edge_s: worst[isLate ? 0 : 1] }];
   const text = {
-    ...{ type: 'text', text: `worst window: ${brief(metric.value, metric.unit)}`, fontWeight: 'bold' },
-    ...{ align: isLate ? 'right' : 'left', dx: isLate ? -8 : 8, dy: metric.better === 'lower' ? -8 : 8 },
+    type: 'text',
+    text: `worst window: ${brief(metric.value, metric.unit)}`,
+    fontWeight: 'bold',
+    align: isLate ? 'right' : 'left',
+    dx: isLate ? -8 : 8,
+    dy: metric.better === 'lower' ? -8 : 8,
   };
   const value = { ...y, field: 'value' };
   const layers = [

@@ -28,12 +28,10 @@ export function composeCache(result: CacheResult, drawn: Drawn): ResultPage {
       checks: [],
       findings: others.map((text) => remark('Finding', text)),
       steps: [],
-      ...{
-        basis: `${requests}, seed ${result.seed}`,
-        rerun: result.rerun,
-        files: result.files,
-        charts: drawn.charts,
-      },
+      basis: `${requests}, seed ${result.seed}`,
+      rerun: result.rerun,
+      files: result.files,
+      charts: drawn.charts,
     },
     blocks: [
       { kind: 'answer', texts: [...incomplete, ...metrics.map((metric) => findingOf(result, metric))] },

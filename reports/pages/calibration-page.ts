@@ -33,7 +33,14 @@ export function composeCalibration(result: CalibrationResult, { charts }: Drawn)
   return {
     title: result.scenario,
     overview: {
-      ...{ question: '', answer, warnings, checks: [], basis, rerun, files, charts },
+      question: '',
+      answer,
+      warnings,
+      checks: [],
+      basis,
+      rerun,
+      files,
+      charts,
       numbers: { table: numbers, noun: 'statistic' },
       findings: fitted.map((text) => remark('Finding', text)),
       steps: [],

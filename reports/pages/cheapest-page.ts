@@ -61,7 +61,10 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
       numbers: { table: designTable(near, result), noun: 'design' },
       findings,
       steps: [],
-      ...{ basis: basisOf(result), rerun, files, charts: drawn.charts },
+      basis: basisOf(result),
+      rerun,
+      files,
+      charts: drawn.charts,
     },
     blocks: [
       ...question(result),

@@ -114,7 +114,10 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
       result.seeds.length > 1
         ? []
         : [remark('Next', 'One run gives no interval. Compare again with --runs 3 or more')],
-    ...{ basis: basisOf(result), rerun, files, charts },
+    basis: basisOf(result),
+    rerun,
+    files,
+    charts,
   };
 }
 
@@ -278,6 +281,9 @@ function searchOverview(
     checks: [],
     numbers: { table: table(columns, rows), noun: 'value', keyRows },
     steps: searchSteps(result),
-    ...{ basis: basisOf(result), rerun, files, charts },
+    basis: basisOf(result),
+    rerun,
+    files,
+    charts,
   };
 }

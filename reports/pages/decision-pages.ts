@@ -110,7 +110,9 @@ function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): rea
 
 function sides({ a, b }: ComparisonResult): Block {
   const line = (letter: string, { name, file, settings, verdict }: ComparedSide) => [
-    ...[letter, name, `${file}${settings.length === 0 ? '' : ` with ${settings.join(', ')}`}`],
+    letter,
+    name,
+    `${file}${settings.length === 0 ? '' : ` with ${settings.join(', ')}`}`,
     verdictCell(verdict),
   ];
   return table(['', left('Design', 10), 'File', left('Verdict', 9)], [line('A', a), line('B', b)]);

@@ -63,7 +63,9 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
       ...(first?.minimal ? [command('Replay', first.minimal.replay)] : []),
     ],
     basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
-    ...{ rerun, files, charts },
+    rerun,
+    files,
+    charts,
   };
 }
 

@@ -69,7 +69,9 @@ export function faultBlocks(result: HuntResult): Block[] {
   const { faults } = result;
   if (faults.length === 0) return [paragraph('No faults were injected.')];
   const rows = faults.map((fault) => [
-    ...[fault.kind, formatCount(fault.count), lengthText(fault.longest_s)],
+    fault.kind,
+    formatCount(fault.count),
+    lengthText(fault.longest_s),
     fault.hit === 0 ? verdictCell('inconclusive', { text: hitText(fault) }) : hitText(fault),
   ]);
   const numbers = ['Injected', 'Longest', 'Hit a node in'].map((title) => right(title));

@@ -138,15 +138,23 @@ const escaped = (character: string): string => `%${character.charCodeAt(0).toStr
 type More = Partial<Pick<Column, 'brief' | 'interval'>>;
 
 export const left = (title: string, weight = 5, more: More = {}): Column => ({
-  ...{ title, align: 'left', weight, ...more },
+  title,
+  align: 'left',
+  weight,
+  ...more,
 });
 export const right = (title: string, weight = 5, more: More = {}): Column => ({
-  ...{ title, align: 'right', weight, ...more },
+  title,
+  align: 'right',
+  weight,
+  ...more,
 });
 
 /** A verdict in its colour. */
 export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell => ({
-  ...{ text: verdictLabel(verdict), verdict, ...more },
+  text: verdictLabel(verdict),
+  verdict,
+  ...more,
 });
 
 /** The scenario's question, if it has one, and the settings that override its file. */
@@ -164,12 +172,16 @@ export function question(...parts: Parameters<typeof questionText>): Block[] {
 }
 
 export const note = (text: string, medium?: Medium): Block => ({
-  ...{ kind: 'note', text, ...(medium && { only: medium }) },
+  kind: 'note',
+  text,
+  ...(medium && { only: medium }),
 });
 export const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 
 export const facts = (all: readonly (readonly [string, string])[]): Block => ({
-  ...{ kind: 'facts', facts: all, files: {} },
+  kind: 'facts',
+  facts: all,
+  files: {},
 });
 
 /** Restricts blocks to one medium. */

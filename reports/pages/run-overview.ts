@@ -83,7 +83,8 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
 export function checksOf(data: Judged): Check[] {
   const { expectations, informational } = data.result;
   const required = expectations.map((each) => ({
-    ...{ verdict: each.verdict, text: each.text },
+    verdict: each.verdict,
+    text: each.text,
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
   }));
   const optional = informational.map(({ text, finding, observed, checked }): Check => {

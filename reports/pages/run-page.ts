@@ -227,10 +227,7 @@ type EvaluatedExpectation = Pick<
 const evaluatedRow = (
   { text, observed, checked: count, seeds }: EvaluatedExpectation,
   found: Cell,
-): (Cell | string)[] => [
-  ...[text, found, observed, number(count)],
-  seeds.length === 0 ? '–' : seedsText(seeds),
-];
+): (Cell | string)[] => [text, found, observed, number(count), seeds.length === 0 ? '–' : seedsText(seeds)];
 
 function expectations({ result }: ReportData): Block[] {
   if (result.expectations.length === 0) return [];

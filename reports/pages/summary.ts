@@ -239,7 +239,9 @@ function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[
 function everyMetric(metrics: readonly StationMetric[]): Table {
   const theory = metrics.some(({ row }) => row.theory !== undefined);
   const rows = joinMissing(metrics).map((metric) => [
-    ...[stationLabel(metric), metric.name, measuredCell(metric.row)],
+    stationLabel(metric),
+    metric.name,
+    measuredCell(metric.row),
     ...(theory ? [theoryCell(metric.row)] : []),
   ]);
   const measuredColumn = right('measured', 9, { interval: '95 % interval' });

@@ -180,7 +180,10 @@ export function costsOf({ points }: SweepResult): readonly PointMetric[] {
   return [
     ...(named.length > 0 ? named : operations).map((operation) =>
       metricOf(operation === 'all' ? 'p99' : `p99 ${operation}`, 3, {
-        ...{ metric: 'latency', of: client, operation, quantile: 0.99 },
+        metric: 'latency',
+        of: client,
+        operation,
+        quantile: 0.99,
       }),
     ),
     metricOf('success', 4, { metric: 'availability', of: client }),

@@ -55,7 +55,10 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
     overview: {
       question: questionText(result, fixedSettings(result)),
       ...overview,
-      ...{ basis: basisOf(result), rerun: result.rerun, files: result.files, charts: drawn.charts },
+      basis: basisOf(result),
+      rerun: result.rerun,
+      files: result.files,
+      charts: drawn.charts,
     },
     blocks: [
       ...question(result, fixedSettings(result)),

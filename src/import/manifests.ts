@@ -160,7 +160,10 @@ function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: 
   if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return;
   const { maxSurge, maxUnavailable } = strategy?.rollingUpdate ?? {};
   const params = {
-    ...{ like: 'kubernetes@1.34', group, version: 'v2', at: '30s' },
+    like: 'kubernetes@1.34',
+    group,
+    version: 'v2',
+    at: '30s',
     ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
     minReady: seconds(minReadySeconds),
     progressDeadline: seconds(progressDeadlineSeconds),

@@ -24,6 +24,8 @@ export function addPlaceholder(draft: Draft, name: string): void {
     target: name,
     arrivals: new Commented('poisson(10/s)', 'a placeholder: the files hold no rate'),
     operations: { request: '100%' },
-    ...{ balance: 'round-robin', timeout: '60s', history: false },
+    balance: 'round-robin',
+    timeout: '60s',
+    history: false,
   });
 }

@@ -40,9 +40,20 @@ export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnKeyword>
 }
 
 const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
-  ...{ models: [], steps: [], expectations: [], faults: [], keywords: [], preparations: [] },
-  ...{ observers: [], predictions: [], explanations: [], notes: [], products: [] },
-  ...{ charts: [], sweepCharts: [], proposals: [] },
+  models: [],
+  steps: [],
+  expectations: [],
+  faults: [],
+  keywords: [],
+  preparations: [],
+  observers: [],
+  predictions: [],
+  explanations: [],
+  notes: [],
+  products: [],
+  charts: [],
+  sweepCharts: [],
+  proposals: [],
 };
 
 /**
@@ -59,7 +70,10 @@ export function defineFamily(definition: FamilyDefinition): Family {
   }
   const { name, steps, expectations, faults, keywords, ...parts } = { ...NO_PARTS, ...definition };
   return {
-    ...{ keyword: 'family', name, about: '', example: name },
+    keyword: 'family',
+    name,
+    about: '',
+    example: name,
     ...parts,
     keywords: [
       ...keywords,

@@ -17,8 +17,15 @@ export interface Money {
 
 const UNITS: Readonly<Record<'time' | 'requests' | 'bytes', Readonly<Record<string, number>>>> = {
   time: {
-    ...{ '/h': 3600, '/day': 86_400, '/month': SECONDS_PER_MONTH, '/year': 12 * SECONDS_PER_MONTH },
-    ...{ '/ms': 0.001, '/s': 1, '/min': 60, '/hour': 3600, '/d': 86_400 },
+    '/h': 3600,
+    '/day': 86_400,
+    '/month': SECONDS_PER_MONTH,
+    '/year': 12 * SECONDS_PER_MONTH,
+    '/ms': 0.001,
+    '/s': 1,
+    '/min': 60,
+    '/hour': 3600,
+    '/d': 86_400,
   },
   requests: { '/million': 1e6, '/1000': 1000, '/request': 1, '/1k': 1000, '/1M': 1e6, '': 1 },
   bytes: { '/GB': 1e9, '/GiB': 2 ** 30, '/TB': 1e12, '/TiB': 2 ** 40, '/MB': 1e6, '/MiB': 2 ** 20 },

@@ -23,7 +23,9 @@ export function paramsSchema(model: AnyModel): Schema {
 
 const countSchema = (minimum: number, maximum: number): Schema => ({
   type: ['integer', 'string'],
-  ...{ minimum, maximum, pattern: LARGE_NUMBER },
+  minimum,
+  maximum,
+  pattern: LARGE_NUMBER,
 });
 
 function paramSchema(spec: ParamSpec): Schema {

@@ -317,8 +317,12 @@ export function clientTree(
     ...(group.schedule && {
       ...Object.fromEntries(NOT_WITH_SCHEDULE.map((key) => [key, undefined])),
       schedule: group.schedule.map(({ at, client, f, key, value, to }) => ({
-        ...{ at: durationNotation(at), client: group.count === 1 ? undefined : client, f, key },
-        ...{ value: value ?? undefined, to: oneOrList(to.map((number) => `${group.target}/${number}`)) },
+        at: durationNotation(at),
+        client: group.count === 1 ? undefined : client,
+        f,
+        key,
+        value: value ?? undefined,
+        to: oneOrList(to.map((number) => `${group.target}/${number}`)),
       })),
     }),
   };

@@ -113,6 +113,13 @@ test('only zeros after the decimal point are trimmed', () => {
 
 test('a share has two digits, and is 0 % or 100 % only if exact', () => {
   expect([0, 0.0004, 0.042, 0.5, 0.994, 0.9996, 1, 1.26].map(formatShare)).toEqual([
-    ...['0 %', '< 0.1 %', '4.2 %', '50 %', '99.4 %', '> 99.9 %', '100 %', '130 %'],
+    '0 %',
+    '< 0.1 %',
+    '4.2 %',
+    '50 %',
+    '99.4 %',
+    '> 99.9 %',
+    '100 %',
+    '130 %',
   ]);
 });

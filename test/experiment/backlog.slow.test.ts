@@ -26,7 +26,10 @@ function next(state: State, ctx: Ctx): void {
 
 /** Acknowledges each job immediately, then prints the jobs one at a time. */
 const printer: AnyModel = {
-  ...{ name: 'printer', about: '', source: '', leavesOut: '' },
+  name: 'printer',
+  about: '',
+  source: '',
+  leavesOut: '',
   params: { print: delay('100ms', 'time for a job') },
   init: (): State => ({ waiting: 0, isBusy: false }),
   on: {

@@ -65,14 +65,13 @@ export const asOtlp = (traces: readonly Sketch[]): string =>
             {
               spans: [
                 {
-                  ...{
-                    traceId: trace,
-                    spanId: id,
-                    parentSpanId: parent,
-                    name,
-                    kind: `SPAN_KIND_${kind?.toUpperCase()}`,
-                  },
-                  ...{ startTimeUnixNano: `${us}000`, endTimeUnixNano: `${us + Math.round(1000 * ms)}000` },
+                  traceId: trace,
+                  spanId: id,
+                  parentSpanId: parent,
+                  name,
+                  kind: `SPAN_KIND_${kind?.toUpperCase()}`,
+                  startTimeUnixNano: `${us}000`,
+                  endTimeUnixNano: `${us + Math.round(1000 * ms)}000`,
                   status: { code: tags.error ? 2 : 0 },
                   attributes: Object.entries(tags).map(([key, value]) => ({
                     key,
@@ -91,14 +90,12 @@ export function asJaeger(traces: readonly Sketch[]): string {
   const data = flat(traces).map((spans) => ({
     processes: Object.fromEntries(spans.map(({ service }) => [service, { serviceName: service }])),
     spans: spans.map(({ service, trace, id, parent, name, kind, us, ms, tags }) => ({
-      ...{
-        traceID: trace,
-        spanID: id,
-        operationName: name,
-        processID: service,
-        startTime: us,
-        duration: Math.round(1000 * ms),
-      },
+      traceID: trace,
+      spanID: id,
+      operationName: name,
+      processID: service,
+      startTime: us,
+      duration: Math.round(1000 * ms),
       references: parent === undefined ? null : [{ refType: 'CHILD_OF', spanID: parent }],
       tags: Object.entries({ ...tags, ...(kind && { 'span.kind': kind }) }).map(([key, value]) => ({
         key,
@@ -121,13 +118,15 @@ export function asZipkin(traces: readonly Sketch[]): string {
     const client = sharedWith(id);
     const above = client === undefined ? parent : client.parent;
     return {
-      ...{
-        traceId: trace,
-        id: client?.id ?? id,
-        parentId: sharedWith(above)?.id ?? above,
-        shared: client && true,
-      },
-      ...{ name, kind: kind?.toUpperCase(), timestamp: us, duration: Math.round(1000 * ms), tags },
+      traceId: trace,
+      id: client?.id ?? id,
+      parentId: sharedWith(above)?.id ?? above,
+      shared: client && true,
+      name,
+      kind: kind?.toUpperCase(),
+      timestamp: us,
+      duration: Math.round(1000 * ms),
+      tags,
       localEndpoint: { serviceName: service },
     };
   });

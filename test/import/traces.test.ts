@@ -4,15 +4,28 @@ import { asJaeger, asOtlp, asZipkin, foundIn, imported, type Sketch } from './im
 
 /** A call from `api` whose server span begins 1 ms after its client span, on a clock that is ahead by `skew`. */
 const call = (service: string, at: number, ms: number, more: Partial<Sketch> = {}, skew = 0): Sketch => ({
-  ...{ service: 'api', kind: 'client', name: `to ${service}`, at, ms: ms + 2 },
+  service: 'api',
+  kind: 'client',
+  name: `to ${service}`,
+  at,
+  ms: ms + 2,
   below: [{ service, kind: 'server', at: at + 1 + skew, ms, ...more }],
 });
 const query = (at: number, ms: number, tags = {}): Sketch => ({
-  ...{ service: 'api', kind: 'client', name: 'select', at, ms },
+  service: 'api',
+  kind: 'client',
+  name: 'select',
+  at,
+  ms,
   tags: { 'db.system': 'mysql', 'db.statement': 'SELECT secret', ...tags },
 });
 const request = (ms: number, below: readonly Sketch[], more: Partial<Sketch> = {}): Sketch => ({
-  ...{ service: 'api', kind: 'server', at: 0, ms, below, ...more },
+  service: 'api',
+  kind: 'server',
+  at: 0,
+  ms,
+  below,
+  ...more,
 });
 const times = (count: number, make: (i: number) => Sketch) =>
   Array.from({ length: count }, (_, i) => make(i));

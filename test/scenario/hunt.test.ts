@@ -80,17 +80,29 @@ test.each([
     {
       vary: [
         {
-          ...{ path: 'nodes.db.params.heartbeat', values: ['10ms', '40ms'] },
+          path: 'nodes.db.params.heartbeat',
+          values: ['10ms', '40ms'],
           range: {
-            ...{ path: 'nodes.db.params.heartbeat', from: 10, to: 40, whole: false, open: false },
-            ...{ before: '', after: 'ms' },
+            path: 'nodes.db.params.heartbeat',
+            from: 10,
+            to: 40,
+            whole: false,
+            open: false,
+            before: '',
+            after: 'ms',
           },
         },
         {
-          ...{ path: 'clients.app.arrivals', values: ['poisson(50/s)', 'poisson(400/s)'] },
+          path: 'clients.app.arrivals',
+          values: ['poisson(50/s)', 'poisson(400/s)'],
           range: {
-            ...{ path: 'clients.app.arrivals', from: 50, to: 400, whole: false, open: false },
-            ...{ before: 'poisson(', after: '/s)' },
+            path: 'clients.app.arrivals',
+            from: 50,
+            to: 400,
+            whole: false,
+            open: false,
+            before: 'poisson(',
+            after: '/s)',
           },
         },
       ],

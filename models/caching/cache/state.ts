@@ -84,7 +84,10 @@ export const createState = (ctx: Ctx, prepared: unknown, placement = unsharded(c
 const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): State['entries'] =>
   startCache(
     {
-      ...{ settings: ctx.params, idleMax: Infinity, refreshAhead: ctx.params.refreshAhead, sharding },
+      settings: ctx.params,
+      idleMax: Infinity,
+      refreshAhead: ctx.params.refreshAhead,
+      sharding,
       placeOf: (key) => (typeof key === 'number' ? { space: '', key } : undefined),
       nameOf: ({ key }) => key,
       renews: ({ expiresAt }, at) => expiresAt - at < ctx.params.refreshAhead,

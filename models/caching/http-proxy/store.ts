@@ -14,7 +14,10 @@ export const urlOf = (f: string, key: Json = null): string => `${f} ${JSON.strin
 export const createStore = (settings: CacheSettings, ctx: Ctx, prepared: unknown): State['store'] =>
   startCache(
     {
-      ...{ settings, idleMax: ctx.params.inactive, refreshAhead: 0, inheritsAge: true },
+      settings,
+      idleMax: ctx.params.inactive,
+      refreshAhead: 0,
+      inheritsAge: true,
       placeOf(url) {
         const [space, key] = String(url).split(' ');
         return Number.isInteger(Number(key)) ? { space: space!, key: Number(key) } : undefined;

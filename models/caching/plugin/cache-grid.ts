@@ -170,8 +170,13 @@ function layers(variant: CacheVariant, metric: Metric, { y, top, width, isFirst,
   const step = windowStep(variant.windows);
   const span: Span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)];
   const faults = variant.faults.map(({ text, at_s, for_s }) => ({
-    ...{ text, kind: text.split(/[ :]/)[0]!, from_s: at_s, to_s: at_s + for_s },
-    ...{ nodes: [], affected: 0, unit: '' },
+    text,
+    kind: text.split(/[ :]/)[0]!,
+    from_s: at_s,
+    to_s: at_s + for_s,
+    nodes: [],
+    affected: 0,
+    unit: '',
   }));
   const values = windows.map(metric.of);
   const peak = highest(values.map((value) => value ?? 0));

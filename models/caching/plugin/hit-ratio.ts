@@ -41,12 +41,13 @@ export const hitRatio: Chart<SweepResult> = {
       curvePanel({
         rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),
         limits: limitsOf(result.points, hitAt),
-        ...{ names, legend: null, title: i % columns === 0 ? 'hit ratio (%)' : '', log: false },
-        ...{
-          xs,
-          xTitle: i >= drawn.length - columns ? parameterTitle(parameter) : null,
-          xUnit: parameter.unit,
-        },
+        names,
+        legend: null,
+        title: i % columns === 0 ? 'hit ratio (%)' : '',
+        log: false,
+        xs,
+        xTitle: i >= drawn.length - columns ? parameterTitle(parameter) : null,
+        xUnit: parameter.unit,
         height: drawn.length > 3 ? 115 : 230,
         ...(drawn.length > 1 && {
           heading,

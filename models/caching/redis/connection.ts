@@ -24,9 +24,20 @@ const REPLY_LENGTH_MAX = 80;
 
 export function accept(state: State, socket: Socket, ctx: Ctx, host: ServerHost): SocketEvents {
   const session: Session = {
-    ...{ id: ++state.accepted, socket, host, db: new Database(state.keyspace, 0), protocol: 2, name: null },
-    ...{ input: [], transaction: undefined, watched: new Set(), isTouched: false },
-    ...{ offset: 0, wait: undefined, waits: 0, isClosing: false },
+    id: ++state.accepted,
+    socket,
+    host,
+    db: new Database(state.keyspace, 0),
+    protocol: 2,
+    name: null,
+    input: [],
+    transaction: undefined,
+    watched: new Set(),
+    isTouched: false,
+    offset: 0,
+    wait: undefined,
+    waits: 0,
+    isClosing: false,
   };
   state.sessions.set(session.id, session);
   const { Buffer } = host.library('node:buffer') as { Buffer: { from(text: string, as: 'latin1'): Bytes } };

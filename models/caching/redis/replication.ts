@@ -27,8 +27,16 @@ export function restore(durable: unknown, ctx: Ctx): State {
   for (const [name, entry] of ctx.disk.log(LOG).flat() as Change[]) keyspace.set(name, entry);
   keyspace.changes = [];
   const state: State = {
-    ...{ keyspace, sessions: new Map(), accepted: 0, scripts: new Map(), lua: undefined },
-    ...{ term, link: undefined, offset: 0, acknowledged: -1, syncs: [] },
+    keyspace,
+    sessions: new Map(),
+    accepted: 0,
+    scripts: new Map(),
+    lua: undefined,
+    term,
+    link: undefined,
+    offset: 0,
+    acknowledged: -1,
+    syncs: [],
   };
   if (ctx.members.length > 1) ctx.connect(peerOf(ctx));
   takeRole(state, { term, isPrimary }, ctx);

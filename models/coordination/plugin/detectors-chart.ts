@@ -66,14 +66,20 @@ function spec(result: SweepResult): Spec {
   const all = variantsOf(result, axis);
   const variants = all.slice(0, SERIES.length);
   const drawn = PANELS.map(([measure, heading, title]) => ({
-    ...{ heading, title, limits: limitsOf(result.points, meanOfMeasure(measure)) },
+    heading,
+    title,
+    limits: limitsOf(result.points, meanOfMeasure(measure)),
     rows: variants.flatMap((variant) => curveOf(variant, meanOfMeasure(measure))),
   })).filter(({ rows }) => rows.some(({ value }) => value));
   const panels = drawn.map((panel, i) =>
     curvePanel({
       ...panel,
-      ...{ names: variants.map(({ name }) => name), legend: variantTitle(result, axis) },
-      ...{ height: 80, log: false, xs: axis.values, xUnit: axis.parameter.unit },
+      names: variants.map(({ name }) => name),
+      legend: variantTitle(result, axis),
+      height: 80,
+      log: false,
+      xs: axis.values,
+      xUnit: axis.parameter.unit,
       xTitle: i === drawn.length - 1 ? parameterTitle(axis.parameter) : null,
     }),
   );

@@ -56,7 +56,12 @@ function spec(result: SweepResult): Spec {
       rows: variants.flatMap((variant) => curveOf(variant, at)),
       names: variants.map(({ name }) => name),
       legend: variantTitle(result, axis),
-      ...{ heading, title, xTitle, height: 140, xs: axis.values, xUnit: axis.parameter.unit },
+      heading,
+      title,
+      xTitle,
+      height: 140,
+      xs: axis.values,
+      xUnit: axis.parameter.unit,
     });
   const panels = [
     panel(failover, 'Mean failover time', 'ms', null),

@@ -68,8 +68,11 @@ function staleWrite(run: DatasetRun, store: string): Example | undefined {
   if (write === undefined || after === undefined || old === undefined) return undefined;
   const holders = around(run, old, next, [after.at, write.at], write.at);
   const bar = ({ at }: Write, kind: keyof typeof COLORS) => ({
-    ...{ lane: store, from_s: at / SECOND, to_s: at / SECOND },
-    ...{ kind, label: '' },
+    lane: store,
+    from_s: at / SECOND,
+    to_s: at / SECOND,
+    kind,
+    label: '',
   });
   return {
     ...holders,
@@ -104,7 +107,9 @@ function around(
     .sort((a, b) => Math.abs(a.from - from) - Math.abs(b.from - from))
     .slice(0, BARS_MAX);
   const bars = [...others, ...pair].map((each) => ({
-    ...{ lane: each.node, from_s: each.from / SECOND, to_s: endOf(run, each) / SECOND },
+    lane: each.node,
+    from_s: each.from / SECOND,
+    to_s: endOf(run, each) / SECOND,
     kind: pair.includes(each) ? each.role : 'other holder',
     label: pair.includes(each) && each.token !== undefined ? `token ${each.token}` : '',
   }));

@@ -16,8 +16,14 @@ export function stand(node: OnNode, service: string): () => Candidate {
   return node.background<Candidate>({
     name: `candidate at ${service}`,
     init: (ctx) => ({
-      ...{ service, servers: node.members(service), election: ctx.groupName(ctx.self) },
-      ...{ ballot: undefined, term: undefined, terms: 0, running: 0, isStopping: false },
+      service,
+      servers: node.members(service),
+      election: ctx.groupName(ctx.self),
+      ballot: undefined,
+      term: undefined,
+      terms: 0,
+      running: 0,
+      isStopping: false,
     }),
     *run(candidate, ctx) {
       const params = node.paramsOf(service) as Params;

@@ -57,7 +57,11 @@ type Message<K> = Extract<Routing['messages'], { kind: K }>;
 export function createState(ctx: Ctx, forgetAfter = 1): State {
   const { upstream, weights, check, checkInterval } = ctx.params;
   const targets = [...new Set(upstream.map((node) => ctx.groupName(node)))].map((group, i) => ({
-    ...{ group, weight: weights[i] ?? 1, healthy: true, changes: 0, announced: true },
+    group,
+    weight: weights[i] ?? 1,
+    healthy: true,
+    changes: 0,
+    announced: true,
     probes: upstream
       .filter((node) => ctx.groupName(node) === group)
       .map((node) => ({ node, passing: true, against: 0, agreed: 0 })),

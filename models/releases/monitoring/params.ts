@@ -73,7 +73,10 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     },
   );
   return {
-    ...{ name, queries, threshold, sign: sign === '>' ? 1 : -1 },
+    name,
+    queries,
+    threshold,
+    sign: sign === '>' ? 1 : -1,
     pending: pending.json === undefined ? 0 : pending.quantity('duration'),
   };
 }

@@ -83,7 +83,8 @@ export class Scraper {
 
   private store(labels: string, version: string, counters: Float64Array, now: Instant): void {
     const stored = this.stored.get(labels) ?? {
-      ...{ version, scrapedAt: now },
+      version,
+      scrapedAt: now,
       series: Array.from(counters, () => new Series()),
     };
     this.stored.set(labels, stored);

@@ -52,7 +52,8 @@ export const dashboardData = defineDataset<Data, Course>({
       const kept = all.filter((_, i) => i % Math.ceil(all.length / POINTS_MAX) === 0);
       const step = ((kept[1]?.at ?? scenario.duration) - kept[0]!.at) / SECOND;
       const line = (metric: 'rate' | 'errors' | 'p99', scale = 1) => ({
-        ...{ name: byTarget.length === 1 ? 'dashboard' : `dashboard of ${all[0]!.event.of}`, step },
+        name: byTarget.length === 1 ? 'dashboard' : `dashboard of ${all[0]!.event.of}`,
+        step,
         points: kept.map(({ at, event: { [metric]: value } }) => ({
           time_s: at / SECOND - step / 2,
           value: value === undefined ? null : value / scale,
@@ -78,7 +79,8 @@ export const dashboardChart: FamilyChart = {
     const { course, targets, level } = dashboardData.in(data)!;
     const span: Span = [0, level.duration_s];
     const periods = course.pages.map(({ alert, from, to = Infinity }) => ({
-      ...{ from_s: from / SECOND, to_s: Math.min(span[1], to / SECOND) },
+      from_s: from / SECOND,
+      to_s: Math.min(span[1], to / SECOND),
       label: `${alert} fires`,
     }));
     const firing = group(periods, { x: timeScale(span, 'from_s'), x2: { field: 'to_s' } }, [
@@ -100,7 +102,9 @@ export const dashboardChart: FamilyChart = {
       const name = percentile === title ? 'users' : `${percentile} of users`;
       const users = { ...(own?.lines[0] ?? none), name, color: OKABE_ITO.orange, isFilled: false };
       return {
-        ...{ title, unit, height },
+        title,
+        unit,
+        height,
         lines: [
           ...targets.slice(0, COLORS.length).map((each, i) => ({ ...each[unit], color: COLORS[i]! })),
           users,
@@ -119,7 +123,8 @@ export const dashboardChart: FamilyChart = {
         title: lead ? verdictTitle(lead) : 'What the dashboard shows, and what users experience',
         subtitle: [(first ?? lead) !== undefined && `${paged}${seed}.`],
         notes: [notDrawn(targets.length - COLORS.length, 'more target')],
-        ...{ span, oneRun: true },
+        span,
+        oneRun: true,
       },
       windowPanels({ ...data, marks }, span, [
         panel('requests/s', '1/s', 60),

@@ -50,7 +50,8 @@ export const rolloutData = defineDataset<Data, Observed>({
     const { scenario, record, metrics } = run;
     const { releases } = courseIn(record);
     const groups = rolloutsOf(scenario).map(({ controller, target }) => ({
-      ...{ name: target.name, by: controller.name },
+      name: target.name,
+      by: controller.name,
       lines: linesOf(controller.name, run),
     }));
     const ofClients = scenario.expect.filter(({ kind }) => kind === 'bound' || kind === 'in every');
@@ -88,7 +89,8 @@ export const rolloutChart: FamilyChart = {
         title: isAboutLead ? verdictTitle(lead) : `${ends[0]}${seed}`,
         subtitle: ends.slice(isAboutLead ? 0 : 1).map((text) => `${text}${seed}.`),
         notes: [notDrawn(groups.length - GROUPS_MAX, 'more group')],
-        ...{ span, oneRun: true },
+        span,
+        oneRun: true,
       },
       windowPanels({ ...data, marks: releases.flatMap(marksOf) }, span, [
         ...nodes,
@@ -135,7 +137,10 @@ function linesOf(by: string, { scenario, record }: DatasetRun): Line[] {
   }));
   const versions = [...new Set(changes.flatMap(({ event }) => Object.keys(event.counts)))];
   const line = (name: string, color: string, counted: readonly string[]): Line => ({
-    ...{ name, color, step: step / SECOND, isFilled: counted.length === 1 },
+    name,
+    color,
+    step: step / SECOND,
+    isFilled: counted.length === 1,
     points: samples.map(({ time_s, counts }) => ({
       time_s,
       value: sumOf(counted, (each) => counts[each]?.ready ?? 0),

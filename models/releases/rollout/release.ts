@@ -27,10 +27,15 @@ export function begin(state: State, version: string, ctx: Ctx): void {
   if (ctx.params.strategy === 'blue-green' && durable.sets.length === 1)
     control.deployment(group)!.route(durable.stable);
   durable.release = {
-    ...{ version, previous: durable.stable, beganAt: now, before: control.outcomes() },
+    version,
+    previous: durable.stable,
+    beganAt: now,
+    before: control.outcomes(),
     // Releasing the stable version again reverts the previous release, so the stages are skipped.
     step: version === durable.stable ? Infinity : 0,
-    ...{ checkAt: now + ctx.params.gateInterval, available: 0, progressAt: now },
+    checkAt: now + ctx.params.gateInterval,
+    available: 0,
+    progressAt: now,
   };
   report(state, ctx, 'begins');
 }

@@ -130,8 +130,12 @@ function seenPanel(drawn: readonly Curve[]): Spec {
   const shown = (share: number | null | undefined) => (share == null ? null : 100 * share);
   const rows = drawn.flatMap(({ name, setting }) =>
     setting.seen.map(({ after_ms, share, low, high, theory }) => ({
-      ...{ series: name, x: after_ms, value: 100 * share },
-      ...{ low: shown(low), high: shown(high), theory: shown(theory) },
+      series: name,
+      x: after_ms,
+      value: 100 * share,
+      low: shown(low),
+      high: shown(high),
+      theory: shown(theory),
     })),
   );
   const xs = [...new Set(rows.map(({ x }) => x))].sort((a, b) => a - b);
@@ -149,9 +153,19 @@ function seenPanel(drawn: readonly Curve[]): Spec {
     axis: { title: xTitle, values: xs, format: ',.12~g', grid: false },
   };
   return curvePanel({
-    ...{ rows, names: drawn.map(({ name }) => name), colors: drawn.map(({ color }) => color) },
+    rows,
+    names: drawn.map(({ name }) => name),
+    colors: drawn.map(({ color }) => color),
     // All curves end near 100 %, so labels at their ends could not be told apart.
-    ...{ legend: null, hasLegend: true, width: WIDTH, height: 150 },
-    ...{ title: 'reads that see it (%)', log: false, x, xs, xTitle, xUnit: 'ms' },
+    legend: null,
+    hasLegend: true,
+    width: WIDTH,
+    height: 150,
+    title: 'reads that see it (%)',
+    log: false,
+    x,
+    xs,
+    xTitle,
+    xUnit: 'ms',
   });
 }

@@ -278,5 +278,10 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
 
 /** The values of the parameters that a scenario has not set. */
 const DEFAULTS: Partial<Record<keyof Params, unknown>> = {
-  ...{ min: 1, max: 10, cooldown: 60e9, tolerance: 0.1, scaleUpWindow: 0, scaleDownWindow: 300e9 },
+  min: 1,
+  max: 10,
+  cooldown: 60e9,
+  tolerance: 0.1,
+  scaleUpWindow: 0,
+  scaleDownWindow: 300e9,
 };

@@ -74,7 +74,9 @@ function exampleOf(expectation: PerPeriod, run: DatasetRun): Counterexample | un
   const admitted = [...own, ...near].filter((each) => !job.wasSkipped(each));
   const lanes = [...new Set([...admitted, ...near].map(({ node }) => node))];
   return {
-    ...{ expectation: text, title, subtitle: 'The red band is that period. Each bar is a start.' },
+    expectation: text,
+    title,
+    subtitle: 'The red band is that period. Each bar is a start.',
     span: [from / SECOND, to / SECOND],
     violation: [(period * job.length) / SECOND, ((period + 1) * job.length) / SECOND],
     lanes: lanes.length > 0 ? lanes : [expectation.group],
@@ -84,8 +86,11 @@ function exampleOf(expectation: PerPeriod, run: DatasetRun): Counterexample | un
     bars: near.map((each) => {
       const outcome = job.wasSkipped(each) ? 'skipped' : KINDS[each.outcome];
       return {
-        ...{ lane: each.node, from_s: each.startedAt / SECOND, to_s: (each.endedAt ?? endedAt) / SECOND },
-        ...{ kind: outcome, label: each.period === period ? outcome : '' },
+        lane: each.node,
+        from_s: each.startedAt / SECOND,
+        to_s: (each.endedAt ?? endedAt) / SECOND,
+        kind: outcome,
+        label: each.period === period ? outcome : '',
       };
     }),
   };

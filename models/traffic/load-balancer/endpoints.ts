@@ -42,8 +42,14 @@ export function follow(state: State, ctx: Ctx): void {
 
 /** A new instance inherits only the settings that an administrator has made for its name. */
 const FRESH: Partial<Server> = {
-  ...{ weight: 0, penalty: 0, idleConnections: 0 },
-  ...{ fails: 0, ejected: false, ejections: 0, failedAt: -Infinity, checkedAt: -Infinity },
+  weight: 0,
+  penalty: 0,
+  idleConnections: 0,
+  fails: 0,
+  ejected: false,
+  ejections: 0,
+  failedAt: -Infinity,
+  checkedAt: -Infinity,
 };
 
 export const listedOf = (known: State['known']): State['servers'] =>

@@ -212,7 +212,13 @@ const textAt = (
   tone: Tone,
   more: Partial<SceneText> = {},
 ): SceneText => ({
-  ...{ x, y, text, tone, size: TEXT_SIZE, isBold: tone === 'ink', anchor: 'start' },
+  x,
+  y,
+  text,
+  tone,
+  size: TEXT_SIZE,
+  isBold: tone === 'ink',
+  anchor: 'start',
   ...more,
 });
 
@@ -290,7 +296,12 @@ function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Windo
   const rate = window === undefined ? edge.rate_per_s : (edge.rates_per_s[window] ?? 0);
   const most = Math.max(rate, ...diagram.edges.map(({ rate_per_s }) => rate_per_s));
   return {
-    ...{ name, from, to, state, isOneWay, label },
+    name,
+    from,
+    to,
+    state,
+    isOneWay,
+    label,
     ...arrowOf(route),
     thickness: Number((1.1 + 1.5 * Math.sqrt(rate / (most || 1))).toFixed(1)),
     texts: lines.map(({ text, tone }, i) =>

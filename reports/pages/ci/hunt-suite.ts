@@ -21,8 +21,13 @@ import { type Check, lineOf, type Problem, remedyLines, type Suite, withVerdict 
 export function suiteOfHunt(result: HuntResult, source?: string): Suite {
   const { file, expectations, failures, regressions, required, seeds } = result;
   const plain = (verdict: Problem['verdict'], title: string, message: string): Problem => ({
-    ...{ verdict, title, message, timeline: [message], replay: undefined },
-    ...{ file, line: lineOf(source, title) },
+    verdict,
+    title,
+    message,
+    timeline: [message],
+    replay: undefined,
+    file,
+    line: lineOf(source, title),
   });
   const found = (groups: readonly FailureGroup[]) => groups.map((group) => ofFailure(group, result, source));
   const otherFailures = failures.filter(

@@ -21,7 +21,9 @@ export function stepSummaryOf(suites: readonly Suite[]): string {
         ['Verdict', 'Scenario', 'File', 'Totals'],
         suites.map((suite) => [
           verdictCell(suite.verdict, { text: verdictText(suite.verdict) }),
-          ...[suite.title, suite.file, suite.totals],
+          suite.title,
+          suite.file,
+          suite.totals,
         ]),
       ),
     ]),

@@ -59,8 +59,13 @@ export function withVerdict(
   if (verdict === 'pass' || explained === verdict) return { ...suite, verdict };
   const [message = `the verdict is ${verdict.toUpperCase()}`] = reasons;
   const problem: Problem = {
-    ...{ verdict, title: 'verdict', message, timeline: reasons },
-    ...{ replay: undefined, file: suite.file, line: undefined },
+    verdict,
+    title: 'verdict',
+    message,
+    timeline: reasons,
+    replay: undefined,
+    file: suite.file,
+    line: undefined,
   };
   return { ...suite, verdict, checks: [...suite.checks, { name: 'verdict', problems: [problem] }] };
 }

@@ -62,7 +62,9 @@ export function evaluateSessions(
 ): Evaluation {
   const result = evaluateForGroup(client, evidence, (operations, { object }, of) =>
     checkSessionGuarantee(operations, guarantee, {
-      ...{ object, of, server: incarnations(evidence.record.faults) },
+      object,
+      of,
+      server: incarnations(evidence.record.faults),
     }),
   );
   return guarantee === 'read-your-writes' ? unlessFewReads(result, client, evidence) : result;

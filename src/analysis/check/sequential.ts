@@ -94,7 +94,12 @@ function evaluate(
   const known = REGISTERS.includes(object) ? evaluateRegisters(history, object) : [];
   if ('explanation' in known) return violated(checked, known);
   const ordering = {
-    ...{ operations, spec, initial: first, key: history.key, keys: history.keys, links: known },
+    operations,
+    spec,
+    initial: first,
+    key: history.key,
+    keys: history.keys,
+    links: known,
     lanes: lanesOf(history, wantedIn(operations, spec)),
     step: isList ? growingStep(operations, spec, first) : spec.step,
   };

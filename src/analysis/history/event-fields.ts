@@ -31,7 +31,13 @@ interface Draft {
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 const KNOWN: ReadonlySet<string> = new Set([
-  ...['index', 'type', 'process', 'f', 'value', 'time', 'error'],
+  'index',
+  'type',
+  'process',
+  'f',
+  'value',
+  'time',
+  'error',
   ...TIME_UNITS.map((unit) => `time_${unit}`),
 ]);
 

@@ -125,7 +125,12 @@ function ofStation(station: StationMetrics): ResourceMetrics {
   const { group, resource, servers, nodes, time, arrivals, served, dropped, areas, windows } = station;
   const imbalance = imbalanceOf(station);
   return {
-    ...{ group, name: resource, capacity: servers / nodes, isRate: false, time, windows },
+    group,
+    name: resource,
+    capacity: servers / nodes,
+    isRate: false,
+    time,
+    windows,
     busiestNode: imbalance > 1 ? (busiestNodeOf(station) ?? `the busiest node of ${group}`) : undefined,
     busiestVersion: busiestVersionOf(station),
     offered: arrivals,

@@ -65,12 +65,14 @@ export function trackSizes(scenario: Scenario): SizeTracker {
       Array.from(groups, ([of, { means }]) => {
         const interval = meanInterval(means);
         return {
-          ...{ metric: 'ready nodes', of, operation: 'all', value: mean(means), unit: 'count' },
-          ...{
-            ciLow: interval ? Math.max(0, interval.low) : null,
-            ciHigh: interval?.high ?? null,
-            runs: means.length,
-          },
+          metric: 'ready nodes',
+          of,
+          operation: 'all',
+          value: mean(means),
+          unit: 'count',
+          ciLow: interval ? Math.max(0, interval.low) : null,
+          ciHigh: interval?.high ?? null,
+          runs: means.length,
         };
       }),
     course(merged, { expectations }) {

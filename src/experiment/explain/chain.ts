@@ -108,7 +108,11 @@ function chainOf(subject: Subject, steps: readonly Step[], nodes: Nodes, record:
   for (const step of all) learn({ evidence }, step);
   const scene: Scene = {
     isImportant: (item) => facts.valuesIn(leavesOf(item)).some((value) => witnesses.values.has(value)),
-    ...{ nodes, evidence, facts, witnesses, end: subject.to },
+    nodes,
+    evidence,
+    facts,
+    witnesses,
+    end: subject.to,
     crashes: all.filter(({ event }) => event.kind === 'crash'),
     flights: all.flatMap(({ sent }) => sent),
     lineOf: ({ step = -1 }) => 1 + lines.findIndex((line) => foldOf(line).includes(byId.get(step)!)),

@@ -67,7 +67,11 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const faults = record.faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
     .map(({ kind, text, nodes, from, to }) => ({
-      ...{ text, kind, nodes, from_s: from / SECOND, to_s: Math.min(to, record.endedAt) / SECOND },
+      text,
+      kind,
+      nodes,
+      from_s: from / SECOND,
+      to_s: Math.min(to, record.endedAt) / SECOND,
       isCause: causes.includes(text),
     }));
   const links = linksOf(scenario, models, edges);
@@ -180,7 +184,13 @@ function recordsEdge(
     (_, i) => (sumOf(inputs, ({ windows }) => windows[i]?.completed ?? 0) * SECOND) / lengthOf(metrics, i),
   );
   return {
-    ...{ from: to, to: from, isOneWay: true, retries_per_s: 0, failed: 0, p50_ms: null, p99_ms: null },
+    from: to,
+    to: from,
+    isOneWay: true,
+    retries_per_s: 0,
+    failed: 0,
+    p50_ms: null,
+    p99_ms: null,
     ...NO_LOAD,
     rate_per_s: sumOf(inputs, ({ completed, time }) => (completed * SECOND) / time),
     rates_per_s: rounded(rates),

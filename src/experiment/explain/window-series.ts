@@ -22,12 +22,10 @@ export function windowSeriesOf(
     const { from, to, course } = run.evaluation.worst;
     const { scale } = UNITS[unitOf(each.inner)];
     return {
-      ...{
-        text: each.text,
-        name: withoutBound(each.inner.text),
-        seed: run.seed,
-        window_s: each.window / SECOND,
-      },
+      text: each.text,
+      name: withoutBound(each.inner.text),
+      seed: run.seed,
+      window_s: each.window / SECOND,
       span: [warmUp / SECOND, duration / SECOND],
       worst: [from / SECOND, to / SECOND],
       points: course.map(({ at, value }) => ({

@@ -122,13 +122,20 @@ const calmed = (scenario: Scenario, length: number): Scenario => ({
   faults: [],
   network: {
     ...scenario.network,
-    ...{ latency: { kind: 'constant', value: MILLISECOND }, loss: 0, duplicate: 0, corrupt: 0, links: [] },
+    latency: { kind: 'constant', value: MILLISECOND },
+    loss: 0,
+    duplicate: 0,
+    corrupt: 0,
+    links: [],
   },
   clients: scenario.clients.map(
     (group): ClientGroup => ({
       ...group,
       ...plainClients(group),
-      ...{ count: 1, from: 0, until: length, maxOperations: Infinity },
+      count: 1,
+      from: 0,
+      until: length,
+      maxOperations: Infinity,
       schedule: undefined,
       arrivals: { kind: 'closed', think: { kind: 'constant', value: Math.round(length / OPERATIONS) } },
     }),

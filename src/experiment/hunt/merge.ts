@@ -36,7 +36,13 @@ function whole(parts: readonly Part[]): HuntResult {
   const { conditions } = counted;
   const { scenario, question, version, file, source, rerun } = head;
   return huntResult({
-    ...{ scenario, question, version, file, source, shard: null, ...counted },
+    scenario,
+    question,
+    version,
+    file,
+    source,
+    shard: null,
+    ...counted,
     ...(parts.some(({ interrupted }) => interrupted) && { interrupted: true }),
     ...(head.ignored && { ignored: head.ignored }),
     seeds: { ...head.seeds, done: parts.reduce((sum, { seeds }) => sum + seeds.done, 0) },

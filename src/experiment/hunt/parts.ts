@@ -51,7 +51,10 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
 
 const mismatches = (part: Part, first: Part, at: number): readonly MergeProblem[] =>
   COMMON.filter(([, of]) => of(part) !== of(first)).map(([what, of, hint]) => ({
-    ...{ at, expected: `${what} ${of(first)}`, received: `${what} ${of(part)}`, hint },
+    at,
+    expected: `${what} ${of(first)}`,
+    received: `${what} ${of(part)}`,
+    hint,
   }));
 
 function count(parts: readonly Part[]): readonly MergeProblem[] {

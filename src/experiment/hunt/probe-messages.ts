@@ -54,7 +54,9 @@ function plansOf({ nodes }: Scenario, length: number): readonly (readonly Fault[
   const inTurn = (action: (node: { kind: 'node'; group: string; index: number }) => FaultAction) =>
     nodes.flatMap(({ name: group, count }) =>
       Array.from({ length: Math.min(count, NODES_MAX) }, (_, i) => ({
-        ...{ text: '', at: Math.floor((i + 0.5) * slot), duration: Math.ceil(0.6 * slot) },
+        text: '',
+        at: Math.floor((i + 0.5) * slot),
+        duration: Math.ceil(0.6 * slot),
         action: action({ kind: 'node', group, index: i + 1 }),
       })),
     );

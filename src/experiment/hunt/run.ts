@@ -122,7 +122,14 @@ export async function runHunt(
     parts,
     result: (minimals, hash) =>
       search.result({
-        ...{ version: runner.version, file, regressions, rerun, files: {}, first, minimals, source: hash },
+        version: runner.version,
+        file,
+        regressions,
+        rerun,
+        files: {},
+        first,
+        minimals,
+        source: hash,
         ...(interrupted && { interrupted: true }),
         shard: shard ?? null,
         requested: count === SEEDS_MAX ? null : count,

@@ -47,7 +47,10 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
         }));
       for (const each of counted.faults)
         put(faults, each.kind, each, ({ kind, drawn, hit, count, longest_s }) => ({
-          ...{ kind, drawn: drawn + each.drawn, hit: hit + each.hit, count: count + each.count },
+          kind,
+          drawn: drawn + each.drawn,
+          hit: hit + each.hit,
+          count: count + each.count,
           longest_s: Math.max(longest_s, each.longest_s),
         }));
       inconclusive.push(...counted.inconclusive);
@@ -67,7 +70,10 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
       ),
       faults: [...faults.values()].toSorted(byKind),
       inconclusive: inconclusive.toSorted((a, b) => place(a.seed) - place(b.seed)),
-      ...{ outlasted, operations, events, activity: { ...activity } },
+      outlasted,
+      operations,
+      events,
+      activity: { ...activity },
     }),
   };
 }

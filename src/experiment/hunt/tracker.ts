@@ -121,17 +121,24 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       const { name, question } = scenario;
       const ignored = scenario.expect.filter((each) => !isCorrectness(each)).map(({ text }) => text);
       return huntResult({
-        ...{ scenario: name, question, ...surroundings, ...counted },
+        scenario: name,
+        question,
+        ...surroundings,
+        ...counted,
         ...(ignored.length > 0 && { ignored }),
         seeds: { first, done, requested },
         digest,
         failures: found.map(({ signature, explanation, seeds }) => ({
-          ...{ signature, explanation, seeds: [...seeds] },
+          signature,
+          explanation,
+          seeds: [...seeds],
           minimal: minimals.get(signature) ?? null,
         })),
         required: requiredOf(names, conditions),
         ownTimes: ownTimes.map((time, i) => ({
-          ...{ name: time.name, length_s: time.length / SECOND, outlasted: outlasted[i] ?? 0 },
+          name: time.name,
+          length_s: time.length / SECOND,
+          outlasted: outlasted[i] ?? 0,
         })),
       });
     },
@@ -152,15 +159,24 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
   const { seed, expectations, conditions, faults, unknown, operations, events, activity } = outcome;
   const kinds = [...new Set(faults.map(({ kind }) => kind))];
   return {
-    ...{ expectations, operations, events, activity },
+    expectations,
+    operations,
+    events,
+    activity,
     conditions: conditions.map(({ group, condition, times, during }) => ({
-      ...{ group, condition, seeds: times > 0 ? 1 : 0, first: times > 0 ? seed : null },
+      group,
+      condition,
+      seeds: times > 0 ? 1 : 0,
+      first: times > 0 ? seed : null,
       during: times > 0 ? during.map((kind) => ({ kind, seeds: 1 })) : [],
     })),
     faults: kinds.map((kind) => {
       const alike = faults.filter((fault) => fault.kind === kind);
       return {
-        ...{ kind, drawn: 1, hit: alike.some(({ hit }) => hit) ? 1 : 0, count: alike.length },
+        kind,
+        drawn: 1,
+        hit: alike.some(({ hit }) => hit) ? 1 : 0,
+        count: alike.length,
         longest_s: Math.max(...alike.map(({ length }) => length)) / SECOND,
       };
     }),

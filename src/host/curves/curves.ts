@@ -85,7 +85,13 @@ export class Curves {
         const { count, ratio, low, high } = point.estimate(point.misses, requests);
         const byBytes = sized ? point.estimate(point.bytesMissed, bytes) : undefined;
         return {
-          ...{ policy: point.policy, size: point.size, requests, misses: count, missRatio: ratio, low, high },
+          policy: point.policy,
+          size: point.size,
+          requests,
+          misses: count,
+          missRatio: ratio,
+          low,
+          high,
           bytes: sized ? bytes : null,
           bytesMissed: byBytes?.count ?? null,
           byteMissRatio: byBytes?.ratio ?? null,

@@ -115,7 +115,12 @@ function measure(name: string, last: Scrape, first: Scrape, source: string, foun
   }
   const seconds = last.seconds! - first.seconds!;
   found.measurements.push({
-    ...{ source, tool: TOOL, requests, quantiles, spacing: undefined, includesFailures: true },
+    source,
+    tool: TOOL,
+    requests,
+    quantiles,
+    spacing: undefined,
+    includesFailures: true,
     rate: seconds > 0 ? requests / seconds : undefined,
     failed: last.failed === undefined ? undefined : last.failed - (first.failed ?? 0),
     mean: last.sum > 0 ? ((last.sum - first.sum) * unit) / requests : undefined,

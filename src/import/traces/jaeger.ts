@@ -49,13 +49,16 @@ function readTrace({ spans, processes }: Trace, store: SpanStore): void {
     if (reference?.refType === 'FOLLOWS_FROM') attributes.kind ??= 'consumer';
     const instance = INSTANCE_KEYS.map((key) => tagOf(process.tags, key)).find((each) => each !== undefined);
     store.add({
-      ...{ trace, id, name, attributes, parent: reference?.spanID },
-      ...{ service: process.serviceName, instance: String(instance) },
-      ...{
-        seconds: Math.floor(startTime / 1e6),
-        nanos: (startTime % 1e6) * 1e3,
-        duration: span.duration * 1e3,
-      },
+      trace,
+      id,
+      name,
+      attributes,
+      parent: reference?.spanID,
+      service: process.serviceName,
+      instance: String(instance),
+      seconds: Math.floor(startTime / 1e6),
+      nanos: (startTime % 1e6) * 1e3,
+      duration: span.duration * 1e3,
     });
   });
 }

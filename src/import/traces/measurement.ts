@@ -34,8 +34,13 @@ export function measurementOf(
   const load = arrivalsOf(arrivals);
   const known = QUANTILES.filter((quantile) => latencies.length * (1 - quantile) >= 5);
   return {
-    ...{ source, tool: 'traces', rate: load && load.rate / sampling, spacing: load?.spacing },
-    ...{ requests: arrivals.length, failed, includesFailures: false },
+    source,
+    tool: 'traces',
+    rate: load && load.rate / sampling,
+    spacing: load?.spacing,
+    requests: arrivals.length,
+    failed,
+    includesFailures: false,
     mean: latencies.length === 0 ? undefined : sumOf(latencies, (each) => each) / latencies.length,
     quantiles: known.map((quantile) => ({ quantile, value: quantileOf(latencies, quantile) })),
   };

@@ -41,13 +41,15 @@ function readSpan(span: ZipkinSpan, store: SpanStore): void {
   attributes.kind = kindOf(span.kind ?? '');
   attributes.peer ??= span.remoteEndpoint?.serviceName || undefined;
   store.add({
-    ...{ trace, id, name, attributes, parent: span.shared === true ? id : span.parentId },
+    trace,
+    id,
+    name,
+    attributes,
+    parent: span.shared === true ? id : span.parentId,
     service: local?.serviceName ?? 'unknown service',
     instance: tags['service.instance.id'] ?? local?.ipv4 ?? local?.ipv6 ?? '',
-    ...{
-      seconds: Math.floor(timestamp / 1e6),
-      nanos: (timestamp % 1e6) * 1e3,
-      duration: span.duration * 1e3,
-    },
+    seconds: Math.floor(timestamp / 1e6),
+    nanos: (timestamp % 1e6) * 1e3,
+    duration: span.duration * 1e3,
   });
 }

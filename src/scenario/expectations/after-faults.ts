@@ -24,7 +24,14 @@ const expectation = (
 ): ExpectationKeyword<AfterFaults> => {
   const example = `${name}(app) within ${within}`;
   return {
-    ...{ name, about, example, groups: 'clients', evaluate, summary, needs: [], allowsBulkCalls: true },
+    name,
+    about,
+    example,
+    groups: 'clients',
+    evaluate,
+    summary,
+    needs: [],
+    allowsBulkCalls: true,
     read: (subject) =>
       wholeGroup(subject, 'a client group') ??
       andThen(readWithin(subject.rest, example), (limit) =>

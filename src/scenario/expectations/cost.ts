@@ -61,8 +61,11 @@ export const cost: ExpectationKeyword<CostBound> = {
   groupOf: ({ of }) => of,
   evaluate: (bound, { record }) => evaluateCost(bound, costsIn([record.costs], bound.of)),
   metric: ({ of, comparison, bound, written }) => ({
-    ...{ name: costName(of), unit: costUnit(written.currency) },
-    ...{ comparison, bound, isMaximum: false },
+    name: costName(of),
+    unit: costUnit(written.currency),
+    comparison,
+    bound,
+    isMaximum: false,
   }),
   summary: 'one run',
   needs: [],

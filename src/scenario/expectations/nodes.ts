@@ -56,7 +56,11 @@ export const nodeCount: ExpectationKeyword<NodeCount> = {
   },
   metric: ({ group, comparison, bound }) => ({
     name: `${isUpper({ comparison, bound }) ? 'peak' : 'minimum'} of nodes(${group})`,
-    ...{ unit: 'count', comparison, bound, isMaximum: true, chart: 'autoscaling' },
+    unit: 'count',
+    comparison,
+    bound,
+    isMaximum: true,
+    chart: 'autoscaling',
   }),
   summary: 'the longest',
   needs: [],

@@ -35,8 +35,11 @@ const NO_FAULT = 'no fault had an effect';
 const common = {
   groupOf: ({ of }: Objective) => of,
   metric: ({ text, comparison, bound }: Objective): BoundedMetric => ({
-    ...{ name: withoutBound(text), unit: 'duration' },
-    ...{ comparison, bound, isMaximum: true },
+    name: withoutBound(text),
+    unit: 'duration',
+    comparison,
+    bound,
+    isMaximum: true,
   }),
   summary: 'the longest and the mean',
   needs: [],

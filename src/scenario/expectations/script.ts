@@ -24,7 +24,12 @@ const expectation = (
   about: string,
   evaluate: (statements: readonly Operation[]) => Evaluation,
 ): ExpectationKeyword<ScriptExpectation> => ({
-  ...{ name, about, example: `${name}(app)`, groups: 'clients', summary: 'one run', needs: [] },
+  name,
+  about,
+  example: `${name}(app)`,
+  groups: 'clients',
+  summary: 'one run',
+  needs: [],
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,

@@ -49,8 +49,11 @@ export const worstKey: ExpectationKeyword<WorstKey> = {
   groupOf: ({ inner }) => (inner.kind === 'bound' ? inner.of : inner.group),
   evaluate,
   metric: ({ text, inner }) => ({
-    ...{ name: withoutBound(text), unit: unitOf(inner), isMaximum: true },
-    ...{ comparison: inner.comparison, bound: inner.bound },
+    name: withoutBound(text),
+    unit: unitOf(inner),
+    isMaximum: true,
+    comparison: inner.comparison,
+    bound: inner.bound,
   }),
   summary: 'one run',
   needs: [],

@@ -35,8 +35,11 @@ export const inEvery: ExpectationKeyword<Windowed> = {
   evaluate,
   metric: ({ inner, window }) => ({
     name: `${withoutBound(inner.text)} in the worst ${durationNotation(window).replace(/^60s$/, '1min')}`,
-    ...{ unit: unitOf(inner), comparison: inner.comparison, bound: inner.bound },
-    ...{ isMaximum: true, chart: 'worst-window' },
+    unit: unitOf(inner),
+    comparison: inner.comparison,
+    bound: inner.bound,
+    isMaximum: true,
+    chart: 'worst-window',
   }),
   summary: 'one run',
   needs: [],
@@ -85,11 +88,9 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
   const { value, from, to } = worst;
   const isUniform = value < Infinity && windows.length > 1 && windows.every((each) => each.value === value);
   const found: WorstWindow = {
-    ...{
-      from,
-      to,
-      when: isUniform ? 'in every window' : whenText(worst, scenario.clients, scenario.duration),
-    },
+    from,
+    to,
+    when: isUniform ? 'in every window' : whenText(worst, scenario.clients, scenario.duration),
     lengthened: lengthenedText(windows, formatCount(needed, noun)),
     course: courseOf(windows, severity),
   };

@@ -132,7 +132,8 @@ export const printRegions = (regions: readonly Region[]) =>
         name,
         {
           zones: String(zones) === String(zoneNames(name, zones.length)) ? zones.length : zones,
-          ...{ like: like === name ? undefined : like, coordinates },
+          like: like === name ? undefined : like,
+          coordinates,
           rtt: times.length === 0 ? undefined : Object.fromEntries(times),
         },
       ];

@@ -158,9 +158,21 @@ function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
   const { name, count, target, arrivals, operations, keys, object, priority } = draft;
   const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
   return {
-    ...{ name, count, target, arrivals, operations, keys, object, ...defaults },
+    name,
+    count,
+    target,
+    arrivals,
+    operations,
+    keys,
+    object,
+    ...defaults,
     ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
-    ...{ priority, from, until, maxInFlight, maxOperations, history },
+    priority,
+    from,
+    until,
+    maxInFlight,
+    maxOperations,
+    history,
     ...(transactions && { transactions, restarts }),
     ...(draft.driver !== undefined && { driver: draft.driver }),
     ...(draft.placement && { placement: draft.placement }),

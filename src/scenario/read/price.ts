@@ -19,7 +19,8 @@ export function readTrafficPrices(context: ScenarioContext, network: Node | unde
   const { betweenZones, betweenRegions } = read.values;
   if (betweenZones && betweenRegions && betweenZones.currency !== betweenRegions.currency)
     context.report(read.node('betweenRegions')!, 'network.price.betweenRegions', {
-      ...{ expected: `an amount in ${betweenZones.currency}`, received: betweenRegions.text },
+      expected: `an amount in ${betweenZones.currency}`,
+      received: betweenRegions.text,
       hint: SAME_CURRENCY,
     });
   return read.values;

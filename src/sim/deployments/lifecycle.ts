@@ -22,16 +22,16 @@ export interface Lifecycle {
 }
 
 const DEFAULTS = {
-  ...{
-    provision: '0s',
-    start: '0s',
-    ready: '0s',
-    warmUp: '0s',
-    slowdown: 1,
-    startCpu: '0%',
-    warmUpCpu: '0%',
-  },
-  ...{ discovery: '1s', preStop: '5s', gracePeriod: '30s' },
+  provision: '0s',
+  start: '0s',
+  ready: '0s',
+  warmUp: '0s',
+  slowdown: 1,
+  startCpu: '0%',
+  warmUpCpu: '0%',
+  discovery: '1s',
+  preStop: '5s',
+  gracePeriod: '30s',
 } as const;
 
 const time = (about: string) => field({ is: 'duration', about });
@@ -111,7 +111,8 @@ export function printLifecycle(given: Lifecycle): Readonly<Record<string, string
         given[key] === 0 ? '0%' : notation('ratio', given[key]),
       ]),
     ),
-    ...{ slowdown: given.slowdown, machines: given.machines },
+    slowdown: given.slowdown,
+    machines: given.machines,
   };
   return Object.fromEntries(
     Object.entries(printed).filter(([key, value]) => value !== Reflect.get(DEFAULTS, key)),

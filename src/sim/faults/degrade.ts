@@ -89,13 +89,17 @@ const ofNodes = hitsNodes<Degrade>({
   }),
   oneOf: LINK_KEYS,
   read: ({ to, message, flapping, share = 0.5, perKind = false, ...values }, nodes) => ({
-    ...{ kind: 'degrade', nodes, link: only(values as Partial<Link>, () => true) },
+    kind: 'degrade',
+    nodes,
+    link: only(values as Partial<Link>, () => true),
     ...(to !== undefined && { to: to as Selector }),
     ...(typeof message === 'string' && { message }),
     ...(flapping !== undefined && { flapping: { period: flapping, share, perKind } as Flapping }),
   }),
   print: ({ to, message, link, flapping }) => ({
-    ...{ to: to && printNodes(to), message, ...printLink(link) },
+    to: to && printNodes(to),
+    message,
+    ...printLink(link),
     ...(flapping && {
       flapping: durationNotation(flapping.period),
       share: percentNotation(flapping.share),
@@ -111,7 +115,9 @@ const ofNodes = hitsNodes<Degrade>({
       ((hit.has(a) && (far?.has(b) ?? true)) || (hit.has(b) && (far?.has(a) ?? true)));
     const override: Override = {
       applies: flapping === undefined ? applies : inPeriods(world, applies, flapping, draw),
-      ...{ link: compilePartialLink(link), affected: 0, arrives: 0 },
+      link: compilePartialLink(link),
+      affected: 0,
+      arrives: 0,
     };
     const { overrides } = world.network;
     overrides.push(override);

@@ -101,8 +101,13 @@ const ofNodes = hitsNodes<Interrupt>({
           downMax,
         } as Interrupt),
   print: ({ sends, becomes, with: effect, lasting, holding, reaching, downMax }) => ({
-    ...{ sends, becomes: becomes && printNodes(becomes), with: effect, lasting: durationNotation(lasting) },
-    ...{ holding: holding && printDistribution(holding), reaching, downMax },
+    sends,
+    becomes: becomes && printNodes(becomes),
+    with: effect,
+    lasting: durationNotation(lasting),
+    holding: holding && printDistribution(holding),
+    reaching,
+    downMax,
   }),
   canHit: hasModel,
   hit: (world, nodes, action, draw, administrator) => watch(world, ids(nodes), action, draw, administrator),
@@ -120,7 +125,10 @@ const ofNodes = hitsNodes<Interrupt>({
       : generateTimeout(choose, cluster, 0.3, 3);
     const high = rounded(generateTimeout(choose, cluster, isBrief && group.showsRecovery ? 0.02 : 0.3, 3));
     return {
-      ...{ kind: 'interrupt', nodes: groupOf(group), with: effect, lasting: rounded(lasting) },
+      kind: 'interrupt',
+      nodes: groupOf(group),
+      with: effect,
+      lasting: rounded(lasting),
       sends: isByRole ? undefined : weighted(choose, sends),
       becomes: isByRole ? { kind: 'role', role: oneOf(choose, roles), group: name } : undefined,
       holding: mayHold && chance(choose, isBrief ? 0.9 : 0.6) ? { kind: 'uniform', low: 0, high } : undefined,
@@ -218,7 +226,9 @@ function watch(
     if (own.length > 0) release();
   };
   const rule: Rule = {
-    ...{ action: 'hold', affected: 0, held: [] },
+    action: 'hold',
+    affected: 0,
+    held: [],
     blocks(sender, _to, message) {
       // Messages that another fault had held back also reach this code, long after they were sent.
       if (message === undefined || !watched.includes(sender) || !world.isRunning(sender)) return false;

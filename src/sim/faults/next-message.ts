@@ -52,7 +52,8 @@ const ofReceivers = <K extends string>(name: K, action: 'drop' | 'hold', about: 
     hitsClients: true,
     fields: () => (action === 'hold' ? { ...fields, copy } : fields),
     read: ({ from, message, skip, copy }, nodes) => ({
-      ...{ kind: name, nodes },
+      kind: name,
+      nodes,
       ...(from !== undefined && { from: from as Selector }),
       ...(typeof message === 'string' && { message }),
       ...(typeof skip === 'number' && { skip }),

@@ -58,8 +58,17 @@ export class Flights {
     const copies = this.between(from, to, message);
     const known = copies.find((each) => each.fate === 'held') ?? copies.findLast(isLost);
     const flight: Flight = known ?? {
-      ...{ from, to, message, sentAt: now, step: undefined, ...copies.at(-1) },
-      ...{ fate, dueAt: at, handledAt: undefined, wasHeld: false, isDuplicate: copies.length > 0 },
+      from,
+      to,
+      message,
+      sentAt: now,
+      step: undefined,
+      ...copies.at(-1),
+      fate,
+      dueAt: at,
+      handledAt: undefined,
+      wasHeld: false,
+      isDuplicate: copies.length > 0,
     };
     if (known === undefined) this.follow(message, flight);
     Object.assign(flight, { fate, dueAt: at, wasHeld: known !== undefined });

@@ -52,7 +52,10 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
   const keywords = [...STEPS, ...((context.keywords.step ?? []) as readonly AnyStep[])];
   const keyword = keywords.findLast((each) => beginsWith(written, each));
   const begins: Node = {
-    ...{ kind: 'scalar', value: written, text: written, exact: true },
+    kind: 'scalar',
+    value: written,
+    text: written,
+    exact: true,
     offset: entry?.keyOffset ?? node.offset,
   };
   if (keyword === undefined) {
@@ -69,7 +72,11 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
   if (!keyword.inside && entry !== undefined) return wrong(example, `write ${name} without a colon`);
   const args = written.slice(name.length).trimStart();
   const phrase: Phrase = {
-    ...{ context, groups, args, inside: entry?.value ?? node, path: join(path, name) },
+    context,
+    groups,
+    args,
+    inside: entry?.value ?? node,
+    path: join(path, name),
     text(read) {
       const result = read(args);
       if (result.ok) return result.value;

@@ -10,9 +10,14 @@ import { history } from './sessions/history.js';
 const evaluate = (object: string, lines: readonly string[], held?: (value: Json) => boolean) =>
   checkLostUpdates(history(...lines), { object, ...(held && { held }) });
 const contents = (...held: readonly (Json | undefined)[]): ContentsRecord => ({
-  ...{ group: 'db', every: 1, requestedAt: 0 },
+  group: 'db',
+  every: 1,
+  requestedAt: 0,
   members: held.map((last, i) => ({
-    ...{ node: `db/${i + 1}`, series: [], last, out: last === undefined ? 'down' : undefined },
+    node: `db/${i + 1}`,
+    series: [],
+    last,
+    out: last === undefined ? 'down' : undefined,
   })),
 });
 

@@ -32,7 +32,8 @@ describe('with one operation per 10 ms, all of which succeed', () => {
   const MS = 1e6;
   const delayed = (latencyMs: (atMs: number) => number) =>
     history(() => false).map(({ beganAt: i }) => ({
-      ...{ beganAt: 10 * i * MS, isOk: true },
+      beganAt: 10 * i * MS,
+      isOk: true,
       endedAt: (10 * i + Math.max(1, latencyMs(10 * i))) * MS,
     }));
   const hang = (at: number, to: number) => (within(at, 10_000, to) ? to - at : 0);
@@ -62,7 +63,8 @@ test.each([
   'if one in %d operations still fails after an outage of 10 s, the recovery time is %d s',
   (every, seconds) => {
     const operations = Array.from({ length: 10_000 }, (_, i) => ({
-      ...{ beganAt: i * 1e7, endedAt: i * 1e7 + 1 },
+      beganAt: i * 1e7,
+      endedAt: i * 1e7 + 1,
       isOk: i < 1000 || (i >= 2000 && i % every !== every - 1),
     }));
     const time = recoveryTime(operations, [10e9])! / 1e9;

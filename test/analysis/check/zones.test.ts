@@ -56,8 +56,17 @@ describe('registers whose values are written once', () => {
 
 describe('the zone algorithm cannot decide if', () => {
   const op = (f: string, value: number, start: number, end: number): Operation => ({
-    ...{ id: start, process: start, f, key: undefined, input: value, output: value, outcome: 'ok' },
-    ...{ start, end, invokedAt: start, completedAt: end },
+    id: start,
+    process: start,
+    f,
+    key: undefined,
+    input: value,
+    output: value,
+    outcome: 'ok',
+    start,
+    end,
+    invokedAt: start,
+    completedAt: end,
   });
 
   it('a value is written twice', () => {

@@ -18,13 +18,11 @@ function recorded(name: string): string {
 
 const REQUESTS = times(4, (i): Sketch => {
   const call = (service: string, at: number, kind: 'server' | 'consumer'): Sketch => ({
-    ...{
-      service: 'api',
-      kind: kind === 'server' ? 'client' : 'producer',
-      at,
-      ms: 8,
-      tags: { error: i === 3 },
-    },
+    service: 'api',
+    kind: kind === 'server' ? 'client' : 'producer',
+    at,
+    ms: 8,
+    tags: { error: i === 3 },
     below: [{ service, kind, at: at + 1, ms: 5 + i / 2 }],
   });
   const query: Sketch = { service: 'api', kind: 'client', at: 21, ms: 2, tags: { 'db.system': 'mysql' } };

@@ -36,7 +36,11 @@ const PROPOSALS = [
 ];
 
 export const paxos: Model<Paxos> = {
-  ...{ name: 'paxos', about: 'Paxos', source: 'Paxos Made Simple', leavesOut: 'crashes', params: {} },
+  name: 'paxos',
+  about: 'Paxos',
+  source: 'Paxos Made Simple',
+  leavesOut: 'crashes',
+  params: {},
   init(_, ctx) {
     ctx.setTimer({ kind: 'tick' }, 3 * MS);
     for (const { node, at, ballot, value } of PROPOSALS)

@@ -96,8 +96,15 @@ function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shar
     { file: 'regressions/old.yaml', verdict: 'pass', reasons: [] },
   ];
   return hunt.result({
-    ...{ version: '0.1.0', file: 'x.yaml', source: 'abc', shard, regressions, files: {} },
-    ...{ first, requested: outcomes.length, rerun: `foretell hunt x.yaml --all${flag(shard)} --set a=b` },
+    version: '0.1.0',
+    file: 'x.yaml',
+    source: 'abc',
+    shard,
+    regressions,
+    files: {},
+    first,
+    requested: outcomes.length,
+    rerun: `foretell hunt x.yaml --all${flag(shard)} --set a=b`,
     minimals: new Map(hunt.found.map(({ signature, seeds: [seed = ''] }) => [signature, minimal(seed)])),
   });
 }

@@ -37,7 +37,11 @@ export function paxos(bug: Bug): AnyModel {
     messages: Messages;
     rules: 'agreement';
   }> = {
-    ...{ name: 'paxos', about: 'Paxos', source: 'Paxos Made Simple', leavesOut: 'crashes', params: {} },
+    name: 'paxos',
+    about: 'Paxos',
+    source: 'Paxos Made Simple',
+    leavesOut: 'crashes',
+    params: {},
     init: () => ({ promises: new Map(), votes: new Map(), rounds: new Map(), decided: new Map() }),
     on: {
       request({ rounds }, request, ctx) {

@@ -10,7 +10,10 @@ test('the probe run of a hunt detects that Raft syncs its disk, reads its clock 
   const parsed = parseScenario(text, { file: 'raft.yaml', models, readFile: () => undefined });
   expect(parsed.ok && probeResultsOf([parsed.scenario], models).groups).toEqual([
     {
-      ...{ group: 'db', readsWallClock: true, syncsDisk: true, sendsTo: ['db'] },
+      group: 'db',
+      readsWallClock: true,
+      syncsDisk: true,
+      sendsTo: ['db'],
       // Elections are rare and begin with a broadcast, so hunts prefer them to the frequent heartbeats.
       sends: expect.arrayContaining([
         [1, 'append'],

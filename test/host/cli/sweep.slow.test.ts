@@ -44,8 +44,14 @@ sweep: { clients.users.arrivals: [poisson(100/s), poisson(200/s)] }
 const foretell = verboseForetellIn(DIR);
 
 const GRID = [
-  ...['sweep', 'queue.yaml', '--json', '--no-report'],
-  ...['--set', 'clients.users.arrivals=poisson(100/s..900/s:5)', '--set', 'nodes.server.params.servers=1,2'],
+  'sweep',
+  'queue.yaml',
+  '--json',
+  '--no-report',
+  '--set',
+  'clients.users.arrivals=poisson(100/s..900/s:5)',
+  '--set',
+  'nodes.server.params.servers=1,2',
 ];
 /** Returns the output folder of the sweep, or `undefined` if it does not exist yet. */
 function folderOf(out: string): string | undefined {

@@ -42,8 +42,16 @@ export async function localFleet(files: Readonly<Record<string, string>>) {
   };
   const startRedis = (persistence = true) =>
     start('redis-server', [
-      ...['--bind', '127.0.0.1', '--port', String(port), '--requirepass', 'secret', '--save', ''],
-      ...['--appendonly', persistence ? 'yes' : 'no'],
+      '--bind',
+      '127.0.0.1',
+      '--port',
+      String(port),
+      '--requirepass',
+      'secret',
+      '--save',
+      '',
+      '--appendonly',
+      persistence ? 'yes' : 'no',
     ]);
   const redis = startRedis();
   const client = new Redis(url, { maxRetriesPerRequest: null }).on('error', () => {});
@@ -55,7 +63,10 @@ export async function localFleet(files: Readonly<Record<string, string>>) {
   await client.ping();
   const queue = `bull:foretell-${buildDigest()}`;
   return {
-    ...{ folder, url, redis, startRedis },
+    folder,
+    url,
+    redis,
+    startRedis,
     /** Number of chunks that workers have taken and not completed. */
     active: () => client.llen(`${queue}:active`),
     worker: (cli = CLI) =>

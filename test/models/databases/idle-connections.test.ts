@@ -19,14 +19,12 @@ function system({
     ...(pool > 0 && { calls: { db: { limit: `pool(${pool})` } } }),
   };
   const burst = (target: string, from: string) => ({
-    ...{
-      target,
-      from,
-      count: 3,
-      arrivals: 'closed(think=0s)',
-      maxOperations: 3,
-      operations: { read: '100%' },
-    },
+    target,
+    from,
+    count: 3,
+    arrivals: 'closed(think=0s)',
+    maxOperations: 3,
+    operations: { read: '100%' },
   });
   return JSON.stringify({
     duration: '6s',

@@ -32,7 +32,11 @@ const SHORT: Settings = {
 /** Nine nodes in addition to the coordinator. */
 const groupWith = (params: Partial<Group['params']>, isPlaced = true): Group => ({
   params: {
-    ...{ partitioner: 'ring', virtualNodes: 50, slots: 64, initialMembers: 0, replicas: 3 },
+    partitioner: 'ring',
+    virtualNodes: 50,
+    slots: 64,
+    initialMembers: 0,
+    replicas: 3,
     ...params,
   } as Group['params'],
   members: Array.from({ length: 10 }, (_, i) => i),

@@ -69,7 +69,7 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
       recorders.set(`${group}.${resource}`, watch);
       return watch;
     },
-    ...{ link: { latency: { kind: 'constant', value: 0 } } },
+    link: { latency: { kind: 'constant', value: 0 } },
   });
   let next = 0;
   const numbers = new Map(

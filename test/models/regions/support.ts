@@ -34,7 +34,11 @@ export const expectNear = (seconds: number, measured: number) =>
 export function dig(name: string, set: Settings, seed = '1') {
   const answers: { at: number; group: string | undefined; ttl: number }[] = [];
   const model = defineModel({
-    ...{ name: 'dig', about: '', source: '', leavesOut: '', params: {} },
+    name: 'dig',
+    about: '',
+    source: '',
+    leavesOut: '',
+    params: {},
     init: () => null,
     on: {
       request(_state, request, ctx) {

@@ -44,7 +44,9 @@ const release = (v2: object, params: object, { nodes, lifecycle, users }: Settin
     duration: '100s',
     nodes: {
       api: apiOf(4, { v2 }, { start: '2s', ...lifecycle }, 'compute 300ms'),
-      ...{ prom: monitoringOf(), deploy: rolloutOf({ ...GATE, ...params }), ...nodes },
+      prom: monitoringOf(),
+      deploy: rolloutOf({ ...GATE, ...params }),
+      ...nodes,
     },
     clients: { users: usersOf('constant(8/s)', users) },
   });

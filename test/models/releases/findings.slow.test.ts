@@ -27,7 +27,8 @@ async function reportOf(
   for (const seed of seeds) experiment.add(runOne(read.scenario, models, seed));
   const { report, result } = await experiment.concludeWithCause();
   return {
-    ...{ report, result },
+    report,
+    result,
     text: summary(report, { width: 80, color: false }).replace(/\s+/g, ' '),
     charts: chooseCharts(report, undefined).drawn.map(({ name }) => name),
   };

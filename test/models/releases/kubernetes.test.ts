@@ -14,7 +14,12 @@ const scaledTo = (sizes: readonly number[]) => ({
   scaler: {
     model: 'scaling/autoscaler',
     params: {
-      ...{ group: 'api', min: 10, max: 20, decisionInterval: '10s', window: '1s', delay: '0s' },
+      group: 'api',
+      min: 10,
+      max: 20,
+      decisionInterval: '10s',
+      window: '1s',
+      delay: '0s',
       schedule: sizes.map((min, i) => ({ at: `${30 + 10 * i}s`, min })),
     },
   },
@@ -27,7 +32,8 @@ test('C1: a version that never becomes ready stops at the limits', () => {
 
 test('C1: unready old pods are kept as well', () => {
   const { sizesAt } = released({
-    ...{ duration: '60s', faults: [{ at: '1s', crash: 'api' }] },
+    duration: '60s',
+    faults: [{ at: '1s', crash: 'api' }],
     nodes: { api: apiOf(10, STUCK), deploy: rolloutOf({ like: 'kubernetes@1.34' }) },
   });
   expect(sizesAt(59)).toBe('8/5');

@@ -31,7 +31,8 @@ function alertTimes({ before = 3900, length = 1600, timing = [15, 15, 5], traffi
       .map(([f, each]) => [
         `${f}${i}`,
         usersOf(`constant(${Number(each.toFixed(6))}/s)`, {
-          ...{ operations: { [f]: '100%' }, from: `${before + from}s` },
+          operations: { [f]: '100%' },
+          from: `${before + from}s`,
           until: `${before + (phases[i + 1]?.[0] ?? length)}s`,
         }),
       ]),
@@ -90,7 +91,10 @@ test.each<[string, Case, number[]]>([
   [
     'A9',
     {
-      ...{ traffic: outage(0.1, 1800), before: 22_200, length: 3600, timing: [60, 60, 20] },
+      traffic: outage(0.1, 1800),
+      before: 22_200,
+      length: 3600,
+      timing: [60, 60, 20],
       alert: { when: 'burn-rate(api) > 6', window: ['6h', '30min'] },
     },
     [1340, 3500],
@@ -143,7 +147,10 @@ function shareSeen(life: number, age: number, labels: 'same' | 'new'): number | 
   const node = 0 as NodeId;
   let [pod, respond]: [number, ResponseListener] = [0, () => {}];
   const control: Partial<ControlPlane> = {
-    ...{ nodesOf: () => [node], isUp: () => true, versionOf: () => 'v1', incarnationOf: () => pod },
+    nodesOf: () => [node],
+    isUp: () => true,
+    versionOf: () => 'v1',
+    incarnationOf: () => pod,
     deployment: () => ({ instances: () => [{ node, createdAt: labels === 'new' ? pod : 0 }] }) as never,
     onResponse(_, listener) {
       respond = listener;
@@ -204,8 +211,11 @@ test('a canary that is 73 % slower passes with the default buckets, and fails wi
         api: apiOf(4, { v2: { slowdown: 1.73 } }, {}, 'compute 110ms'),
         prom: monitoringOf(buckets),
         deploy: rolloutOf({
-          ...{ strategy: 'canary', stages: '25%', bake: '2min' },
-          ...{ monitoring: 'prom', gate: 'p99 < 1.2 x baseline' },
+          strategy: 'canary',
+          stages: '25%',
+          bake: '2min',
+          monitoring: 'prom',
+          gate: 'p99 < 1.2 x baseline',
         }),
       },
       clients: { users: usersOf('constant(20/s)') },

@@ -65,11 +65,18 @@ export const apiOf = (
   lifecycle: object = {},
   operations = 'compute 1ms',
 ) => ({
-  ...{ model: 'service', count, lifecycle, versions },
+  model: 'service',
+  count,
+  lifecycle,
+  versions,
   params: { operations },
 });
 
 export const usersOf = (arrivals: string, more: object = {}) => ({
-  ...{ target: 'api', arrivals, balance: 'round-robin', history: false },
-  ...{ operations: { write: '100%' }, ...more },
+  target: 'api',
+  arrivals,
+  balance: 'round-robin',
+  history: false,
+  operations: { write: '100%' },
+  ...more,
 });

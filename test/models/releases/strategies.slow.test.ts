@@ -146,7 +146,8 @@ test('pages counts from the release, and no-pages is its opposite', () => {
   const verdicts = (v2: object) =>
     release(v2, AT_ONCE, {
       nodes: {
-        ...{ api: apiOf(10, { v2 }), deploy: rolloutOf(AT_ONCE) },
+        api: apiOf(10, { v2 }),
+        deploy: rolloutOf(AT_ONCE),
         prom: monitoringOf({ alerts: { errors: { when: 'errors(api) > 1%', for: '1min' } } }),
       },
       expect: [

@@ -14,12 +14,13 @@ export const clientsOf = (target: string, load: Load) =>
     load.map(([from, rate], i) => [
       `load${i}`,
       {
-        ...{ target, arrivals: `constant(${rate}/s)`, operations: { write: '100%' }, history: false },
-        ...{
-          from: `${from}s`,
-          until: `${load[i + 1]?.[0] ?? DURATION}s`,
-          ...(target === 'api' && { balance: 'round-robin' }),
-        },
+        target,
+        arrivals: `constant(${rate}/s)`,
+        operations: { write: '100%' },
+        history: false,
+        from: `${from}s`,
+        until: `${load[i + 1]?.[0] ?? DURATION}s`,
+        ...(target === 'api' && { balance: 'round-robin' }),
       },
     ]),
   );
@@ -28,7 +29,9 @@ export const clientsOf = (target: string, load: Load) =>
 export const percent = (load: Load): Load => load.map(([from, value]) => [from, value / 5]);
 
 export const pods = (count: number, lifecycle: object, cores?: number) => ({
-  ...{ model: 'service', count, lifecycle: { discovery: '0s', preStop: '0s', ...lifecycle } },
+  model: 'service',
+  count,
+  lifecycle: { discovery: '0s', preStop: '0s', ...lifecycle },
   params: { operations: 'compute 50ms', ...(cores && { cores, threads: cores, queueLimit: 2 }) },
 });
 

@@ -44,7 +44,9 @@ export function run(scaled: Scaled) {
   const { record, evaluations } = evaluated(textOf(scaled));
   const of = (name: string) => record.deployments!.find(({ group }) => group === name)!;
   return {
-    ...{ record, evaluations, operations: record.clients[0]!.operations },
+    record,
+    evaluations,
+    operations: record.clients[0]!.operations,
     desired: (name = 'api') =>
       of(name)
         .changes.map(({ at, desired }) => `${desired}@${at / S}`)

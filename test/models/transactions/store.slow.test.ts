@@ -110,9 +110,13 @@ test.each([
   ['optimistic', 'add', '0s', 'pass'],
 ])('a bank at %s by %s, audited from %s: %s', (level, by, from, verdict) => {
   const { verdicts } = evaluated(textOf('transactions/bank.yaml'), {
-    ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
-    ...{ 'nodes.db.params.isolation': level, 'clients.app.transactions.pay': `transfer(by=${by})` },
-    ...{ expect: '[money-conserved(db)]', observe: '[]' },
+    duration: '3s',
+    'clients.app.until': '2s',
+    'clients.auditor.from': from,
+    'nodes.db.params.isolation': level,
+    'clients.app.transactions.pay': `transfer(by=${by})`,
+    expect: '[money-conserved(db)]',
+    observe: '[]',
   });
   expect(verdicts).toEqual([verdict]);
 });

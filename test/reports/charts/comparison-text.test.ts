@@ -31,8 +31,15 @@ function compared(
   ...metrics: (readonly [name: keyof typeof ROWS, a: number, b: number, error: number, verdicts?: string])[]
 ) {
   const rows = metrics.map(([name, a, b, error]) => ({
-    ...{ of: 'users', operation: 'all', ...ROWS[name], a, b, pairs: [] },
-    ...{ difference: b - a, ciLow: b - a - error, ciHigh: b - a + error },
+    of: 'users',
+    operation: 'all',
+    ...ROWS[name],
+    a,
+    b,
+    pairs: [],
+    difference: b - a,
+    ciLow: b - a - error,
+    ciHigh: b - a + error,
     verdict: Math.abs(b - a) <= error ? 'no difference shown' : b > a ? 'higher' : 'lower',
   }));
   const side = (i: 0 | 1, release: string) => ({

@@ -20,9 +20,17 @@ function diagramOf(names: readonly string[], pairs: readonly (readonly [number, 
       resources: i % 2 === 0 ? [] : [{ name: i % 7 === 3 ? `connections to ${name}` : 'threads', ...load }],
     })),
     edges: [...new Map(pairs.map((pair) => [String(pair), pair])).values()].map(([from, to], i) => ({
-      ...{ from: names[from]!, to: names[to]!, isOneWay: false, rate_per_s: 250, p50_ms: 1, p99_ms: 12.5 },
-      ...{ failed: i % 4 === 0 ? 0.0123 : 0, retries_per_s: i % 9 === 8 ? 100 : 0 },
-      ...{ rates_per_s: [0, 12_345, 7], retryRates_per_s: [0, 45_678, 0], failures: [0, 1, 0] },
+      from: names[from]!,
+      to: names[to]!,
+      isOneWay: false,
+      rate_per_s: 250,
+      p50_ms: 1,
+      p99_ms: 12.5,
+      failed: i % 4 === 0 ? 0.0123 : 0,
+      retries_per_s: i % 9 === 8 ? 100 : 0,
+      rates_per_s: [0, 12_345, 7],
+      retryRates_per_s: [0, 45_678, 0],
+      failures: [0, 1, 0],
     })),
     faults: [{ text: 'crash', kind: 'crash', nodes: [`${names[1]}/1`], from_s: 1, to_s: 2, isCause: true }],
     failure: {
@@ -131,7 +139,9 @@ function problemsOf({ width, height, nodes, edges }: Scene): string[] {
 }
 
 const positionsOf = ({ width, height, nodes, edges }: Scene) => [
-  ...[width, height, nodes.map(({ box, bar }) => [box, bar?.track])],
+  width,
+  height,
+  nodes.map(({ box, bar }) => [box, bar?.track]),
   edges.map(({ path, arrowhead, label }) => [path, arrowhead, label]),
 ];
 

@@ -8,8 +8,13 @@ import { textWidth } from '../../../reports/charts/theme.js';
 import { loadFont } from '../../../reports/pages/font.js';
 
 const fault = (text: string, nodes: readonly string[] = [], from_s = 10, to_s = 20) => ({
-  ...{ text, kind: text.split(' ')[0]!, nodes, from_s, to_s },
-  ...{ affected: 1, unit: 'nodes' },
+  text,
+  kind: text.split(' ')[0]!,
+  nodes,
+  from_s,
+  to_s,
+  affected: 1,
+  unit: 'nodes',
 });
 
 describe('the frame', () => {

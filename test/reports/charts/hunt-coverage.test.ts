@@ -61,7 +61,14 @@ describe('cells', () => {
       cleanHunt({ conditions: [{ ...cleanHunt().conditions[0]!, seeds, during: [] }], faults: [] });
     const text = (seeds: number) => at('a follower is sent a snapshot', 'any run', hunt(seeds))?.text;
     expect([0, 1, 9, 10, 500, 994, 999, 1000].map(text)).toEqual([
-      ...['×', '0.1 %', '0.9 %', '1 %', '50 %', '99.4 %', '99.9 %', '100 %'],
+      '×',
+      '0.1 %',
+      '0.9 %',
+      '1 %',
+      '50 %',
+      '99.4 %',
+      '99.9 %',
+      '100 %',
     ]);
   });
 

@@ -53,8 +53,15 @@ test('a bound on availability is drawn on the error rate, and the title names th
   const sweep = days([2]);
   const points = sweep.points.map((each, i): SweepPoint => {
     const metric = {
-      ...{ name: 'availability(riders)', unit: 'ratio', better: 'higher', bound: 0.999, maximum: false },
-      ...{ value: i === 2 ? 0.6 : 1, ciLow: null, ciHigh: null, population: 1000 },
+      name: 'availability(riders)',
+      unit: 'ratio',
+      better: 'higher',
+      bound: 0.999,
+      maximum: false,
+      value: i === 2 ? 0.6 : 1,
+      ciLow: null,
+      ciHigh: null,
+      population: 1000,
       row: { metric: 'availability', of: 'riders', operation: 'all' },
     } as MetricResult;
     const verdict = i === 2 ? 'fail' : 'pass';

@@ -71,8 +71,16 @@ test('a measure with a bound on its mean comes first, and its panel shows the bo
   const { measured, of } = result.points[0]!.rows.find(({ metric }) => metric.includes('fullest'))!;
   const specWith = (maximum: boolean) => {
     const metric = {
-      ...{ name: 'mean(keys.fullest)', unit: 'ratio', better: 'lower' as const, bound: 0.5, maximum },
-      ...{ value: 0.1, ciLow: null, ciHigh: null, population: 3, measured: measured! },
+      name: 'mean(keys.fullest)',
+      unit: 'ratio',
+      better: 'lower' as const,
+      bound: 0.5,
+      maximum,
+      value: 0.1,
+      ciLow: null,
+      ciHigh: null,
+      population: 3,
+      measured: measured!,
       row: { metric: 'mean(keys.fullest)', of, operation: 'all' },
     };
     const text = 'mean(keys.fullest) < 50%';

@@ -37,10 +37,23 @@ function windowed(data: ReportData): ReportData {
   const text = `p99(app) < 50ms in every ${at(2)}s`;
   const window = { from_s: at(4), to_s: at(6), text: `from ${at(4)} s to ${at(6)} s` };
   const expectation: ReportData['result']['expectations'][number] = {
-    ...{ text, verdict: 'fail', observed: `80.0 ms ${window.text}`, checked: 1000, seeds: ['1'] },
+    text,
+    verdict: 'fail',
+    observed: `80.0 ms ${window.text}`,
+    checked: 1000,
+    seeds: ['1'],
     metric: {
-      ...{ name: `p99(app) in the worst ${at(2)}s`, unit: 'ms', better: 'lower', bound: 50, value: 80 },
-      ...{ ciLow: null, ciHigh: null, maximum: true, window, population: 1000, chart: 'worst-window' },
+      name: `p99(app) in the worst ${at(2)}s`,
+      unit: 'ms',
+      better: 'lower',
+      bound: 50,
+      value: 80,
+      ciLow: null,
+      ciHigh: null,
+      maximum: true,
+      window,
+      population: 1000,
+      chart: 'worst-window',
       row: { metric: 'latency', of: 'app', operation: 'all', quantile: 0.99 },
     },
   };

@@ -62,7 +62,7 @@ export function smallRun(): ReportData {
     latencyOverTime: failing.latencyOverTime.filter((row) => row.time_s < 4),
     throughputOverTime: failing.throughputOverTime.filter((row) => row.time_s < 4),
     latencyPercentiles: failing.latencyPercentiles.filter((row) => row.operation === 'read'),
-    ...{ cacheOverTime: coldCache() },
+    cacheOverTime: coldCache(),
     tables: [],
     stationsOverTime: stationWindows(4, ['db disk', 'db network']),
     theories: [],

@@ -40,8 +40,14 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
     conditions: [
       coverage('a follower is sent a snapshot', '17', 123, { crash: 80, pause: 12, partition: 64 }),
       coverage('a leader is elected', '1', 1000, {
-        ...{ clock: 120, crash: 402, degrade: 211, disk: 37, hold: 190 },
-        ...{ partition: 451, pause: 210, slow: 96 },
+        clock: 120,
+        crash: 402,
+        degrade: 211,
+        disk: 37,
+        hold: 190,
+        partition: 451,
+        pause: 210,
+        slow: 96,
       }),
       coverage('a leader that was cut off finds out that another one has been elected', '3', 207, {
         partition: 207,
@@ -174,7 +180,12 @@ export function staleHunt(): HuntResult {
     reasons: [{ kind: 'regression', file: 'scenarios/regressions/stale-read.yaml', reasons }],
     seeds: { first: '1', done: 0, requested: null },
     regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'fail', reasons }],
-    ...{ expectations: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
+    expectations: [],
+    conditions: [],
+    faults: [],
+    operations: 0,
+    events: 0,
+    digest: '0'.repeat(16),
     activity: { periods: 0, progressing: 0, stuck: 0 },
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --for 60s',
   });

@@ -104,7 +104,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     detail,
     ...tables,
     measures: MEASURES,
-    ...{ cacheOverTime: coldCache() },
+    cacheOverTime: coldCache(),
     tables: [],
     stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],

@@ -112,8 +112,15 @@ test('a hunt in which nothing succeeds begins with the error, and does not sugge
 test('--verbose prints a long chain to its end', () => {
   const [lost] = failingHunt().failures;
   const chain = Array.from({ length: 50 }, (_, i) => ({
-    ...{ time_s: i, nodes: ['web/1'], text: `web/1 prints: line ${i + 1}`, event: '', effect: '' },
-    ...{ isWitness: i === 49, isFault: false, rank: 49 - i, messages: [] },
+    time_s: i,
+    nodes: ['web/1'],
+    text: `web/1 prints: line ${i + 1}`,
+    event: '',
+    effect: '',
+    isWitness: i === 49,
+    isFault: false,
+    rank: 49 - i,
+    messages: [],
   }));
   const hunt = failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] });
   expect(huntSummary(hunt, plain)).toMatch(/\* 50 .* line 50/);

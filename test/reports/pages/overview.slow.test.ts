@@ -32,8 +32,11 @@ function bounded(name: string, unit: 'ms' | 'ratio', value: number, bound: numbe
   const holds = better === 'lower' ? value < bound : value > bound;
   const row = { metric: name, of: 'app', operation: 'all' };
   return {
-    ...{ text: `${name} ${better === 'lower' ? '<' : '>'} ${bound}`, verdict: holds ? 'pass' : 'fail' },
-    ...{ observed: String(value), checked: 1000, seeds: [] },
+    text: `${name} ${better === 'lower' ? '<' : '>'} ${bound}`,
+    verdict: holds ? 'pass' : 'fail',
+    observed: String(value),
+    checked: 1000,
+    seeds: [],
     metric: {
       name,
       unit,

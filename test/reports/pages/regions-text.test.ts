@@ -22,8 +22,16 @@ expect: [ p50(users.eu) < 1s, max(users.eu) < 1s, linearizable(users) ]
 
 test('a hunt names the expectations that it ignores', () => {
   const result = createHunt(scenarioOf(FILE), { all: true, required: [], ownTimes: [] }).result({
-    ...{ version: '', file: '', source: '', shard: null, regressions: [], rerun: '', files: {} },
-    ...{ first: '1', requested: 0, minimals: new Map() },
+    version: '',
+    file: '',
+    source: '',
+    shard: null,
+    regressions: [],
+    rerun: '',
+    files: {},
+    first: '1',
+    requested: 0,
+    minimals: new Map(),
   });
   expect(result.ignored).toEqual(['p50(users.eu) < 1s', 'max(users.eu) < 1s']);
   expect(warningsOf(result).join()).toContain('ignored p50(users.eu) < 1s; max(users.eu) < 1s');

@@ -13,15 +13,26 @@ import { texts, titleOf } from '../charts/contract.js';
 import { point, sweepOf, words } from './fixture-sweeps.js';
 
 const checked = (text: string, holds: boolean): ExpectationResult => ({
-  ...{ text, verdict: holds ? 'pass' : 'fail' },
-  ...{ observed: '', checked: 1, seeds: [] },
+  text,
+  verdict: holds ? 'pass' : 'fail',
+  observed: '',
+  checked: 1,
+  seeds: [],
 });
 
 const lag = (value: number): ExpectationResult => ({
   ...checked('lag(workers) < 1s', value < 1000),
   metric: {
-    ...{ name: 'lag(workers)', unit: 'ms', better: 'lower', bound: 1000, maximum: false, population: 1 },
-    ...{ value, ciLow: null, ciHigh: null, row: { metric: 'lag', of: 'workers', operation: 'all' } },
+    name: 'lag(workers)',
+    unit: 'ms',
+    better: 'lower',
+    bound: 1000,
+    maximum: false,
+    population: 1,
+    value,
+    ciLow: null,
+    ciHigh: null,
+    row: { metric: 'lag', of: 'workers', operation: 'all' },
   },
 });
 

@@ -131,7 +131,18 @@ test('metrics are listed side by side for each operation, then measures, then co
   ]);
   const [all] = tables[0]!.rows;
   expect(all!.map((it) => it.text)).toEqual([
-    ...['app', '197', '99.4 %', '–', '–', '–', '–', '–', '–', '329 ms', '412 ms', '11,840 / – / 41 / 29'],
+    'app',
+    '197',
+    '99.4 %',
+    '–',
+    '–',
+    '–',
+    '–',
+    '–',
+    '–',
+    '329 ms',
+    '412 ms',
+    '11,840 / – / 41 / 29',
   ]);
   expect(all![2]!.interval).toBe('99.3 to 99.5 %');
   expect(tables[1]!.rows.map((row) => row.map((it) => it.text))).toEqual([

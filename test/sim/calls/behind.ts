@@ -56,7 +56,9 @@ export function behind(scenario: Scenario, services: readonly Service[]): Scenar
   const name = (i: number) => (i === services.length ? store : `service${i + 1}`);
   const groups = services.map(({ model, count, policy }, i) =>
     nodeGroup({
-      ...{ name: name(i), model, count },
+      name: name(i),
+      model,
+      count,
       params: { next: { nodes: [name(i + 1)] } },
       calls: { [name(i + 1)]: policy },
     }),
@@ -133,7 +135,12 @@ export const anyPolicy: fc.Arbitrary<Partial<Policy>> = fc.record(
     passDeadline: fc.boolean(),
     attempts: fc.integer({ min: 1, max: 6 }),
     retry: fc.constantFrom('any', 'safe', 'failed'),
-    ...{ backoff, budget, hedge, breaker, limit, balance },
+    backoff,
+    budget,
+    hedge,
+    breaker,
+    limit,
+    balance,
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
     fallback: fc.constant({ kind: 'value', value: 0 } as const),
   },

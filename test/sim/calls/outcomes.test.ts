@@ -89,7 +89,12 @@ test('an unknown outcome cannot be reported as a definite failure', () => {
   const silent = server(() => undefined);
   expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot report an unknown outcome');
   defineModel({
-    ...{ name: 'x', about: 'x', source: 'x', leavesOut: 'x', params: { next: nodes('x') }, init: () => ({}) },
+    name: 'x',
+    about: 'x',
+    source: 'x',
+    leavesOut: 'x',
+    params: { next: nodes('x') },
+    init: () => ({}),
     on: {
       *request(_state, request, ctx) {
         const result = yield* ctx.call(ctx.params.next, request);

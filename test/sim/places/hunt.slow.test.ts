@@ -26,7 +26,11 @@ const peerOf = (ctx: Context<Mirror>) => ctx.params.peer[0]!;
 
 /** One of two copies of a register in memory. After a restart, it takes the value of the other copy. */
 const mirror: Model<Mirror> = {
-  ...{ name: 'mirror', about: '', source: '', leavesOut: '', params },
+  name: 'mirror',
+  about: '',
+  source: '',
+  leavesOut: '',
+  params,
   init(hasRun, ctx) {
     ctx.persist(true);
     if (hasRun) ctx.send(peerOf(ctx), { kind: 'ask' });

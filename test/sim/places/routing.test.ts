@@ -44,7 +44,11 @@ test.each([
 
 /** Names `old` until 10 s and then `new`, with a TTL of 4 s. */
 const record = defineModel({
-  ...{ name: 'record', about: '', source: '', leavesOut: '', params: {} },
+  name: 'record',
+  about: '',
+  source: '',
+  leavesOut: '',
+  params: {},
   traits: [
     nameService({
       kind: 'authority',

@@ -24,7 +24,12 @@ function spreadsAt(sizes: readonly number[], file = FILE): readonly string[] {
     state: null;
     messages: { kind: 'tick'; step: number };
   }> = {
-    ...{ name: 'script', about: '', source: '', leavesOut: '', params: {}, operations: {} },
+    name: 'script',
+    about: '',
+    source: '',
+    leavesOut: '',
+    params: {},
+    operations: {},
     traits: [resizes(() => ({ group: 'api', max: 9 }))],
     init(_, ctx) {
       ctx.after(SECOND, { kind: 'tick', step: 0 });

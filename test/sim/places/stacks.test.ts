@@ -31,8 +31,14 @@ test('each copy has its own place, and calls its own groups and the shared ones'
       [name, count, ...placement!.places, ...Object.keys(calls)].join(' '),
     ),
   ).toEqual([
-    ...['lb-us 1 us', 'lb-eu 1 eu', 'api-us 3 us call-us db', 'api-eu 2 eu call-eu db'],
-    ...['call-us 1 us', 'call-eu 1 eu', 'db 1 us', 'all-lbs 1 us'],
+    'lb-us 1 us',
+    'lb-eu 1 eu',
+    'api-us 3 us call-us db',
+    'api-eu 2 eu call-eu db',
+    'call-us 1 us',
+    'call-eu 1 eu',
+    'db 1 us',
+    'all-lbs 1 us',
   ]);
   expect([nodes[1]!, nodes.at(-1)!].map(({ params }) => params.upstream)).toEqual([
     { nodes: ['api-eu'] },

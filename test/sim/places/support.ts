@@ -9,7 +9,9 @@ type Models = ReadonlyMap<string, AnyModel>;
 
 const parse = (text: string, set: Settings, models: Models) =>
   parseScenario(text, {
-    ...{ file: 's.yaml', models, readFile: () => undefined },
+    file: 's.yaml',
+    models,
+    readFile: () => undefined,
     settings: Object.entries(set).map(([path, value]) => ({ path, value })),
   });
 
@@ -32,8 +34,11 @@ export function run(text: string, set: Settings = {}, models: Models = builtin, 
   const { record } = simulate(scenarioOf(text, set, models), models, { seed });
   const operations = record.clients[0]!.operations.map(
     ({ invokedAt, completedAt = Infinity, outcome, node, error }) => ({
-      ...{ at: invokedAt / MILLISECOND, latency: (completedAt - invokedAt) / MILLISECOND },
-      ...{ isOk: outcome === 'ok', node, error },
+      at: invokedAt / MILLISECOND,
+      latency: (completedAt - invokedAt) / MILLISECOND,
+      isOk: outcome === 'ok',
+      node,
+      error,
     }),
   );
   return { record, operations };

@@ -30,7 +30,11 @@ function scripted(
   expectations = '',
 ) {
   const own = defineModel({
-    ...{ name: 'own', about: '', source: '', leavesOut: '', params: {} },
+    name: 'own',
+    about: '',
+    source: '',
+    leavesOut: '',
+    params: {},
     init: () => ({ count: 0 }),
     on: { request: (state, request, ctx) => respond(request, ctx, ++state.count) },
   });

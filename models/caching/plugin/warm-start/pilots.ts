@@ -75,8 +75,14 @@ export const plainVariant = (
   duration: number,
 ): Scenario => ({
   ...scenario,
-  ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, maxEvents: EVENTS_MAX },
-  ...{ faults: [], expect: [], observe: [], report: [] },
+  duration,
+  warmUp: 0,
+  warmUpBy: { kind: 'time' },
+  maxEvents: EVENTS_MAX,
+  faults: [],
+  expect: [],
+  observe: [],
+  report: [],
   clients: clients.map((group) => ({ ...group, history: true })),
 });
 
@@ -112,7 +118,10 @@ export function probe(
         of: { kind: 'pilot' },
         count: KEYS_PER_FLOW,
       } as unknown as ClientGroup['keys'],
-      ...{ until: Math.ceil(from + span), from, maxOperations: keys.length, maxInFlight: Infinity },
+      until: Math.ceil(from + span),
+      from,
+      maxOperations: keys.length,
+      maxInFlight: Infinity,
     };
   });
   const initial: Preparation['initial'] =

@@ -113,7 +113,9 @@ function usageOf(group: NodeGroup, { missing, hitting, plain }: Probes, isSticky
       !reached(probed) &&
       byFlow(probed, other).some((each) => each.flow === flow);
     return {
-      ...{ flow, space, lookups },
+      flow,
+      space,
+      lookups,
       deletes: rates(({ deleted }) => [...deleted]),
       writes: rates(({ written }) => [...written]),
       behind: [...hitting].filter(isFront).map(([other]) => other),

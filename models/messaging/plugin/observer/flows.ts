@@ -141,7 +141,9 @@ function fromSource(
     return (caused.get(origin) ?? [NEVER_SENT]).map(
       (message): MessageHistory => ({
         ...message,
-        ...{ key, value, publishes },
+        key,
+        value,
+        publishes,
         ...(firstOk(message.publishes) === undefined && {
           unpublished: message.publishes,
           held: message.held || underWay.has(origin),

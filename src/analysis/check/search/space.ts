@@ -32,7 +32,10 @@ export function createSpace(
 ): Space {
   const values = createValues(spec, operations);
   return {
-    ...{ operations, schedule, lookahead, values },
+    operations,
+    schedule,
+    lookahead,
+    values,
     kinds: kindsOf(spec, operations),
     states: createStates(spec, lookahead, values),
     open: createOpen(schedule, values),

@@ -177,8 +177,11 @@ function reachReads(space: Space, from: Configuration, moment: Moment): Configur
     if (reads.length === 0) return [];
     return [
       {
-        ...{ state: states.faded(state, position), bits, path: path && withReads(path, reads) },
-        ...{ idleBy: -1, idleFrom: -1 },
+        state: states.faded(state, position),
+        bits,
+        path: path && withReads(path, reads),
+        idleBy: -1,
+        idleFrom: -1,
       },
     ];
   });

@@ -108,7 +108,10 @@ export function createWalk(
     begin(checkpoint: Checkpoint): void {
       for (; at < checkpoint.at; at++) applyEvent(space, at);
       front = checkpoint.configurations.map(({ state, bits }, index) => ({
-        ...{ state: space.states.idOf(state), bits: bits.slice(), idleBy: -1, idleFrom: -1 },
+        state: space.states.idOf(state),
+        bits: bits.slice(),
+        idleBy: -1,
+        idleFrom: -1,
         path: record ? { operation: -1 - index, hidden: false, before: undefined } : undefined,
       }));
     },

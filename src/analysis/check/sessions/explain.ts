@@ -111,7 +111,9 @@ export function explainCycle(explaining: Explaining, cycle: readonly Edge[]): Ex
     explaining,
     `${capital(opening)}${inOneSentence(reasons)}${dirty.join('')}`,
     cycle.flatMap(({ by: reader, from: seen, to: last, reason }) => [
-      ...[reader, seen, last],
+      reader,
+      seen,
+      last,
       ...(guarantee === 'monotonic-reads' && reason === 'wanted' ? [sawBefore(history, reader, seen)] : []),
     ]),
   );

@@ -34,7 +34,8 @@ export function explainStalest(
   if (!GUARANTEE_OBJECTS.some((known) => known === object)) return undefined;
   const shown = new Set(suspects);
   const { stale } = measureStaleness(operations, {
-    ...{ object, of: (operation) => shown.has(operation) },
+    object,
+    of: (operation) => shown.has(operation),
     ...(order !== undefined && { order }),
   });
   const [first] = stale;

@@ -25,7 +25,10 @@ export function findInternalAnomalies(
     if (internal !== undefined) {
       const { step, expected } = internal;
       out.add('internal', () => ({
-        ...{ transactions: [id], key: step[1], seen: step[2], expected },
+        transactions: [id],
+        key: step[1],
+        seen: step[2],
+        expected,
         explanation: `it read ${show(step[1])} as ${show(step[2])}, but its own earlier steps imply ${show(expected)}`,
       }));
     }
@@ -33,7 +36,10 @@ export function findInternalAnomalies(
     if (future === undefined || !isCertain(future.step[1], future.value)) continue;
     const { step, value } = future;
     out.add('future-read', () => ({
-      ...{ transactions: [id], key: step[1], seen: step[2], expected: value },
+      transactions: [id],
+      key: step[1],
+      seen: step[2],
+      expected: value,
       explanation: `it read ${show(step[1])} as ${show(step[2])}, including ${show(value)}, which it wrote only later`,
     }));
   }

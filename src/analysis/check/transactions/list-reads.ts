@@ -63,7 +63,10 @@ function inspectBeginnings(
   for (const { transaction, list } of reads) {
     if (held.every((value, at) => at < list.length && identityOf(value) === identityOf(list[at]!))) continue;
     out.add('incompatible-order', () => ({
-      ...{ transactions: [transaction], key, seen: list, expected: held },
+      transactions: [transaction],
+      key,
+      seen: list,
+      expected: held,
       explanation: `it read ${show(key)} as ${show(list)}, although the list initially contained ${show(held)}`,
     }));
   }
@@ -108,7 +111,10 @@ function inspectElements(
     report('duplicate-elements', `with ${show(repeated)} more than once, though it was appended once`);
   if (!incompatible) return;
   out.add('incompatible-order', () => ({
-    ...{ transactions: [transaction, longest.transaction], key, seen: list, expected: longest.list },
+    transactions: [transaction, longest.transaction],
+    key,
+    seen: list,
+    expected: longest.list,
     explanation: `${show(key)} was read as ${show(list)} and as ${show(longest.list)}: neither is a prefix of the other`,
   }));
 }
@@ -127,7 +133,8 @@ export function inspectOrder(
     if (aborted !== undefined) {
       const below = aborted;
       out.add('dirty-update', () => ({
-        ...{ transactions: [write.transaction, below.transaction], key },
+        transactions: [write.transaction, below.transaction],
+        key,
         explanation: `it appended ${show(write.value)} to ${show(key)} on top of ${show(below.value)}, whose transaction failed`,
       }));
     }

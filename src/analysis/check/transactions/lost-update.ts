@@ -56,7 +56,9 @@ export function findLostUpdates(
     for (const { key, value, transactions: ids } of ofKey.values()) {
       if (ids.length < 2) continue;
       out.add('lost-update', () => ({
-        ...{ transactions: ids, key, seen: value },
+        transactions: ids,
+        key,
+        seen: value,
         explanation: `${ids.length} committed transactions read ${show(key)} as ${show(value)} and ${wrote(ids.length)}`,
       }));
     }

@@ -47,7 +47,10 @@ export const isStable = (result: Steady): result is Theory => 'predictions' in r
 const statistic =
   (unit: Prediction['unit'], scale = 1) =>
   (metric: string, value: number, of?: string): Prediction => ({
-    ...{ metric, value: value * scale, unit, ...(of !== undefined && { of }) },
+    metric,
+    value: value * scale,
+    unit,
+    ...(of !== undefined && { of }),
   });
 
 /** A mean time, given in seconds. */

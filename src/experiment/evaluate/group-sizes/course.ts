@@ -24,7 +24,8 @@ export const courseOf = (
   expectations: readonly Expectation[],
   merged: Metrics,
 ): SizeCourse => ({
-  ...{ step_s: merged.step / SECOND, duration_s: scenario.duration / SECOND },
+  step_s: merged.step / SECOND,
+  duration_s: scenario.duration / SECOND,
   load: loadOf(scenario.clients, merged).map((each) => each && (each.count * SECOND) / each.time),
   groups: [],
   ...serviceLevelOf(scenario, expectations, merged),
@@ -112,15 +113,16 @@ function percentilePanels(of: string, merged: Metrics): Panel[] {
 }
 
 const percentileOf = (of: string, percent: number): Shown => ({
-  ...{ kind: 'bound', text: `p${percent}(${of})`, metric: { kind: 'quantile', quantile: percent / 100 }, of },
-  ...{
-    operation: undefined,
-    station: undefined,
-    during: 'always',
-    comparison: '<',
-    bound: 0,
-    stated: undefined,
-  },
+  kind: 'bound',
+  text: `p${percent}(${of})`,
+  metric: { kind: 'quantile', quantile: percent / 100 },
+  of,
+  operation: undefined,
+  station: undefined,
+  during: 'always',
+  comparison: '<',
+  bound: 0,
+  stated: undefined,
 });
 
 /** Puts each point at the index of its window. */
@@ -137,7 +139,10 @@ function byWindow(
 function latencyPanel(shown: Shown, merged: Metrics): Panel {
   const { step_s, windows } = boundSeriesOf({ expect: [shown] }, merged)[0]!;
   return {
-    ...{ name: withoutBound(shown.text), unit: 'ms', step_s, values: byWindow(windows, step_s, merged) },
+    name: withoutBound(shown.text),
+    unit: 'ms',
+    step_s,
+    values: byWindow(windows, step_s, merged),
     unanswered: windows.flatMap(({ time_s, isUnanswered }) =>
       isUnanswered ? Math.round(time_s / step_s) : [],
     ),
@@ -150,13 +155,11 @@ function errorPanel(shown: Shown, merged: Metrics): Panel {
   const step_s = merged.step / SECOND;
   const bound = shown.metric.kind === 'errors' ? shown.bound : 1 - shown.bound;
   return {
-    ...{
-      name: 'error rate',
-      unit: 'ratio',
-      step_s,
-      values: byWindow(errors, step_s, merged),
-      unanswered: [],
-    },
+    name: 'error rate',
+    unit: 'ratio',
+    step_s,
+    values: byWindow(errors, step_s, merged),
+    unanswered: [],
     ...(shown.stated && { bound, expectation: shown.stated }),
   };
 }

@@ -32,7 +32,11 @@ export function boundSeriesOf({ expect }: Pick<Scenario, 'expect'>, merged: Metr
     const resource = station && merged.stations.get(stationKey(of, station.resource));
     return [
       {
-        ...{ text, statistic: metric, operation, during, measuredAt: station?.statistic ?? 'client' },
+        text,
+        statistic: metric,
+        operation,
+        during,
+        measuredAt: station?.statistic ?? 'client',
         of: resource ? nameOfStation(resource, [...merged.stations.values()]) : of,
         span: [merged.warmUp / NS_PER_S, merged.duration / NS_PER_S],
         ...(station === undefined

@@ -150,7 +150,12 @@ export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row
   const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
   return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
     ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, succeeded }) => ({
-      ...{ ...row, value, unit, ciLow, ciHigh, runs },
+      ...row,
+      value,
+      unit,
+      ciLow,
+      ciHigh,
+      runs,
       ...(missing !== undefined && { missing }),
       ...(at_least_ms !== undefined && { at_least_ms }),
       ...(succeeded !== undefined && { succeeded }),

@@ -59,8 +59,14 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
     ...scenario,
     duration,
     network: {
-      ...{ latency: { kind: 'constant', value: latency }, order: 'any', bandwidth: Infinity, links: [] },
-      ...{ loss: 0, duplicate: 0, corrupt: 0, checksum: true },
+      latency: { kind: 'constant', value: latency },
+      order: 'any',
+      bandwidth: Infinity,
+      links: [],
+      loss: 0,
+      duplicate: 0,
+      corrupt: 0,
+      checksum: true,
       ...(regions && { zoneLatency: 0 }),
     },
     ...(regions && { regions: withoutDistances(regions) }),
@@ -70,7 +76,10 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const isOrdered = !mayOvertake && isInOrder(traced);
   const isLossy = traced.some(({ fate }) => fate === 'loss' || fate === 'partition' || fate === 'corrupt');
   const steered = (kept: readonly Fault[], messages: readonly TracedMessage[]): Steered => ({
-    ...{ scenario: { ...plain, faults: kept }, isOrdered, isLossy, pins: pinsOf(armed) },
+    scenario: { ...plain, faults: kept },
+    isOrdered,
+    isLossy,
+    pins: pinsOf(armed),
     messages: [...fatesOf(messages, names, latency, duration), ...writes],
   });
   const unblocked = traced.filter(({ fate }) => fate !== 'partition' && fate !== 'held');

@@ -24,7 +24,9 @@ export function retimed(steered: Steered, map: (time: Instant) => Instant): Stee
     scenario: { ...scenario, duration, clients, faults },
     messages: messages.map(({ at, until, copyUntil, ...rest }) => ({
       ...rest,
-      ...{ at: moved(at), until: until && moved(until), copyUntil: copyUntil && moved(copyUntil) },
+      at: moved(at),
+      until: until && moved(until),
+      copyUntil: copyUntil && moved(copyUntil),
     })),
     pins: pins && { ...pins, fired: new Map([...pins.fired].map(([timer, all]) => [timer, all.map(moved)])) },
   };

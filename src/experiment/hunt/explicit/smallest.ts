@@ -71,18 +71,20 @@ export function smallest(
       narrowings++;
   };
   const passes = [
-    ...[
-      usualTimers,
-      fewerOperations,
-      laterAttempts,
-      usualTimers,
-      fewerFates,
-      usualTimers,
-      lostInsteadOfLate,
-      mergedFates,
-      longerPartitions,
-    ],
-    ...[simplerScenario, fewerClients, fewerReceivers, usualLatency, lessIdleTime],
+    usualTimers,
+    fewerOperations,
+    laterAttempts,
+    usualTimers,
+    fewerFates,
+    usualTimers,
+    lostInsteadOfLate,
+    mergedFates,
+    longerPartitions,
+    simplerScenario,
+    fewerClients,
+    fewerReceivers,
+    usualLatency,
+    lessIdleTime,
   ];
   while (!isOver()) {
     const before = best;

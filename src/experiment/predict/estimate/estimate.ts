@@ -77,7 +77,10 @@ export function estimate(
   );
   const groups = [...system.members.values()].map((member) => groupOf(member, system, loaded, assumed));
   return {
-    ...{ scenario: scenario.name, load, assumed, resources },
+    scenario: scenario.name,
+    load,
+    assumed,
+    resources,
     clients: clients.map(({ group: { name, count, arrivals }, parts }) => ({
       name,
       peak: sumOf(parts, ({ root }) => root.source.peak),
@@ -149,7 +152,11 @@ function ignoredIn(
   }
   const others = faults.filter((fault) => downtimeOf(fault) === undefined);
   return [
-    ...['queueing delay', 'bursts', 'errors from timeouts', 'failover time', 'correlated failures'],
+    'queueing delay',
+    'bursts',
+    'errors from timeouts',
+    'failover time',
+    'correlated failures',
     ...(others.length > 0
       ? [`faults (${[...new Set(others.map(({ action }) => action.kind))].join(', ')})`]
       : []),

@@ -44,11 +44,9 @@ export function groupOf(
   const usage = {
     requests: sumOf(own, (visit) => rateOf(visit, 'mean')),
     execution: sumOf(own, (visit) => rateOf(visit, 'mean') * visit.outcome.time),
-    ...{
-      bytes: bytes('sent', 'mean'),
-      betweenZones: bytes('betweenZones', 'mean'),
-      betweenRegions: bytes('betweenRegions', 'mean'),
-    },
+    bytes: bytes('sent', 'mean'),
+    betweenZones: bytes('betweenZones', 'mean'),
+    betweenRegions: bytes('betweenRegions', 'mean'),
   };
   const lookUps = own
     .flatMap((visit) =>
@@ -71,13 +69,11 @@ export function groupOf(
   const retained = retention && Math.min((stored * retention.time) / SECOND, retention.bytes);
   const finite = (value: number | undefined) => (value !== undefined && value < Infinity ? value : null);
   return {
-    ...{
-      name,
-      nodes,
-      nodesMin: fewestNodes(member),
-      isResized: nodesMin !== undefined,
-      isEstimated: model!.demand !== undefined,
-    },
+    name,
+    nodes,
+    nodesMin: fewestNodes(member),
+    isResized: nodesMin !== undefined,
+    isEstimated: model!.demand !== undefined,
     operations: [...groupedBy(own, ({ operation }) => operation)]
       .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
       .filter(({ rate }) => rate > 0)
@@ -93,12 +89,10 @@ export function groupOf(
         ? null
         : {
             hitRatio: sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
-            ...{
-              keys: main.keys.count,
-              entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
-              entries: finite(main.entries),
-              entryBytes: finite(main.entryBytes),
-            },
+            keys: main.keys.count,
+            entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
+            entries: finite(main.entries),
+            entryBytes: finite(main.entryBytes),
           },
     nodesMean,
     costs: costsOf(stated!, nodesMean, usage),

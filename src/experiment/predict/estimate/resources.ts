@@ -56,9 +56,15 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
       !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
     return {
       ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
-      ...{ group: group.name, resource, unit, nodesOf: growsWith?.group ?? group.name },
+      group: group.name,
+      resource,
+      unit,
+      nodesOf: growsWith?.group ?? group.name,
       scope: isEven || per === 'group' ? 'group' : per === 'key at node' ? 'key' : per,
-      ...{ rate: rate * scale, each: used / rate, used: used * scale, capacity: capacity * scale },
+      rate: rate * scale,
+      each: used / rate,
+      used: used * scale,
+      capacity: capacity * scale,
       utilisation: used / capacity,
       isHeld: uses.some(({ isHeld }) => isHeld),
       waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),

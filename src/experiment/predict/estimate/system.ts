@@ -101,8 +101,14 @@ export class System implements Surroundings {
       (listed.length === 0 || kinds.isIn(listed, visit.operation));
     const pulls = ({ model, params }: Member) => [params[pullsFrom.of(model) ?? '']].flat().includes(of.name);
     return {
-      ...{ name: of.name, nodes: of.nodes, params: of.params, keys: source.keys, group: this.member },
-      ...{ operation, kind: kinds.kindOf(operation), isRead: kinds.isRead(operation) },
+      name: of.name,
+      nodes: of.nodes,
+      params: of.params,
+      keys: source.keys,
+      group: this.member,
+      operation,
+      kind: kinds.kindOf(operation),
+      isRead: kinds.isRead(operation),
       rate: (...listed) =>
         sumOf(this.visits, (each) => (isCounted(each, listed) ? each.ratio * each.source.peak : 0)),
       itemRate: (...listed) =>

@@ -51,16 +51,17 @@ export function withChangingSize(
   const nodes = deployment.meanUp || 1;
   return {
     ...station,
-    ...{ changesSize: true, nodes, servers: each * nodes },
-    ...{
-      busiest: station.areas.present / nodes,
-      busiestBusy: station.areas.busy / nodes,
-      hottest: station.arrivals / nodes,
-    },
+    changesSize: true,
+    nodes,
+    servers: each * nodes,
+    busiest: station.areas.present / nodes,
+    busiestBusy: station.areas.busy / nodes,
+    hottest: station.arrivals / nodes,
     ...(deployment.usage && {
       versions: deployment.usage.filter(({ resource }) => resource === station.resource),
     }),
-    ...{ busiestNodes: new Map(), idleNodes: 0 },
+    busiestNodes: new Map(),
+    idleNodes: 0,
     windows: station.windows.map((window, i) => ({
       ...window,
       capacity: each * deployment.windows[i]!.up || 0,

@@ -50,7 +50,9 @@ export function createSliceRecorder(
   const classOf = classifier(keyClasses);
   const tallyOf = (bound: WorstKey['inner']) =>
     new KeyTally({
-      ...{ from: warmUp, to: duration, hasHistograms: bound.metric.kind === 'quantile' },
+      from: warmUp,
+      to: duration,
+      hasHistograms: bound.metric.kind === 'quantile',
       isBad: (value) => isBadFor(bound, value),
     });
   const tallies = new Map(ofKeys.map(({ text, inner }) => [text, { inner, slices: tallyOf(inner) }]));

@@ -74,10 +74,13 @@ export async function calibrateScenario(
     const compared = (await simulate(best, levels)).map(({ rows, errors }, i): ComparedLevel => {
       const { source, rate, failed, requests } = levels[i]!;
       return {
-        ...{ source, rate, load: trimZeros(formatRate(rate)) },
+        source,
+        rate,
+        load: trimZeros(formatRate(rate)),
         role: unknowns.length === 0 ? 'compared' : i < training.length ? 'fitted' : 'left out',
         rows: rows.map(({ noise: _, ...row }) => row),
-        ...{ measuredErrors: failed === undefined ? null : failed / requests, simulatedErrors: errors },
+        measuredErrors: failed === undefined ? null : failed / requests,
+        simulatedErrors: errors,
       };
     });
     const needsAll = training !== levels && fitted.some(({ limited }) => limited !== 'both');

@@ -93,9 +93,15 @@ export async function findCheapest(
   const missed = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < costMax);
   const worstPlace = greatest(missed, ({ cost }) => cost)?.place;
   return {
-    ...{ kind: 'cheapest', scenario, question, version: runner.version },
+    kind: 'cheapest',
+    scenario,
+    question,
+    version: runner.version,
     seeds: seeds.slice(0, Math.max(...trials.map(({ evaluation }) => evaluation.runs))),
-    ...{ file, slo: slo.join(' and '), confidence, tolerance },
+    file,
+    slo: slo.join(' and '),
+    confidence,
+    tolerance,
     ...(expected.length > 0 && { expected }),
     ...(left.length > 0 && { unevaluated: left }),
     ...(surviving && { surviving }),

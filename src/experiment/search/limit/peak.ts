@@ -88,7 +88,11 @@ export function withPeak(
   const silent = usual.clients.filter((group) => !clients.some(({ name }) => name === group.name));
   return {
     ...usual,
-    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: evaluate },
+    duration,
+    warmUp: 0,
+    warmUpBy: { kind: 'time' },
+    expect: [],
+    observe: evaluate,
     hadWarmUp: usual.warmUp > 0,
     clients: [...clients, ...silent.map((group) => ({ ...group, until: 0 }))],
     faults: usual.faults.filter(isPermanent),

@@ -89,7 +89,15 @@ async function resultOf(
   const { name: title, question } = scenario;
   const limits = limitsOf(scenario);
   const result = sweepResult({
-    ...{ scenario: title, question, version, file, rerun, seeds, closed, parameters, points },
+    scenario: title,
+    question,
+    version,
+    file,
+    rerun,
+    seeds,
+    closed,
+    parameters,
+    points,
     ...(limits.length > 0 && { limits }),
   });
   return { ...result, ...trafficOf(first, last) };

@@ -72,7 +72,11 @@ function levelOfNumbers(text: string, where: string): Level {
     throw new UsageError(`${where}: spacing is constant or poisson, and requests is a whole number`);
   const perSecond = quantity('rate', rate, where);
   return {
-    ...{ source: text, tool: 'numbers', rate: perSecond, failed: undefined, includesFailures: false },
+    source: text,
+    tool: 'numbers',
+    rate: perSecond,
+    failed: undefined,
+    includesFailures: false,
     spacing: spacing as Measurement['spacing'],
     requests: Number(requests ?? perSecond * ASSUMED_SECONDS),
     mean: mean === undefined ? undefined : quantity('duration', mean, where),

@@ -40,8 +40,15 @@ export function checkCountingOf(
   return {
     verdict,
     json: {
-      ...{ history: file, checker, ...mapWithVerdict(result), verdict, reason: reason ?? null, checked },
-      ...{ failure, otherFailures, summary: { ...summary, notes } },
+      history: file,
+      checker,
+      ...mapWithVerdict(result),
+      verdict,
+      reason: reason ?? null,
+      checked,
+      failure,
+      otherFailures,
+      summary: { ...summary, notes },
     },
     text: resultText({
       verdict,

@@ -55,7 +55,9 @@ export function withExpectations(options: Requested): Checks {
       ? options.object !== undefined
       : levels.length > 0 || anomalies.length > Number(options.anomalies !== undefined));
   return {
-    ...{ guarantees, checkers, needsObject },
+    guarantees,
+    checkers,
+    needsObject,
     ...(levels.length > 0 && { consistencyModels: levels.join() }),
     ...(anomalies.length > 0 && { anomalies: anomalies.join() }),
   };

@@ -40,7 +40,8 @@ export function checkOperationsOf(
   if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.timesWarning !== undefined)
     throw new UsageError(`${file}: ${history.timesWarning}`);
   const how = {
-    ...{ model, ...initial },
+    model,
+    ...initial,
     ...(nullReads && { nullReads }),
     ...(keyed !== undefined && { keyed }),
   };
@@ -65,8 +66,13 @@ export function checkOperationsOf(
   return {
     verdict,
     json: {
-      ...{ history: file, model, ...(guarantee !== undefined && { guarantee }), verdict },
-      ...{ reason: reason ?? null, checked, summary },
+      history: file,
+      model,
+      ...(guarantee !== undefined && { guarantee }),
+      verdict,
+      reason: reason ?? null,
+      checked,
+      summary,
       ...('partitions' in result
         ? { partitions: result.partitions, failure: failure ?? null, steps: result.steps }
         : { ...(observed !== undefined && { observed }), failure: failure ?? null }),

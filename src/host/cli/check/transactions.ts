@@ -36,7 +36,8 @@ export function checkTransactionsOf(
   const anomalies = namesIn(flags.anomalies, 'anomaly', ANOMALY_NAMES);
   const assume = namesIn(flags.assume, 'assumption', ASSUMPTIONS);
   const checked = checkTransactionHistory(history, {
-    ...{ model, ...initial },
+    model,
+    ...initial,
     ...(levels && { levels }),
     ...(anomalies && { anomalies }),
     ...(assume && { assume }),
@@ -59,8 +60,14 @@ export function checkTransactionsOf(
   return {
     verdict,
     json: {
-      ...{ history: file, model, ...elleJson(result, transactions), verdict, reason: reason ?? null },
-      ...{ 'consistency-models': result.levels, counts, notSearched },
+      history: file,
+      model,
+      ...elleJson(result, transactions),
+      verdict,
+      reason: reason ?? null,
+      'consistency-models': result.levels,
+      counts,
+      notSearched,
       summary: { ...summary, skippedEvents, notes },
     },
     text: resultText({

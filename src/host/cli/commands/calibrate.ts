@@ -51,7 +51,12 @@ export async function calibrate(file: string, options: CalibrateOptions): Promis
   const identified = (refitted.length > 0 ? refitted : fitted).filter(({ limited }) => limited === 'both');
   const fits = fit.map((each) => ` --fit ${quoted(each)}`).join('');
   const result: CalibrationResult = {
-    ...{ kind: 'calibration', scenario: scenario.name, version: version(), seeds, ...calibration, warnings },
+    kind: 'calibration',
+    scenario: scenario.name,
+    version: version(),
+    seeds,
+    ...calibration,
+    warnings,
     set: flagsText({ settings: identified.map(settingText) }).trim(),
     rerun: `foretell calibrate ${quoted(file)} --measured ${measured.map(quoted).join(' ')}${fits} --seed ${quoted(seeds[0]!)} --runs ${runs}${flagsText({ ...options, settings: set })}`,
     files: {},

@@ -119,7 +119,9 @@ function modelText(model: AnyModel): string {
 }
 
 const listed = (summary: string, all: readonly (readonly [string, string])[]): Block => ({
-  ...{ kind: 'details', summary, blocks: all.length === 0 ? [] : [facts(all)] },
+  kind: 'details',
+  summary,
+  blocks: all.length === 0 ? [] : [facts(all)],
 });
 
 const defaultOf = (spec: ParamSpec): string =>

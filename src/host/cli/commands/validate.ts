@@ -64,13 +64,21 @@ async function inspect(file: string, json = false) {
 }
 
 const ofWholeFile = (file: string, received: string): Problem => ({
-  ...{ file, line: 1, column: 1, path: '' },
-  ...{ expected: 'a scenario file whose models and data can be loaded', received, hint: undefined },
+  file,
+  line: 1,
+  column: 1,
+  path: '',
+  expected: 'a scenario file whose models and data can be loaded',
+  received,
+  hint: undefined,
 });
 
 /** Converts a problem to JSON. A problem in a swept value has no position in the file, so it gets line 1, column 1. */
 const asJson = ({ file, setting, line, column, path, expected, received, hint }: Problem) => ({
   file,
   ...(setting === undefined ? { line, column } : { line: 1, column: 1 }),
-  ...{ path, expected, received, hint: hint ?? null },
+  path,
+  expected,
+  received,
+  hint: hint ?? null,
 });

@@ -13,14 +13,38 @@ import { random, webCrypto } from './random.js';
 import { TextDecoder, TextEncoder, URL, URLSearchParams } from './url.js';
 
 const CLASSES = {
-  ...{ Request, Response, Headers, Blob, URL, URLSearchParams, TextEncoder, TextDecoder },
-  ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
+  Request,
+  Response,
+  Headers,
+  Blob,
+  URL,
+  URLSearchParams,
+  TextEncoder,
+  TextDecoder,
+  Event,
+  CustomEvent,
+  EventTarget,
+  AbortController,
+  AbortSignal,
+  DOMException,
 };
 
 const NOT_SIMULATED = [
-  ...['BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'File', 'FormData', 'MessageChannel'],
-  ...['Crypto', 'CryptoKey', 'SubtleCrypto', 'EventSource', 'MessageEvent', 'MessagePort', 'Performance'],
-  ...['PerformanceObserver', 'WebSocket'],
+  'BroadcastChannel',
+  'CompressionStream',
+  'DecompressionStream',
+  'File',
+  'FormData',
+  'MessageChannel',
+  'Crypto',
+  'CryptoKey',
+  'SubtleCrypto',
+  'EventSource',
+  'MessageEvent',
+  'MessagePort',
+  'Performance',
+  'PerformanceObserver',
+  'WebSocket',
 ];
 
 const STREAMS = [
@@ -115,13 +139,11 @@ export function installGlobals(): void {
     if (!(name in Symbol)) define(Symbol, { [name]: Symbol.for(`nodejs.${name}`) });
   Object.assign(globalThis, {
     ...timers,
-    ...{
-      global: globalThis,
-      queueMicrotask,
-      structuredClone,
-      WeakRef: StrongRef,
-      FinalizationRegistry: IdleRegistry,
-    },
+    global: globalThis,
+    queueMicrotask,
+    structuredClone,
+    WeakRef: StrongRef,
+    FinalizationRegistry: IdleRegistry,
     fetch,
     atob: (text: string) => atBorder(() => native.atob(text)),
     btoa: (text: string) => atBorder(() => native.btoa(text)),

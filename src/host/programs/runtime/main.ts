@@ -40,7 +40,15 @@ async function run(main: Main, isDriver: boolean): Promise<void> {
 }
 
 export const guest: Guest = {
-  ...{ runTicks, hasTicks, unhandled, fire, request, requestAborted, fetchResponse, fetchData, fetchError },
+  runTicks,
+  hasTicks,
+  unhandled,
+  fire,
+  request,
+  requestAborted,
+  fetchResponse,
+  fetchData,
+  fetchError,
   socketEvent,
   start(main, isDriver) {
     started = run(main, isDriver);

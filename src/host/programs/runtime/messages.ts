@@ -117,8 +117,14 @@ export class Request extends Body {
 
 // The options that only a browser uses always have their default values.
 Object.assign(Request.prototype, {
-  ...{ cache: 'default', credentials: 'same-origin', destination: '', integrity: '', keepalive: false },
-  ...{ mode: 'cors', referrer: 'about:client', referrerPolicy: '' },
+  cache: 'default',
+  credentials: 'same-origin',
+  destination: '',
+  integrity: '',
+  keepalive: false,
+  mode: 'cors',
+  referrer: 'about:client',
+  referrerPolicy: '',
 });
 
 const normalised = (method: string): string =>

@@ -73,7 +73,10 @@ export function backlogsOf(
       to === Infinity ? ` and ${formatCount(Math.round(lengths.at(-1)!))} left at the end of the run` : '';
     const size = `up to ${formatCount(Math.round(peak))} items waiting${left}`;
     return {
-      ...{ resource, peak, from, to },
+      resource,
+      peak,
+      from,
+      to,
       text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}`,
     };
   });

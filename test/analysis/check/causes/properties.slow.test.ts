@@ -21,13 +21,17 @@ function sequentialHistory(random: Random, isList: boolean): Operation[] {
     const output = f !== 'read' ? input : isList ? held : (held.at(-1) ?? null);
     const outcome = random(8) === 0 ? 'info' : 'ok';
     return {
-      ...{ id, process: random(3), f, key, input, outcome, output: outcome === 'ok' ? output : null },
-      ...{
-        start: 2 * id,
-        end: outcome === 'ok' ? 2 * id + 1 : Infinity,
-        invokedAt: id,
-        completedAt: undefined,
-      },
+      id,
+      process: random(3),
+      f,
+      key,
+      input,
+      outcome,
+      output: outcome === 'ok' ? output : null,
+      start: 2 * id,
+      end: outcome === 'ok' ? 2 * id + 1 : Infinity,
+      invokedAt: id,
+      completedAt: undefined,
     };
   });
   // Sessions run one after another, so an operation that is early in the order may be late in real time.

@@ -51,8 +51,12 @@ describe('bank', () => {
       'first-error': error(16, 2),
       errors: {
         'wrong-total': {
-          ...{ count: 2, first: error(16, 2), worst: error(16, 2), last: error(21, 5) },
-          ...{ lowest: error(16, 2), highest: error(21, 5) },
+          count: 2,
+          first: error(16, 2),
+          worst: error(16, 2),
+          last: error(21, 5),
+          lowest: error(16, 2),
+          highest: error(21, 5),
         },
       },
     });

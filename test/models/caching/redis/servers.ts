@@ -66,8 +66,13 @@ export async function realRedis() {
 export function modelledRedis(nowMs: () => number) {
   const nothing = () => undefined;
   const ctx = {
-    ...{ self: 0, members: [0], params: { persistence: false }, disk: { log: () => [] } },
-    ...{ persist: nothing, announcePrimary: nothing, wallClock: () => (nowMs() - EPOCH_MS) * MILLISECOND },
+    self: 0,
+    members: [0],
+    params: { persistence: false },
+    disk: { log: () => [] },
+    persist: nothing,
+    announcePrimary: nothing,
+    wallClock: () => (nowMs() - EPOCH_MS) * MILLISECOND,
   } as unknown as Ctx;
   const state = restore(undefined, ctx);
   const giveUp = (what: string) => {

@@ -79,7 +79,9 @@ describe('a hunt', () => {
     const [first] = failingHunt().failures;
     const hunt = failingHunt({
       failures: [{ ...first!, signature: 'invariant(cache): no-exception' }],
-      ...{ regressions: [], required: [], inconclusive: [] },
+      regressions: [],
+      required: [],
+      inconclusive: [],
     });
     expect(failed(suiteOfHunt(hunt))).toEqual(['invariant(cache): no-exception']);
   });

@@ -41,15 +41,15 @@ export function httpModule(isSecure: boolean) {
     return new ClientRequest({ ...optionsOf(args[0]), ...optionsOf(args[1]) }, listener, module.globalAgent);
   };
   const module = {
-    ...{
-      IncomingMessage,
-      OutgoingMessage,
-      ServerResponse,
-      ClientRequest,
-      validateHeaderName,
-      validateHeaderValue,
-    },
-    ...{ Agent: callable(type), Server: callable(Server), request },
+    IncomingMessage,
+    OutgoingMessage,
+    ServerResponse,
+    ClientRequest,
+    validateHeaderName,
+    validateHeaderValue,
+    Agent: callable(type),
+    Server: callable(Server),
+    request,
     globalAgent: new type({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
     get: (...args: unknown[]) => request(...args).end(),
     createServer: (...args: ConstructorParameters<typeof Server>) => new Server(...args),

@@ -9,13 +9,14 @@ import type { HttpSocket } from './outgoing.js';
 import { ServerResponse } from './response.js';
 
 const DEFAULTS = {
-  ...{
-    keepAliveTimeout: 5000,
-    headersTimeout: 60_000,
-    requestTimeout: 300_000,
-    connectionsCheckingInterval: 30_000,
-  },
-  ...{ maxHeaderSize: 16_384, requireHostHeader: true, IncomingMessage, ServerResponse },
+  keepAliveTimeout: 5000,
+  headersTimeout: 60_000,
+  requestTimeout: 300_000,
+  connectionsCheckingInterval: 30_000,
+  maxHeaderSize: 16_384,
+  requireHostHeader: true,
+  IncomingMessage,
+  ServerResponse,
 };
 type Settings = typeof DEFAULTS;
 

@@ -60,7 +60,9 @@ async function* setInterval<T>(ms?: number, value?: T, options?: Options) {
 }
 
 export const timerPromises = {
-  ...{ setTimeout, setImmediate, setInterval },
+  setTimeout,
+  setImmediate,
+  setInterval,
   scheduler: {
     wait: (ms: number, options?: Options) => setTimeout(ms, undefined, options),
     yield: () => setImmediate(),
@@ -147,7 +149,10 @@ export function diagnostics() {
     ...Object.fromEntries(
       ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map((each) => [each, channel(name)]),
     ),
-    ...{ hasSubscribers: false, subscribe, traceSync: traced(0), tracePromise: traced(0) },
+    hasSubscribers: false,
+    subscribe,
+    traceSync: traced(0),
+    tracePromise: traced(0),
   });
   return { channel, tracingChannel, hasSubscribers: () => false };
 }

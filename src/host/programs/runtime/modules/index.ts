@@ -84,12 +84,19 @@ function utilModule() {
     [timers.setImmediate, timerPromises.setImmediate],
   ]);
   return {
-    ...{ ...own, callbackify, inherits, deprecate, TextEncoder, TextDecoder, types: builtin('util/types') },
+    ...own,
+    callbackify,
+    inherits,
+    deprecate,
+    TextEncoder,
+    TextDecoder,
+    types: builtin('util/types'),
     promisify: Object.assign((f: { [custom]?: unknown }) => f[custom] ?? known.get(f) ?? promisify(f), {
       custom,
     }),
     // Only some versions of Node have these, so libraries test for them.
-    ...{ getCallSite: undefined, getCallSites: undefined },
+    getCallSite: undefined,
+    getCallSites: undefined,
     debuglog: () => Object.assign(() => {}, { enabled: false }),
   };
 }
@@ -138,13 +145,11 @@ const MODULES: Readonly<Record<string, () => object>> = {
   https: () => http().httpModule(true),
   net: () => net().netModule(),
   os: () => ({
-    ...{
-      EOL: '\n',
-      hostname: () => system.hostname,
-      platform: () => 'linux',
-      type: () => 'Linux',
-      arch: () => 'x64',
-    },
+    EOL: '\n',
+    hostname: () => system.hostname,
+    platform: () => 'linux',
+    type: () => 'Linux',
+    arch: () => 'x64',
     availableParallelism: () => 1,
     networkInterfaces: () => ({ lo: [{ address: '127.0.0.1', family: 'IPv4', internal: true }] }),
   }),
@@ -162,11 +167,9 @@ const MODULES: Readonly<Record<string, () => object>> = {
   tty: () => ({ isatty: () => false }),
   url: () => ({
     ...legacyUrl(),
-    ...{
-      URL,
-      URLSearchParams,
-      fileURLToPath: (url: unknown) => native.url.fileURLToPath(String(url), { windows: false }),
-    },
+    URL,
+    URLSearchParams,
+    fileURLToPath: (url: unknown) => native.url.fileURLToPath(String(url), { windows: false }),
     pathToFileURL: (path: string) => new URL(`file://${native.path.resolve(FOLDER, path)}`),
   }),
   util: utilModule,

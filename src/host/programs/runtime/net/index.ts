@@ -9,7 +9,10 @@ export function netModule() {
   system.expectListener();
   return {
     ...borrowed(native.net, ['isIP', 'isIPv4', 'isIPv6']),
-    ...{ Socket: callable(Socket), Server: callable(Server), connect, createConnection: connect },
+    Socket: callable(Socket),
+    Server: callable(Server),
+    connect,
+    createConnection: connect,
     createServer: (...args: ConstructorParameters<typeof Server>) => new Server(...args),
   };
 }

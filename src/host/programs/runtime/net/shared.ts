@@ -19,8 +19,12 @@ export const coded = (code: string, message: string, type: ErrorConstructor | Ty
   withCode(new type(message), code);
 
 const ERRNO: Readonly<Record<string, number>> = {
-  ...{ EPIPE: -32, EADDRINUSE: -98, ECONNRESET: -104 },
-  ...{ ETIMEDOUT: -110, ECONNREFUSED: -111, ECANCELED: -125 },
+  EPIPE: -32,
+  EADDRINUSE: -98,
+  ECONNRESET: -104,
+  ETIMEDOUT: -110,
+  ECONNREFUSED: -111,
+  ECANCELED: -125,
 };
 
 export const systemError = (syscall: string, code: string, detail = ''): Error =>
