@@ -129,31 +129,39 @@ export const observedDifferences = ({ a, b }: ComparisonResult) =>
     return { text, a: finding, b: other.finding, observed: other.observed };
   });
 
-/** Writes the headline of a comparison: the failed expectations, if any, and the difference in the main metric. */
-export function comparisonFinding(result: ComparisonResult): string {
+export const comparisonFinding = (result: ComparisonResult): string => comparisonHeadline(result).text;
+
+/** The failed expectations, if any, and the difference in the main metric. `row` is the metric whose values it states. */
+export function comparisonHeadline(result: ComparisonResult): {
+  readonly text: string;
+  readonly row?: ComparedRow | undefined;
+} {
   const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
   const subject = subjectOf(sides);
   const [a, b] = sides.map((own) => subject && counterpart(subject, own));
   const row = mainRow(result);
   if (subject === undefined || (a?.verdict !== 'fail' && b?.verdict !== 'fail')) {
     const [observed] = observedDifferences(result);
-    if (observed === undefined) return metricFinding(result, row);
+    if (observed === undefined) return { text: metricFinding(result, row), row };
     const finding = `${observed.text} ${FINDINGS[observed.a]} in A and ${FINDINGS[observed.b]} in B`;
-    return isShown(row) ? `${finding}. ${metricFinding(result, row)}` : finding;
+    return isShown(row) ? { text: `${finding}. ${metricFinding(result, row)}`, row } : { text: finding };
   }
   // A bound that both designs violate does not distinguish them, so start with the metric that differs.
   if (a?.verdict === b?.verdict && subject.metric && isShown(row) && row !== rowOf(result, subject.metric))
-    return [
-      metricFinding(result, row),
-      `${subject.text} fails in both`,
-      ...otherFailures(sides, subject),
-    ].join('. ');
+    return {
+      text: [
+        metricFinding(result, row),
+        `${subject.text} fails in both`,
+        ...otherFailures(sides, subject),
+      ].join('. '),
+      row,
+    };
   const inA = a && `${a.text} ${FINDINGS[a.verdict]} in A`;
   const inB = b && `${b.text === a?.text ? '' : `${b.text} `}${FINDINGS[b.verdict]} in B`;
   const verdicts = [inA, inB].filter((text) => text !== undefined).join(' and ');
-  const metric =
-    row !== undefined && row === rowOf(result, subject.metric) ? [metricFinding(result, row)] : [];
-  return [verdicts, ...metric, ...otherFailures(sides, subject)].join('. ');
+  const stated = row === rowOf(result, subject.metric) ? row : undefined;
+  const metric = stated === undefined ? [] : [metricFinding(result, stated)];
+  return { text: [verdicts, ...metric, ...otherFailures(sides, subject)].join('. '), row: stated };
 }
 
 /** Sentences on the failed expectations other than `subject`. Those that fail in only one design come first. */

@@ -100,16 +100,15 @@ function survivingText(faults: Search['surviving'], worstPlace: string | undefin
 }
 
 /**
- * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1
- * ms), 95 % confidence, …`.
+ * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4 (95 % confidence, …)`.
  */
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
   if (answer !== null && result.identicalTo !== undefined)
-    return `${noEffectText(result)}. Both values meet ${slo}: ${metricOf(answer, result)}`;
+    return `${noEffectText(result)}. Both values meet ${slo}`;
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${requiredConfidence(result)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that meets ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const unsafe = steps.findLast(({ reasons }) => reasons.some(isOfSafety));

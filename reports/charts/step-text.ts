@@ -55,6 +55,16 @@ export function briefReason(
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }
 
+/** Whether a step fails, and the metric in its row of a table is the whole reason. */
+export const isTabulated = (
+  step: (Step & Pick<SizingStep, 'verdict' | 'value'>) | null,
+  search: Pick<Search, 'slo' | 'deciding'>,
+): boolean =>
+  step?.verdict === 'fail' &&
+  step.value !== null &&
+  step.reasons.length === 1 &&
+  briefReason(step, search) === undefined;
+
 /** The note beside a verdict. */
 export const verdictNote = (text: string | undefined): { small?: string } =>
   text === undefined ? {} : { small: `(${short(text, 40)})` };

@@ -5,9 +5,9 @@ import type { Advised, Diagnosis } from '../../src/analysis/results/advice.js';
 import type { Result } from '../../src/analysis/results/result.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
-import { type Remark, remark } from './overview.js';
-import type { Block } from './page.js';
-import { note, paragraph, titled } from './page.js';
+import { remark } from './overview.js';
+import type { Block, Remark } from './page.js';
+import { note, titled } from './page.js';
 
 const TRIED_MAX = 4;
 
@@ -69,20 +69,12 @@ function shortfallText({ shortfall, unmet = [], backlog }: Closest): string {
   return remaining.length === 0 ? SHORTFALLS[shortfall] : `That is not enough: ${listed(remaining)}.`;
 }
 
-export const remarkBlocks = ({ label, text, options }: Remark): Block[] => [
-  paragraph(`${label}: ${text}`),
-  ...(options === undefined ? [] : [{ kind: 'code', text: options } as const]),
-];
-
-/** The complete result of the search. */
-export function adviceBlocks(advised: Partial<Advised>): Block[] {
-  const { advice = [], diagnosis } = advised;
+/** What the search has tried. */
+export function searchNote({ advice = [], diagnosis }: Partial<Advised>): Block[] {
   if (diagnosis === undefined || diagnosis.tried.length === 0) return [];
-  const lines = [...causeRemarks(advised), ...adviceRemarks(advised)].flatMap(remarkBlocks);
   const confirmed =
     advice.length === 0 ? '' : ' Each remedy was confirmed on seeds that the search did not use.';
-  return titled('Search for a remedy', 'remedies', [
-    ...lines,
+  return titled('Search for a remedy', [
     note(
       `In ${formatCount(diagnosis.runs, 'run')}, the search changed ${listed(diagnosis.tried)}.${confirmed}`,
     ),

@@ -3,8 +3,9 @@
 import { formatBytes, formatCount } from '../../src/analysis/format.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
 import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } from '../charts/miss-ratio.js';
-import { type ResultPage, remark, sentence } from './overview.js';
-import { type Block, chartBlocks, type Drawn, note, only, right, table, titled } from './page.js';
+import { type ResultPage, remark, resultPage, sentence } from './overview.js';
+import { type Block, type Drawn, note, right, table, titled } from './page.js';
+import { reproduceWith } from './reproduce.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 /** Terminal width available for the policy columns. */
@@ -19,38 +20,32 @@ export function composeCache(result: CacheResult, drawn: Drawn): ResultPage {
   const [answer = 'The trace has no requests', ...others] = metrics.map((metric) =>
     findingOf(result, metric),
   );
-  return {
-    title: result.trace,
-    overview: {
-      question: '',
-      answer: sentence(answer),
-      warnings: [...incomplete, ...result.notes].map(sentence),
-      checks: [],
-      findings: others.map((text) => remark('Finding', text)),
-      steps: [],
-      basis: `${requests}, seed ${result.seed}`,
-      rerun: result.rerun,
-      files: result.files,
-      charts: drawn.charts,
-    },
-    blocks: [
-      { kind: 'answer', texts: [...incomplete, ...metrics.map((metric) => findingOf(result, metric))] },
-      ...chartBlocks({ ...drawn, missing: [] }),
-      ...metrics.flatMap((metric) => titled(metric.title, metric.of, tables(result, metric))),
-      ...(result.notes.length === 0 ? [] : [{ kind: 'warnings', texts: result.notes } as const]),
-      { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
-      ...only('pages', [{ kind: 'code', about: 'Run it again', text: result.rerun }]),
-      {
-        kind: 'facts',
-        facts: [
-          ['trace', `${requests}, ${result.format}${columns === null ? '' : ` (${columns})`}`],
-          ['keys', `${workingSet.exact ? '' : 'about '}${formatCount(workingSet.keys)}${bytes}`],
-          ['seed', `${result.seed}, foretell ${result.version}`],
-        ],
-        files: result.files,
-      },
-    ],
+  const overview = {
+    topic: 'Which eviction policy and size does the cache need?',
+    question: '',
+    answer: sentence(answer),
+    warnings: [...incomplete, ...result.notes].map(sentence),
+    checks: [],
+    findings: others.map((text) => remark('Finding', text)),
+    steps: [],
+    basis: `${requests}, seed ${result.seed}`,
+    rerun: result.rerun,
+    files: result.files,
   };
+  const facts = [
+    ['trace', `${requests}, ${result.format}${columns === null ? '' : ` (${columns})`}`],
+    ['keys', `${workingSet.exact ? '' : 'about '}${formatCount(workingSet.keys)}${bytes}`],
+    ['seed', `${result.seed}, foretell ${result.version}`],
+  ] as const;
+  return resultPage(
+    result.trace,
+    overview,
+    { ...drawn, missing: [] },
+    {
+      metrics: metrics.flatMap((metric) => titled(metric.title, tables(result, metric))),
+      reproduce: reproduceWith(result, facts),
+    },
+  );
 }
 
 /** Terminal output of `foretell cache`. The tables are the answer, so it always has the whole page. */

@@ -1,4 +1,5 @@
 /** The page of `foretell calibrate`: the errors of the simulation at each load, and the fitted parameters. */
+
 import { formatCount, formatDuration, formatShare } from '../../src/analysis/format.js';
 import {
   type CalibrationResult,
@@ -7,11 +8,12 @@ import {
   isWithinNoise,
 } from '../../src/analysis/results/calibration.js';
 import { errorOf, findingOf, mainRows } from '../charts/calibration.js';
-import { type ResultPage, remark, sentence } from './overview.js';
-import { type Drawn, only, right, table } from './page.js';
+import { type ResultPage, remark, resultPage, sentence } from './overview.js';
+import { type Drawn, right, table } from './page.js';
+import { reproduceWith } from './reproduce.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
-export function composeCalibration(result: CalibrationResult, { charts }: Drawn): ResultPage {
+export function composeCalibration(result: CalibrationResult, drawn: Drawn): ResultPage {
   const { warnings, rerun, files, set, seeds } = result;
   const parameters = result.fitted.flatMap((each, i) =>
     fittedTexts(each, result.refitted[i], result.levels.at(-1)!.load),
@@ -30,31 +32,22 @@ export function composeCalibration(result: CalibrationResult, { charts }: Drawn)
   ];
   const numbers = table(columns, result.levels.flatMap(rowsOf));
   const basis = `${formatCount(seeds.length, 'run')} at each load, from seed ${seeds[0]}`;
-  return {
-    title: result.scenario,
-    overview: {
-      question: '',
-      answer,
-      warnings,
-      checks: [],
-      basis,
-      rerun,
-      files,
-      charts,
-      numbers: { table: numbers, noun: 'statistic' },
-      findings: fitted.map((text) => remark('Finding', text)),
-      steps: [],
-    },
-    blocks: [
-      { kind: 'answer', texts: [answer, ...fitted] },
-      numbers,
-      ...(warnings.length === 0 ? [] : [{ kind: 'warnings', texts: warnings } as const]),
-      ...(set === '' ? [] : [{ kind: 'code', about: 'Use the fitted values', text: set } as const]),
-      { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
-      ...only('pages', [{ kind: 'code', about: 'Run it again', text: rerun }]),
-      { kind: 'facts', facts: [['runs', `${basis}, foretell ${result.version}`]], files },
-    ],
+  const overview = {
+    topic: 'How well does the model match the measurements?',
+    question: '',
+    answer,
+    warnings: warnings.map(sentence),
+    checks: [],
+    numbers: { table: numbers, noun: 'statistic' },
+    findings: fitted.map((text) => remark('Finding', text)),
+    steps: set === '' ? [] : [{ ...remark('Next', 'Use the fitted values'), options: set }],
+    basis,
+    rerun,
+    files,
   };
+  return resultPage(result.scenario, overview, drawn, {
+    reproduce: reproduceWith(result, [['runs', `${basis}, foretell ${result.version}`]]),
+  });
 }
 
 export const calibrationSummary = (result: CalibrationResult, options: TerminalOptions): string =>

@@ -5,7 +5,10 @@ import { type Block, paragraph, right, table } from './page.js';
 
 export const CHAIN_TITLE = 'Steps that lead to the violation';
 
-export const chainBlocks = (chain: Chain = []): Block[] =>
+/** A step has its own `number` if others were omitted. */
+export const chainBlocks = (
+  chain: readonly (Chain[number] & { readonly number?: number })[] = [],
+): Block[] =>
   chain.length === 0
     ? []
     : [
@@ -13,8 +16,8 @@ export const chainBlocks = (chain: Chain = []): Block[] =>
         {
           ...table(
             [right('Step', 9), right('Time', 1), { title: 'Event', align: 'left', weight: 9 }],
-            chain.map(({ time_s, text, isWitness }, i) => [
-              `${isWitness ? '* ' : ''}${i + 1}`,
+            chain.map(({ time_s, text, isWitness, number }, i) => [
+              `${isWitness ? '* ' : ''}${number ?? i + 1}`,
               formatStepTime(time_s),
               text,
             ]),
@@ -22,7 +25,3 @@ export const chainBlocks = (chain: Chain = []): Block[] =>
           isWhole: true,
         },
       ];
-
-/** The `count` most important steps with their numbers, in time order. */
-export const mainSteps = (chain: Chain, count: number) =>
-  chain.map((step, i) => ({ ...step, number: i + 1 })).filter(({ rank }) => rank < count);

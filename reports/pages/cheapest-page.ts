@@ -6,22 +6,18 @@ import { columnsOf } from '../../src/analysis/results/definition.js';
 import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import { cheapestFinding } from '../charts/cheapest.js';
 import { metricName, requiredConfidence, unevaluatedTexts } from '../charts/sizing.js';
-import { briefReason, isOverBudget, stepText, stepWarnings, verdictNote } from '../charts/step-text.js';
+import {
+  briefReason,
+  isOverBudget,
+  isTabulated,
+  stepText,
+  stepWarnings,
+  verdictNote,
+} from '../charts/step-text.js';
 import { counted, listed, quantity } from '../charts/text.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf, type ResultPage, remark, sentence } from './overview.js';
-import {
-  chartBlocks,
-  type Drawn,
-  left,
-  note,
-  question,
-  questionText,
-  right,
-  table,
-  titled,
-  verdictCell,
-} from './page.js';
+import { basisOf, type ResultPage, remark, resultPage, sentence } from './overview.js';
+import { type Drawn, left, note, questionText, right, table, titled, verdictCell } from './page.js';
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
 
@@ -46,39 +42,35 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const overBudget =
     answer === null ? sorted.find((each) => isOverBudget(each) || each.reasons.some(isOfSafety)) : undefined;
   const margin = result.nextCheaper ?? overBudget ?? (answer === null ? sorted.at(-1) : undefined);
+  const isListed =
+    margin !== undefined && near.some(({ text }) => text === margin.text) && isTabulated(margin, result);
   const findings = [
     remark('Search', searchText(result)),
-    ...(margin === undefined ? [] : [remark('Margin', marginText(margin, result))]),
+    ...(margin === undefined || isListed ? [] : [remark('Margin', marginText(margin, result))]),
     ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),
   ];
-  return {
-    title: result.scenario,
-    overview: {
-      question: questionText(result),
-      answer: sentence(cheapestFinding(result)),
-      warnings: warnings.map(sentence),
-      checks: [],
-      numbers: { table: designTable(near, result), noun: 'design' },
-      findings,
-      steps: [],
-      basis: basisOf(result),
-      rerun,
-      files,
-      charts: drawn.charts,
-    },
-    blocks: [
-      ...question(result),
-      { kind: 'answer', texts: [cheapestFinding(result), ...warnings, ...findings.map(({ text }) => text)] },
-      ...chartBlocks(drawn),
-      ...titled('Tested designs', 'search', [
-        ...withKey(designTable(sorted, result), ROWS_MAX),
-        note(
-          `Each verdict has ${requiredConfidence(result)}. Costs are extrapolated from the measured period.`,
-        ),
-      ]),
-      ...reproduce(result, { rerun, digests: [], files }),
-    ],
+  const overview = {
+    topic: 'What is the cheapest design that meets the SLO?',
+    question: questionText(result),
+    answer: sentence(cheapestFinding(result)),
+    warnings: warnings.map(sentence),
+    checks: [],
+    numbers: { table: designTable(near, result), noun: 'design' },
+    findings,
+    steps: [],
+    basis: basisOf(result),
+    rerun,
+    files,
   };
+  return resultPage(result.scenario, overview, drawn, {
+    evidence: titled('Tested designs', [
+      ...withKey(designTable(sorted, result), ROWS_MAX),
+      note(
+        `Each verdict has ${requiredConfidence(result)}. Costs are extrapolated from the measured period.`,
+      ),
+    ]),
+    reproduce: reproduce(result, { rerun, digests: [], files }),
+  });
 }
 
 /** Terminal output. */

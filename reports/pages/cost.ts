@@ -4,7 +4,8 @@ import type { Row } from '../../src/analysis/results/result.js';
 import type { ComparedRow } from '../../src/analysis/results/sweep.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { measuredCell } from './metric-cells.js';
-import { type Remark, remark } from './overview.js';
+import { remark } from './overview.js';
+import type { Remark } from './page.js';
 import { type Block, note, right, table, titled } from './page.js';
 
 type Cost = Pick<Row, 'metric' | 'of' | 'unit' | 'value'>;
@@ -58,7 +59,7 @@ export function costBlocks(rows: readonly Row[]): Block[] {
     ...paid.filter((row) => !sums.some(({ of }) => of === row.of)),
   ];
   const body = [['Total', measuredCell(total)], ...listed.map((row) => [label(row), measuredCell(row)])];
-  return titled('Cost', 'cost', [
+  return titled('Cost', [
     table(['Group', right('Cost', 10, { interval: '95 % interval' })], body),
     note(`The cost of a month of 730 hours is ${EXTRAPOLATED}.`),
   ]);

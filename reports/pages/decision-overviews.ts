@@ -8,7 +8,7 @@ import { worst } from '../../src/analysis/verdict.js';
 import { sizeText } from '../charts/autoscaling.js';
 import {
   comparedName,
-  comparisonFinding,
+  comparisonHeadline,
   mainRow,
   observedDifferences,
   oneSidedTexts,
@@ -33,28 +33,20 @@ import {
   sizingFinding,
   unevaluatedTexts,
 } from '../charts/sizing.js';
-import { briefReason, stepWarnings, verdictNote } from '../charts/step-text.js';
+import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
-import {
-  basisOf,
-  type Check,
-  type Overview,
-  type Remark,
-  remark,
-  SIGNS,
-  sentence,
-  worstFirst,
-} from './overview.js';
-import { type Drawn, left, questionText, right, table, verdictCell } from './page.js';
+import { basisOf, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
+import type { Check, Remark } from './page.js';
+import { left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
 
 const METRICS_MAX = 6;
 /** The number of tested values that are shown on each side of the answer. */
 const AROUND = 2;
 
-export function comparisonOverview(result: ComparisonResult, { charts }: Drawn): Overview {
+export function comparisonOverview(result: ComparisonResult): Overview {
   const { a, b, rows, rerun, files } = result;
   const differs = ({ verdict }: ComparedRow) => verdict === 'lower' || verdict === 'higher';
   const main = mainRow(result);
@@ -70,13 +62,13 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
         ? 'too few runs'
         : 'not significant';
   };
-  const body = [...(main ? [main] : []), ...others]
-    .slice(0, METRICS_MAX)
-    .map((row) => [
-      comparedName(row),
-      ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
-      differenceOf(row),
-    ]);
+  const headline = comparisonHeadline(result);
+  const listed = [...(main && main !== headline.row ? [main] : []), ...others].slice(0, METRICS_MAX);
+  const body = listed.map((row) => [
+    comparedName(row),
+    ...(['a', 'b'] as const).map((side) => measuredCell(sideOf(row, side)).text),
+    differenceOf(row),
+  ]);
   const columns = ['Metric', right('A', 10), right('B', 10), right('B − A', 9)];
   const reasons = [a, b].flatMap(({ verdict, reasons: [first] = [] }, i) =>
     first === undefined
@@ -85,15 +77,16 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
   );
   const contrasts = familyContrasts(result);
   return {
+    topic: `How does “${b.name}” (B) differ from “${a.name}” (A)?`,
     question: questionText(result),
-    answer: sentence(comparisonFinding(result)),
+    answer: sentence(headline.text),
     warnings: [
       ...(result.interrupted ? [reasonText(result.interrupted)] : []),
       ...familyWarnings(result),
       ...oneSidedTexts(result),
     ].map(sentence),
-    checks: comparedChecks(result),
-    numbers: { table: table(columns, body), noun: 'metric' },
+    checks: comparedChecks(result, [headline.row, ...listed]),
+    numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
       ...contrasts,
       remark('Designs', `A: ${a.name}; B: ${b.name}`),
@@ -117,7 +110,6 @@ export function comparisonOverview(result: ComparisonResult, { charts }: Drawn):
     basis: basisOf(result),
     rerun,
     files,
-    charts,
   };
 }
 
@@ -186,8 +178,8 @@ function busiestLike(row: ComparedRow, rows: readonly ComparedRow[]): ComparedRo
     .reduce((most, each) => (higher(each) > higher(most) ? each : most), row);
 }
 
-/** The expectations of both designs, each with its result in A and in B. */
-function comparedChecks(result: ComparisonResult): Check[] {
+/** The expectations of both designs, each with its result in A and in B. The screen already has the `stated` values. */
+function comparedChecks(result: ComparisonResult, stated: readonly (ComparedRow | undefined)[]): Check[] {
   const {
     a: { expectations: ofA = [] },
     b: { expectations: ofB = [] },
@@ -199,10 +191,19 @@ function comparedChecks(result: ComparisonResult): Check[] {
       const { verdict } = result[side].expectations?.find((each) => each.text === text) ?? {};
       return verdict === undefined ? [] : { side, verdict };
     });
-    const observed = sides.map(
-      ({ side, verdict }) => `${side.toUpperCase()} ${SIGNS[verdict]}${row ? ` ${sideText(row, side)}` : ''}`,
-    );
-    return { verdict: worst(sides.map(({ verdict }) => verdict)), text, observed: observed.join(', ') };
+    const textWith = (values: ComparedRow | undefined) =>
+      sides
+        .map(
+          ({ side, verdict }) =>
+            `${side.toUpperCase()} ${SIGNS[verdict]}${values ? ` ${sideText(values, side)}` : ''}`,
+        )
+        .join(', ');
+    return {
+      verdict: worst(sides.map(({ verdict }) => verdict)),
+      text,
+      observed: textWith(row),
+      besideAnswer: textWith(stated.includes(row) ? undefined : row),
+    };
   });
   const optional = observedDifferences(result).map(({ text, a, b, observed }): Check => {
     const side = (finding: typeof a) => (finding === 'fail' ? `${SIGNS.fail} ${observed}` : SIGNS.pass);
@@ -211,34 +212,39 @@ function comparedChecks(result: ComparisonResult): Check[] {
   return [...worstFirst(checks), ...optional];
 }
 
-export const sizingOverview = (result: SizingResult, drawn: Drawn): Overview => ({
-  ...searchOverview(result, drawn),
+export const sizingOverview = (result: SizingResult): Overview => ({
+  ...searchOverview(result),
+  topic: topicOf(result),
   answer: sentence(sizingFinding(result)),
   findings: [
     ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
-    ...ifAny('Margin', nextCheaperText(result)),
+    ...ifAny('Margin', isTabulated(result.nextCheaper, result) ? undefined : nextCheaperText(result)),
     ...sensitivityRemarks(result.sensitivity),
     ...ifAny('Traffic', result.traffic),
   ],
 });
 
-export function limitOverview(result: LimitResult, drawn: Drawn): Overview {
+export function limitOverview(result: LimitResult): Overview {
   const overloads = result.overloads.map(
     (each) => `at ${loadText(result, each.load)} (${each.factor} × the limit): ${afterText(each)}`,
   );
   return {
-    ...searchOverview(result, drawn),
+    ...searchOverview(result),
+    topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
     answer: sentence(limitFinding(result)),
     findings: [
       ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
       ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
-      ...ifAny('Margin', beyondText(result)),
+      ...ifAny('Margin', isTabulated(result.nextCheaper, result) ? undefined : beyondText(result)),
       ...ifAny('Traffic', result.traffic),
     ],
     steps: [...searchSteps(result), ...ifAny('Next', needsText(result))],
   };
 }
+
+const topicOf = ({ goal, parameter }: SizingResult | LimitResult): string =>
+  `What is the ${goal} ${parameter.label} that meets the SLO?`;
 
 const ifAny = (label: string, text: string | undefined): Remark[] =>
   text === undefined ? [] : [remark(label, text)];
@@ -250,10 +256,7 @@ const searchSteps = (result: SizingResult | LimitResult): Remark[] =>
     : runsNeededTexts(result).map((text) => remark('Next', text));
 
 /** Builds the overview that `size` and `limit` share. The table lists the tested values nearest to the answer, and the first value that fails. */
-function searchOverview(
-  result: SizingResult | LimitResult,
-  { charts }: Drawn,
-): Omit<Overview, 'answer' | 'findings'> {
+function searchOverview(result: SizingResult | LimitResult): Omit<Overview, 'topic' | 'answer' | 'findings'> {
   const { answer, unit, parameter, notes = [], rerun, files } = result;
   const steps = lastSteps(result);
   const at = steps.findIndex(({ number }) => number === answer?.number);
@@ -284,6 +287,5 @@ function searchOverview(
     basis: basisOf(result),
     rerun,
     files,
-    charts,
   };
 }

@@ -9,104 +9,48 @@ import type {
   SizingResult,
   SizingStep,
 } from '../../src/analysis/results/sweep.js';
-import { firstFew } from '../../src/kernel/text.js';
-import {
-  comparedName,
-  comparisonFinding,
-  oneSidedTexts,
-  sideOf,
-  signed,
-  signedRange,
-} from '../charts/comparison-text.js';
-import {
-  bottleneckTexts,
-  metricName,
-  nextCheaperText,
-  requiredConfidence,
-  runsNeededTexts,
-  sizingFinding,
-  unevaluatedTexts,
-} from '../charts/sizing.js';
-import { briefReason, stepText, stepWarnings, verdictNote } from '../charts/step-text.js';
+import { comparedName, sideOf, signed, signedRange } from '../charts/comparison-text.js';
+import { metricName, requiredConfidence } from '../charts/sizing.js';
+import { briefReason, stepText, verdictNote } from '../charts/step-text.js';
 import { MAXIMUM_REPORTED } from '../charts/text.js';
 import { reasonText } from '../reason-text.js';
-import { checkTable } from './check-table.js';
 import { comparisonOverview, sizingOverview } from './decision-overviews.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import type { ResultPage } from './overview.js';
-import {
-  type Block,
-  type Cell,
-  chartBlocks,
-  type Drawn,
-  left,
-  note,
-  question,
-  right,
-  table,
-  titled,
-  verdictCell,
-} from './page.js';
+import { type ResultPage, resultPage } from './overview.js';
+import { type Block, type Cell, type Drawn, left, note, right, table, titled, verdictCell } from './page.js';
 import { reproduce } from './reproduce.js';
 import { sensitivityBlocks } from './sensitivity.js';
 import { systemVariants, variantsOfComparison } from './system-page.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
-const REASONS_MAX = 2;
+const REASONS_MAX = 5;
 
 export function composeComparison(result: ComparisonResult, drawn: Drawn): ResultPage {
-  const differing = result.rows.filter(({ verdict }) => verdict === 'lower' || verdict === 'higher').length;
-  const overview = comparisonOverview(result, drawn);
-  return {
-    title: result.scenario,
-    overview,
-    blocks: [
-      ...question(result),
-      {
-        kind: 'answer',
-        texts: [
-          ...(result.interrupted ? [reasonText(result.interrupted)] : []),
-          comparisonFinding(result),
-          ...oneSidedTexts(result),
-          ...reasonsOf('A', result.a),
-          ...reasonsOf('B', result.b),
-          `${differing} of ${result.rows.length} metrics differ significantly.`,
-        ],
-      },
+  const { a, b, rerun, files } = result;
+  const reasons = [...reasonsOf('A', a), ...reasonsOf('B', b)];
+  const digests = [
+    ['digest of A', a.digest],
+    ['digest of B', b.digest],
+  ] as const;
+  return resultPage(result.scenario, comparisonOverview(result), drawn, {
+    evidence: [
       sides(result),
-      ...titled('Expectations', 'expectations', checkTable(overview.checks)),
+      ...titled('Further reasons', reasons.length === 0 ? [] : [{ kind: 'list', texts: reasons }]),
       ...sensitivityBlocks(result.sensitivity),
-      ...chartBlocks(drawn),
-      ...systemVariants(variantsOfComparison(result), drawn),
-      ...comparedTable(result.rows),
-      ...reproduce(result, {
-        rerun: result.rerun,
-        digests: [
-          ['digest of A', result.a.digest],
-          ['digest of B', result.b.digest],
-        ],
-        files: result.files,
-      }),
     ],
-  };
+    metrics: comparedTable(result.rows),
+    components: systemVariants(variantsOfComparison(result), drawn),
+    reproduce: reproduce(result, { rerun, digests, files }),
+  });
 }
 
 /** Terminal output of `foretell compare`. */
 export const comparisonSummary = printed(composeComparison);
 
-/** The reasons why a design did not pass. */
-function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): readonly string[] {
-  const lead = `${letter} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`;
-  return reasons.length === 0
-    ? []
-    : [
-        `${lead}: ${firstFew(
-          reasons.map((reason) => reasonText(reason).replace(/\.$/, '')),
-          REASONS_MAX,
-        )}`,
-      ];
-}
+/** The reasons why a design did not pass. The overview has the first one. */
+const reasonsOf = (letter: string, { reasons = [] }: ComparedSide): readonly string[] =>
+  reasons.slice(1, REASONS_MAX).map((reason) => `${letter}: ${reasonText(reason)}`);
 
 function sides({ a, b }: ComparisonResult): Block {
   const line = (letter: string, { name, file, settings, verdict }: ComparedSide) => [
@@ -137,7 +81,7 @@ function comparedTable(rows: readonly ComparedRow[]): Block[] {
   ]);
   const difference = right('B − A', 9, { interval: '95 % interval' });
   const columns = ['Metric', right('A', 10), right('B', 10), difference, left('B is', 8.5)];
-  return titled('All metrics', 'metrics', [
+  return titled('All metrics', [
     ...withKey(table(columns, body), ROWS_MAX),
     note(
       'Parentheses show the 95 % confidence interval of each difference, over pairs of runs with the same seed. More runs can detect smaller differences.',
@@ -146,32 +90,11 @@ function comparedTable(rows: readonly ComparedRow[]): Block[] {
   ]);
 }
 
-export function composeSizing(result: SizingResult, drawn: Drawn): ResultPage {
-  const next = nextCheaperText(result);
-  return {
-    title: result.scenario,
-    overview: sizingOverview(result, drawn),
-    blocks: [
-      ...question(result),
-      {
-        kind: 'answer',
-        texts: [
-          ...(result.notes ?? []),
-          sizingFinding(result),
-          ...bottleneckTexts(result),
-          ...stepWarnings(result.answer, result.steps),
-          ...runsNeededTexts(result),
-          ...unevaluatedTexts(result),
-          ...(next === undefined ? [] : [next]),
-        ],
-      },
-      ...sensitivityBlocks(result.sensitivity),
-      ...chartBlocks(drawn),
-      ...searchBlocks(result),
-      ...reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
-    ],
-  };
-}
+export const composeSizing = (result: SizingResult, drawn: Drawn): ResultPage =>
+  resultPage(result.scenario, sizingOverview(result), drawn, {
+    evidence: [...searchBlocks(result), ...sensitivityBlocks(result.sensitivity)],
+    reproduce: reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
+  });
 
 /** Terminal output of `foretell size`. */
 export const sizingSummary = printed(composeSizing);
@@ -205,7 +128,7 @@ export function searchBlocks(result: Search): Block[] {
 
     left('Verdict', 9),
   ];
-  return titled('Search steps', 'search', [
+  return titled('Search steps', [
     ...withKey(table(columns, rows), ROWS_MAX),
     note(
       `The values are listed in the order tested against ${slo}. Each verdict has ${requiredConfidence(result)}.`,

@@ -41,17 +41,17 @@ export function determinismText(result: Determinism, options: TerminalOptions): 
     title: scenario,
     blocks: [
       {
-        kind: 'verdict',
+        kind: 'answer',
+        priority: 0,
         verdict: same ? 'pass' : 'fail',
         text: `${same ? 'All runs are identical' : 'Runs with the same seed differ'}: seed ${seed}, ${formatCount(events, 'event')}, digest ${digest}`,
-        reasons: same ? [] : [comparisons.every(isOfSharing) ? SHARED : CAUSES],
       },
+      ...titled(
+        'Reasons',
+        same ? [] : [{ kind: 'list', texts: [comparisons.every(isOfSharing) ? SHARED : CAUSES] }],
+      ),
       ...comparisons.flatMap(({ against, difference }) =>
-        titled(
-          AGAINST[against],
-          against,
-          difference === null ? [paragraph('No difference.')] : describe(difference),
-        ),
+        titled(AGAINST[against], difference === null ? [paragraph('No difference.')] : describe(difference)),
       ),
       ...(eventsKept < events ? [note(partly)] : []),
     ],

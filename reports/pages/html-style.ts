@@ -10,6 +10,7 @@ body { margin: 0 auto; padding: 1.5rem 1.25rem 4rem; max-width: 68rem; color: va
   font: 16px/1.5 system-ui, -apple-system, "Segoe UI", Roboto, Helvetica, Arial, sans-serif; overflow-wrap: anywhere; }
 h1 { font-size: 1.6rem; line-height: 1.25; margin: 0 0 .5rem; }
 h2 { font-size: 1.2rem; line-height: 1.3; margin: 2.5rem 0 .75rem; }
+h3 { font-size: 1rem; line-height: 1.3; margin: 1.5rem 0 .5rem; }
 p { margin: .5rem 0; max-width: 52rem; }
 a, summary { color: var(--link); }
 .question { font-size: 1.05rem; color: var(--soft); }
@@ -20,7 +21,6 @@ a, summary { color: var(--link); }
   background: color-mix(in srgb, var(--tone) 9%, var(--paper)); }
 .verdict p { margin: 0; max-width: none; font-size: 1.1rem; line-height: 1.45; }
 .verdict strong { color: var(--tone); text-transform: uppercase; letter-spacing: .05em; margin-right: .4rem; }
-.verdict ul { margin: .5rem 0 0; padding-left: 1.3rem; }
 .tag { white-space: nowrap; color: var(--tone); font-weight: 600; padding: .1rem .45rem; border-radius: .3rem;
   background: color-mix(in srgb, var(--tone) 12%, var(--paper)); }
 .scroll { overflow-x: auto; max-width: 100%; }
@@ -41,7 +41,7 @@ pre { background: var(--shade); border-radius: .3rem; padding: .7rem .9rem; whit
 .timeline .failing { box-shadow: inset 4px 0 var(--fail); }
 figure { margin: 1.5rem 0; }
 .picture { border: 1px solid var(--line); border-radius: .4rem; }
-.picture svg { display: block; margin: 0 auto; max-width: max(100%, 34rem); height: auto; }
+.picture :is(svg, img) { display: block; margin: 0 auto; max-width: max(100%, 34rem); height: auto; }
 details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
@@ -72,6 +72,8 @@ figure { max-width: 46rem; }
 .picture { background: #fff; padding: 2px; }
 .diagram figure { max-width: none; }
 .overview .picture svg, .charts .picture svg, .diagram .picture svg { max-height: 50rem; }
+article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
+article td.left small { color: inherit; font-size: inherit; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }
@@ -84,12 +86,12 @@ figure { max-width: 46rem; }
   :root { color-scheme: dark; --ink: #e6e8eb; --soft: #a2aab3; --line: #363b42; --paper: #141414; --shade: #23262b; --link: #79b8ff;
     --pass: #56d381; --fail: #ff8a80; --inconclusive: #e3b341; --answer: #79b8ff; }
   .picture { background: var(--paper); }
-  .picture svg { filter: invert(.92) hue-rotate(180deg); }
+  .picture :is(svg, img) { filter: invert(.92) hue-rotate(180deg); }
 }
 @media print {
   body { max-width: none; padding: 0; font-size: 14px; print-color-adjust: exact; }
-  .picture svg { max-width: 100%; }
-  figure, .verdict, tr { break-inside: avoid; } h2 { break-after: avoid; }
+  .picture :is(svg, img) { max-width: 100%; }
+  figure, .verdict, tr { break-inside: avoid; } h2, h3 { break-after: avoid; }
   details:not([open]), .details:not(:has([open])) { display: none; }
 }
 `;

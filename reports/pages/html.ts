@@ -1,11 +1,15 @@
 /** Writes blocks as HTML. All text is escaped by {@link escapeHtml}. */
+import type { Verdict } from '../../src/analysis/verdict.js';
 import { seconds } from '../charts/text.js';
+import { chainBlocks } from './chain.js';
+import { withCheckTable } from './check-table.js';
 import {
   addressOf,
   type Block,
   type Cell,
   type ChartBlock,
   factTable,
+  type Remark,
   shownOn,
   type Table,
   type TimelineLine,
@@ -17,7 +21,7 @@ export const POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
 export const writeBlocks = (blocks: readonly Block[]): string =>
-  shownOn('pages', blocks).map(block).join('\n');
+  withCheckTable(shownOn('pages', blocks)).map(block).join('\n');
 
 /** Escapes text for content and for double-quoted attributes. */
 export function escapeHtml(text: string): string {
@@ -29,10 +33,10 @@ export function escapeHtml(text: string): string {
     .replace(/'/g, '&#39;');
 }
 
-function block(item: Block): string {
+function block(item: Exclude<Block, { kind: 'check' }>): string {
   switch (item.kind) {
     case 'heading':
-      return `<h2 id="${item.id}">${escapeHtml(item.text)}</h2>`;
+      return `<h3>${escapeHtml(item.text)}</h3>`;
     case 'question':
     case 'note':
       return `<p class="${item.kind}">${escapeHtml(item.text)}</p>`;
@@ -40,14 +44,16 @@ function block(item: Block): string {
       return `<p>${escapeHtml(item.text)}</p>`;
     case 'list':
       return `<ul>${item.texts.map((text) => `<li>${escapeHtml(text)}</li>`).join('')}</ul>`;
-    case 'verdict':
-      return box(item.verdict, item.text, item.reasons);
     case 'answer':
-      return box('answer', item.texts[0]!, item.texts.slice(1));
+      return answerHtml(item.verdict, escapeHtml(item.text));
+    case 'remark':
+      return `<p><b>${escapeHtml(item.label)}:</b> ${remarkHtml(item, escapeHtml)}</p>`;
+    case 'chain':
+      return writeBlocks(chainBlocks(item.steps));
+    case 'basis':
+      return `<p class="note">Based on ${escapeHtml(item.text)}.</p>`;
     case 'story':
       return `<ol class="timeline">${item.lines.map(timelineLine).join('')}</ol>`;
-    case 'warnings':
-      return item.texts.map((text) => `<p class="note">Warning: ${escapeHtml(text)}.</p>`).join('');
     case 'code': {
       const about = item.about === undefined ? '' : `<p>${escapeHtml(item.about)}:</p>`;
       return `${about}<pre><code>${escapeHtml(item.text)}</code></pre>`;
@@ -61,15 +67,17 @@ function block(item: Block): string {
     case 'chart':
       return chart(item);
     case 'details':
-      return `<details><summary>${escapeHtml(item.summary)}</summary>${shownOn('pages', item.blocks).map(block).join('')}</details>`;
+      return `<details><summary>${escapeHtml(item.summary)}</summary>${writeBlocks(item.blocks)}</details>`;
   }
 }
 
-function box(label: string, text: string, more: readonly string[]): string {
-  const items = more.map((each) => `<li>${escapeHtml(each)}</li>`).join('');
-  const list = items === '' ? '' : `<ul>${items}</ul>`;
-  return `<section class="verdict ${label}"><p><strong>${label}</strong> ${escapeHtml(text)}</p>${list}</section>`;
-}
+export const answerHtml = (verdict: Verdict | undefined, html: string): string =>
+  `<section class="verdict ${verdict ?? 'answer'}"><p><strong>${verdict ?? 'answer'}</strong> ${html}</p></section>`;
+
+/** @param write escapes the text of a remark, and may shorten it */
+export const remarkHtml = ({ text, isCommand, options }: Remark, write: (text: string) => string): string =>
+  (isCommand ? `<code>${escapeHtml(text)}</code>` : write(text)) +
+  (options ? `<br><code>${escapeHtml(options)}</code>` : '');
 
 function timelineLine(line: TimelineLine): string {
   return `<li class="${line.tone}"><time>${escapeHtml(seconds(line.time_s))}</time><span>${escapeHtml(line.text)}</span></li>`;

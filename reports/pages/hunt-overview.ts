@@ -6,7 +6,7 @@ import type { FailureGroup, HuntResult } from '../../src/analysis/results/hunt.j
 import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
 import { huntReasonText } from '../reason-text.js';
-import { adviceRemarks } from './advice.js';
+import { adviceRemarks, causeRemarks } from './advice.js';
 import {
   howOften,
   NEEDS_NOTHING,
@@ -22,18 +22,21 @@ import {
   unchecked,
   warningsOf,
 } from './hunt-text.js';
-import { type Check, command, type Overview, type Remark, remark, sentence, stopped } from './overview.js';
-import { type Drawn, questionText } from './page.js';
+import { command, type Overview, remark, sentence, stopped } from './overview.js';
+import type { Check, Remark } from './page.js';
+import { questionText } from './page.js';
 
 const FAULTS_MAX = 4;
 
-export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
+export function huntOverview(result: HuntResult): Overview {
   const { verdict, failures, regressions, reasons, seeds, digest, rerun, files } = result;
   const [first] = failures;
   const past = regressionsText(result);
   // The first reasons are the failures, which are skipped here because they have their own lines.
   const others = reasons.filter(({ kind }) => kind !== 'failure').map(huntReasonText);
+  const advice = adviceRemarks(result);
   return {
+    topic: 'Is the design correct under random faults?',
     question: questionText(result),
     verdict,
     answer: first === undefined ? totalText(result) : failureText(first, result),
@@ -46,6 +49,7 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
     checks: checksOf(result),
     findings: [
       ...(first === undefined ? [] : explained(first, testsPrograms(result))),
+      ...causeRemarks(result).map((each) => ({ ...each, label: 'Weak point' })),
       ...others.map((text) => remark('Reason', text)),
       ...(past === undefined || regressions.some((each) => each.verdict !== 'pass')
         ? []
@@ -59,13 +63,13 @@ export function huntOverview(result: HuntResult, { charts }: Drawn): Overview {
     ],
     chain: first?.minimal?.chain,
     steps: [
-      ...adviceRemarks(result).slice(0, 1),
+      ...advice.slice(0, 1),
       ...(first?.minimal ? [command('Replay', first.minimal.replay)] : []),
+      ...advice.slice(1),
     ],
     basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
     rerun,
     files,
-    charts,
   };
 }
 
@@ -112,7 +116,12 @@ function checksOf({ failures, expectations, seeds }: HuntResult): Check[] {
   );
   return [
     ...failures.map(
-      (each): Check => ({ verdict: 'fail', text: each.signature, observed: howOften(each, seeds) }),
+      (each, i): Check => ({
+        verdict: 'fail',
+        text: each.signature,
+        observed: howOften(each, seeds),
+        ...(i === 0 && { besideAnswer: '' }),
+      }),
     ),
     ...held.map(
       ({ expectation: text, checked }): Check =>

@@ -4,8 +4,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
-import { huntReasonText } from '../reason-text.js';
-import { adviceBlocks } from './advice.js';
+import { searchNote } from './advice.js';
 import { chainBlocks } from './chain.js';
 import { huntOverview } from './hunt-overview.js';
 import {
@@ -26,7 +25,7 @@ import {
   totalsText,
   warningsOf,
 } from './hunt-text.js';
-import type { ResultPage } from './overview.js';
+import { type ResultPage, resultPage, sentence } from './overview.js';
 import {
   type Block,
   capped,
@@ -34,7 +33,6 @@ import {
   note,
   only,
   paragraph,
-  question,
   right,
   table,
   titled,
@@ -51,40 +49,35 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
   const shown = result.failures.slice(0, FAILURES_MAX);
   const more = result.failures.length - shown.length;
   const past = regressionsText(result);
-  const warnings = warningsOf(result);
-  return {
-    title: result.scenario,
-    overview: huntOverview(result, drawn),
-    blocks: [
-      ...question(result),
-      {
-        kind: 'verdict',
-        verdict: result.verdict,
-        text: `${totalsText(result)}.`,
-        reasons: result.reasons.map(huntReasonText),
-      },
+  const overview = huntOverview(result);
+  const warnings = warningsOf(result)
+    .map(sentence)
+    .filter((text) => !overview.warnings.includes(text));
+  return resultPage(result.scenario, overview, drawn, {
+    evidence: [
+      paragraph(`${capital(totalsText(result))}.`),
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
       ...(more > 0 ? [note(`${formatCount(more, 'more failure')} listed in result.json.`)] : []),
-      ...adviceBlocks(result),
-      ...titled('Past failures', 'past', [
+      ...searchNote(result),
+      ...titled('Past failures', [
         ...(past === undefined ? [] : [paragraph(`${past}.`)]),
         ...only('pages', regressionBlocks(result)),
       ]),
-      ...only('pages', titled('Inconclusive runs', 'inconclusive', unknownBlocks(result))),
-      { kind: 'heading', text: 'Coverage', id: 'covered' },
+      ...only('pages', titled('Inconclusive runs', unknownBlocks(result))),
+    ],
+    metrics: titled('Coverage', [
       ...only(
         'pages',
         findings(huntCharts, result).map((text) => paragraph(`${text}.`)),
       ),
-      ...(warnings.length === 0 ? [] : [{ kind: 'warnings', texts: warnings } as const]),
-      ...only('pages', [...drawn.charts, ...drawn.missing.map((text) => note(text))]),
+      ...warnings.map((text) => note(`Warning: ${text}`)),
       ...conditionBlocks(result),
       ...requiredBlocks(result),
       ...faultBlocks(result),
-      ...titled('Expectations checked', 'expectations', expectations(result)),
-      ...reproduceHunt(result, seedsText(result)),
-    ],
-  };
+      ...titled('Expectations checked', expectations(result)),
+    ]),
+    reproduce: reproduceHunt(result, seedsText(result)),
+  });
 }
 
 /** Terminal output of `foretell hunt` and `merge`. */
@@ -93,10 +86,11 @@ export const huntSummary = printed(composeHunt);
 function failure(group: FailureGroup, ordinal: number, result: HuntResult): Block[] {
   const { signature, seeds, minimal, explanation } = group;
   return [
-    { kind: 'heading', text: `Failure ${ordinal}: ${signature}`, id: `failure-${ordinal}` },
+    { kind: 'heading', text: `Failure ${ordinal}: ${signature}` },
     ...(minimal === null || minimal.context === '' ? [] : [paragraph(minimal.context)]),
     paragraph(minimal?.explanation ?? explanation),
-    ...chainBlocks(minimal?.chain),
+    // A terminal has the steps of the first failure among the leading blocks.
+    ...(ordinal === 1 ? only('pages', chainBlocks(minimal?.chain)) : chainBlocks(minimal?.chain)),
     note(`Failed in ${howOften(group, result.seeds)}.`),
     ...(minimal === null ? [] : smallest(minimal, result)),
     ...allSeeds(`All ${formatCount(seeds.length)} seeds with this failure`, seeds, SEEDS_MAX),

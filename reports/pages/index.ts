@@ -30,14 +30,16 @@ import { calibrationCsv, composeCalibration } from './calibration-page.js';
 import { cheapestCsv, composeCheapest } from './cheapest-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
+import type { DocumentPart } from './document.js';
 import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
 import { composeLimit } from './limit-page.js';
 import { writeMarkdown } from './markdown-report.js';
 import type { ResultPage } from './overview.js';
-import type { Block, ChartBlock, Drawn } from './page.js';
+import { type Block, type ChartBlock, type Drawn, leadingBlocks } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
+import { PART_FILE, savedPart } from './saved-part.js';
 import { composeSweep } from './sweep-page.js';
 import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-page.js';
 
@@ -53,6 +55,8 @@ export interface ReportOptions {
   readonly png?: boolean;
   /** What the scenario assumes. */
   readonly assumptions?: readonly Assumption[];
+  /** The scenario files, and the values of `--set` that apply to the whole result, for `foretell report`. */
+  readonly origin?: Pick<DocumentPart, 'scenarios' | 'overrides'>;
   /** Blocks to add to the last section, which says how to reproduce the result. */
   readonly more?: readonly Block[];
 }
@@ -64,6 +68,7 @@ export interface Report {
   readonly unknownCharts: readonly string[];
 }
 
+type Versioned = { readonly version: string };
 type Files = Map<string, string | Uint8Array>;
 type Choose<Data> = (
   data: Data,
@@ -76,7 +81,7 @@ type Systems = readonly [Source, readonly Variant[], ReportData?];
 
 /** Renders the charts, pages and tables for one kind of result. Rejects only for bugs in a chart. */
 const reportOf =
-  <Data>(
+  <Data extends Versioned | { readonly result: Versioned }>(
     chosen: Choose<Data>,
     compose: (data: Data, drawn: Drawn) => ResultPage,
     csv: (data: Data) => string,
@@ -84,7 +89,7 @@ const reportOf =
   ) =>
   async (result: Data, options: ReportOptions = {}): Promise<Report> => {
     const data = printableData(result);
-    const { families = [], assumptions = [] } = options;
+    const { families = [], assumptions = [], more = [], origin = { scenarios: [], overrides: [] } } = options;
     const choice = chosen(data, options.charts, families);
     const files: Files = new Map();
     const charts = await draw(data, choice, options, files);
@@ -96,7 +101,15 @@ const reportOf =
     ];
     const system = systems === undefined ? [] : await drawSystems(systems(data), options, files);
     const composed = compose(data, { charts, missing, system, families });
-    const page = { ...composed, blocks: [...composed.blocks, ...(options.more ?? [])] };
+    const page = {
+      ...composed,
+      blocks: [...composed.blocks, ...more.map((block): Block => ({ ...block, section: 'reproduce' }))],
+    };
+    const { version } = 'result' in data ? data.result : data;
+    files.set(
+      PART_FILE,
+      savedPart({ ...page, blocks: leadingBlocks(page.blocks), version, ...origin, assumptions }),
+    );
     files.set('report.html', writeHtml(page, assumptions));
     files.set('report.md', writeMarkdown(page, assumptions));
     files.set('rows.csv', csv(data));

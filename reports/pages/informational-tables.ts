@@ -35,7 +35,7 @@ export function informationalTables(result: SweepResult): Block[] {
     informational.flatMap((one) => one.replay ?? []),
   )[0];
   return [
-    { kind: 'heading', text: 'Observed expectations', id: 'observed' },
+    { kind: 'heading', text: 'Observed expectations' },
     note(key(grid), 'terminal'),
     ...(each.length > 1
       ? [...only('pages', [overview(grid, costs)]), ...each]

@@ -2,60 +2,21 @@
 
 import { formatCount, formatRate, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import {
-  afterText,
-  detailTexts,
-  limitFinding,
-  loadText,
-  resourceName,
-  timeText,
-} from '../charts/limit-text.js';
-import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
-import { stepWarnings } from '../charts/step-text.js';
+import { afterText, loadText, resourceName, timeText } from '../charts/limit-text.js';
 import { limitOverview } from './decision-overviews.js';
 import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import type { ResultPage } from './overview.js';
-import {
-  type Block,
-  capped,
-  chartBlocks,
-  type Drawn,
-  left,
-  note,
-  question,
-  right,
-  table,
-  titled,
-  verdictCell,
-} from './page.js';
+import { type ResultPage, resultPage } from './overview.js';
+import { type Block, capped, type Drawn, left, note, right, table, titled, verdictCell } from './page.js';
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
 
-export function composeLimit(result: LimitResult, drawn: Drawn): ResultPage {
-  const { notes = [] } = result;
-  const texts = [
-    limitFinding(result),
-    ...stepWarnings(result.answer, result.steps),
-    ...runsNeededTexts(result),
-    ...unevaluatedTexts(result),
-    ...detailTexts(result),
-  ];
-  return {
-    title: result.scenario,
-    overview: limitOverview(result, drawn),
-    blocks: [
-      ...question(result),
-      { kind: 'answer', texts },
-      ...resources(result),
-      ...overloads(result),
-      ...(notes.length === 0 ? [] : [{ kind: 'warnings', texts: notes } as const]),
-      ...chartBlocks(drawn),
-      ...searchBlocks(result),
-      ...reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
-    ],
-  };
-}
+export const composeLimit = (result: LimitResult, drawn: Drawn): ResultPage =>
+  resultPage(result.scenario, limitOverview(result), drawn, {
+    evidence: [...searchBlocks(result), ...overloads(result)],
+    components: resources(result),
+    reproduce: reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
+  });
 
 /** Terminal output of `foretell limit`. */
 export const limitSummary = printed(composeLimit);
@@ -68,7 +29,7 @@ function resources(result: LimitResult): Block[] {
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
   ]);
-  return titled('Utilisation', 'resources', [
+  return titled('Utilisation', [
     ...capped(
       table(
         ['Resource', right('Per node'), right('Utilisation at the limit'), right('Saturates near')],
@@ -94,7 +55,7 @@ function overloads(result: LimitResult): Block[] {
     measuredCell({ ...each.p99, unit: 'ms' }),
     verdictCell(VERDICTS[each.after], { text: afterText(each) }),
   ]);
-  return titled('Above the limit', 'overloads', [
+  return titled('Above the limit', [
     ...withKey(
       table(['Overload', right('Load'), right('Success'), right('p99'), left('Afterwards', 9)], rows),
     ),

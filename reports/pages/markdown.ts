@@ -1,11 +1,23 @@
 /** Writes blocks as Markdown (CommonMark with tables). All text is escaped by {@link escapeMarkdown}. */
 import { seconds } from '../charts/text.js';
+import { chainBlocks } from './chain.js';
+import { withCheckTable } from './check-table.js';
 import { addressOf, type Block, type Cell, factTable, shownOn, type Table } from './page.js';
 import { printable } from './printable.js';
 
 /** A chart refers to its file in the folder `charts`. */
 export const writeBlocks = (blocks: readonly Block[]): string =>
-  shownOn('pages', blocks).map(block).join('\n\n');
+  withCheckTable(shownOn('pages', blocks))
+    .map(
+      (item, i, all) =>
+        (i === 0 ? '' : isListItem(item) && isListItem(all[i - 1]!) ? '\n' : '\n\n') + block(item),
+    )
+    .join('');
+
+const isListItem = (item: Block): boolean => item.kind === 'remark' && item.role !== 'warning';
+
+export const labelled = (label: string, text: string): string =>
+  `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
 
 /** Escapes a line of plain text, so that nothing is interpreted as markup or HTML. */
 export function escapeMarkdown(text: string): string {
@@ -27,27 +39,33 @@ export function escapeMarkdown(text: string): string {
   );
 }
 
-function block(item: Block): string {
+function block(item: Exclude<Block, { kind: 'check' }>): string {
   switch (item.kind) {
     case 'heading':
-      return `## ${escapeMarkdown(item.text)}`;
+      return `### ${escapeMarkdown(item.text)}`;
     case 'question':
+      return labelled('Question', item.text);
     case 'note':
       return `*${escapeMarkdown(item.text)}*`;
     case 'paragraph':
       return escapeMarkdown(item.text);
     case 'list':
       return item.texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
-    case 'verdict':
-      return box(item.verdict, item.text, item.reasons);
     case 'answer':
-      return box('answer', item.texts[0]!, item.texts.slice(1));
+      return labelled(
+        item.verdict === undefined ? 'Answer' : `Answer (${item.verdict.toUpperCase()})`,
+        item.text,
+      );
+    case 'remark':
+      return remark(item);
+    case 'chain':
+      return writeBlocks(chainBlocks(item.steps));
+    case 'basis':
+      return `The result is based on ${escapeMarkdown(item.text)}.\n\n${fenced(item.rerun)}`;
     case 'story':
       return item.lines
         .map((line) => `- **${seconds(line.time_s)}**: ${escapeMarkdown(line.text)}`)
         .join('\n');
-    case 'warnings':
-      return item.texts.map((text) => `*Warning: ${escapeMarkdown(text)}.*`).join('\n\n');
     case 'code':
       return `${item.about === undefined ? '' : `${escapeMarkdown(item.about)}:\n\n`}${fenced(item.text)}`;
     case 'facts':
@@ -59,16 +77,14 @@ function block(item: Block): string {
     case 'chart':
       return `![${escapeMarkdown(item.finding)}](charts/${item.name}.svg)`;
     case 'details':
-      return [`**${escapeMarkdown(item.summary)}**`, ...shownOn('pages', item.blocks).map(block)].join(
-        '\n\n',
-      );
+      return `**${escapeMarkdown(item.summary)}**\n\n${writeBlocks(item.blocks)}`;
   }
 }
 
-function box(label: string, text: string, more: readonly string[]): string {
-  const items = more.map((each) => `> - ${escapeMarkdown(each)}`);
-  const first = `> **${label.toUpperCase()}** ${escapeMarkdown(text)}`;
-  return [first, ...(items.length > 0 ? ['>', ...items] : [])].join('\n');
+function remark({ role, label, text, isCommand, options }: Extract<Block, { kind: 'remark' }>): string {
+  const code = isCommand ? text : options;
+  const line = `${labelled(label, isCommand ? '' : text).trimEnd()}${code ? ` ${inlineCode(code)}` : ''}`;
+  return `${role === 'warning' ? '>' : '-'} ${line}`;
 }
 
 /** A fence of at least `least` backticks that is longer than any run of backticks in the text. */

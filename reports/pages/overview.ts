@@ -1,16 +1,31 @@
 /**
- * The overview of a result: what a reader needs to know from one screen.
+ * Joins the overview of a result and its details into one list of blocks.
  *
- * It is the default output in a terminal, the first screen of `report.html`, and the body of `report.md`. Every list is
- * sorted by importance, because writers cut lists at the end. The blocks of the page hold the complete result.
+ * The overview is what a reader needs to know from one screen. Each of its lists is sorted by importance. The details do
+ * not repeat it.
  */
 
 import type { Chain } from '../../src/analysis/results/chain.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import { capital, seedsText } from '../charts/text.js';
-import type { ChartBlock, Page, Table } from './page.js';
+import {
+  type Block,
+  type ChartBlock,
+  type Check,
+  type Drawn,
+  note,
+  only,
+  type Page,
+  type Remark,
+  SECTIONS,
+  type Section,
+  type Table,
+} from './page.js';
+import { type List, priorityOf } from './priority.js';
 
 export interface Overview {
+  /** The question that the command answers, as the heading of its part of a document. */
+  readonly topic: string;
   /** The scenario's question and the overrides from the command line. May be empty. */
   readonly question: string;
   /** Absent for a command that has no verdict, such as `size`. */
@@ -33,8 +48,8 @@ export interface Overview {
   /** The command that repeats the experiment. */
   readonly rerun: string;
   readonly files: Readonly<Record<string, string>>;
-  /** The first chart proves the answer. */
-  readonly charts: readonly ChartBlock[];
+  /** The first chart proves the answer. By default, these are the drawn charts. */
+  readonly charts?: readonly ChartBlock[];
   readonly diagram?: ChartBlock | undefined;
 }
 
@@ -46,30 +61,78 @@ interface Numbers {
   readonly keyRows?: readonly number[];
 }
 
-/** The page of a command's result. The blocks are the complete result, which `--verbose` prints. */
 export interface ResultPage extends Page {
-  readonly overview: Overview;
+  readonly topic: string;
 }
 
-/** An expectation with its result. */
-export interface Check {
-  readonly verdict: Verdict;
-  readonly text: string;
-  readonly observed: string;
-  /** Set for a condition under `observe`, which does not affect the verdict. */
-  readonly isOptional?: true;
+/** The number of charts among the leading blocks, apart from the diagram. */
+const LEADING_CHARTS = 3;
+
+export function resultPage(
+  title: string,
+  overview: Overview,
+  { charts: drawn, missing }: Drawn,
+  details: Partial<Record<Exclude<Section, 'charts'>, readonly Block[]>>,
+): ResultPage {
+  const { topic, charts = drawn, diagram } = overview;
+  const [proof, ...others] = charts.slice(0, LEADING_CHARTS);
+  const pictures = [proof, diagram && ({ ...diagram, isDiagram: true } as const), ...others].flatMap(
+    (each) => each ?? [],
+  );
+  const isNew = (block: Block) => block.kind !== 'chart' || pictures.every(({ name }) => name !== block.name);
+  const all = { ...details, charts: only('pages', [...drawn, ...missing.map((text) => note(text))]) };
+  const sections = (Object.keys(SECTIONS) as Section[]).flatMap((section) =>
+    withoutEmptyHeadings((all[section] ?? []).filter(isNew)).map((block) => ({ ...block, section })),
+  );
+  return { title, topic, blocks: [...textBlocks(overview), ...pictures.map(always), ...sections] };
 }
 
-export interface Remark {
-  /** One or two words, such as `Cause`. */
-  readonly label: string;
-  readonly text: string;
-  /** Set if the text is a command to copy, which is never wrapped. */
-  readonly isCommand?: true;
-  /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */
-  readonly options?: string;
-  /** The maximum number of lines on a terminal, if it is lower than usual. */
-  readonly linesMax?: number;
+const always = (block: Block): Block => ({ ...block, priority: 0 });
+
+const withoutEmptyHeadings = (blocks: readonly Block[]): Block[] =>
+  blocks.filter(({ kind }, i) => kind !== 'heading' || (blocks[i + 1]?.kind ?? 'heading') !== 'heading');
+
+function textBlocks(overview: Overview): Block[] {
+  const { question, verdict, answer, warnings, checks, numbers, findings, chain = [], steps } = overview;
+  const ranked = (list: List, blocks: readonly Block[]) =>
+    blocks.map((block, i): Block => ({ ...block, priority: priorityOf(list, i) }));
+  const numbered = chain.map((step, i) => ({
+    ...step,
+    number: i + 1,
+    priority: priorityOf('chain', step.rank),
+  }));
+  return [
+    ...ranked('question', question === '' ? [] : [{ kind: 'question', text: question }]),
+    always({ kind: 'answer', verdict, text: answer }),
+    ...ranked(
+      'checks',
+      checks.map((check) => ({ kind: 'check', ...check })),
+    ),
+    ...(numbers === undefined ? [] : [always(rankedRows(numbers))]),
+    ...ranked(
+      'warnings',
+      warnings.map((text) => ({ kind: 'remark', role: 'warning', label: 'Warning', text })),
+    ),
+    ...ranked(
+      'findings',
+      findings.map((each) => ({ kind: 'remark', role: 'finding', ...each })),
+    ),
+    ...ranked(
+      'steps',
+      steps.map((each) => ({ kind: 'remark', role: 'step', ...each })),
+    ),
+    ...(chain.length === 0 ? [] : [always({ kind: 'chain', length: chain.length, steps: numbered })]),
+    always({ kind: 'basis', text: overview.basis, rerun: overview.rerun, files: overview.files }),
+  ];
+}
+
+function rankedRows({ table, noun, keyRows = [] }: Numbers): Table {
+  let others = 0;
+  return {
+    ...table,
+    noun,
+    rowPriorities: table.rows.map((_, i) => (keyRows.includes(i) ? 0 : priorityOf('rows', others++))),
+  };
 }
 
 export const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
@@ -97,6 +160,9 @@ export const command = (label: string, text: string): Remark => ({ label, text, 
 /** The text of a check, with a remark if it does not affect the verdict. */
 export const checkText = ({ text, isOptional }: Check): string =>
   isOptional ? `${text} (not required)` : text;
+
+/** What a screen shows beside an expectation. */
+export const observedText = ({ observed, besideAnswer = observed }: Check): string => besideAnswer;
 
 const RANKS: Readonly<Record<Verdict, number>> = { fail: 0, inconclusive: 1, pass: 2 };
 

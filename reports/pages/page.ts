@@ -1,10 +1,11 @@
 /**
- * The content of a page as blocks, which are written as HTML, Markdown or terminal text.
+ * A result as one list of blocks, of which the terminal, HTML, Markdown, the browser page and MCP show more or less.
  *
- * Texts are plain; each writer escapes them. Long content can be restricted to pages, or have a shorter form for
- * terminals.
+ * The leading blocks answer the question, and have priorities (see `priority.ts`). The others add detail, and belong to
+ * one of six sections. Texts are plain; each writer escapes them.
  */
 
+import type { Chain } from '../../src/analysis/results/chain.js';
 import type { InformationalResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import type { FamilyCharts } from '../charts/index.js';
@@ -19,27 +20,46 @@ export interface Page {
 export type Block = Content & {
   /** The medium in which the block is shown. If omitted, the block is shown in all media. */
   readonly only?: Medium;
+  /** Set for a leading block. A medium with limited room omits those with the largest numbers. */
+  readonly priority?: number;
+  /** Set for the details of a result. */
+  readonly section?: Section;
 };
+
+/** The sections of details, in order, with their titles. */
+export const SECTIONS = {
+  evidence: 'Evidence',
+  timeline: 'Timeline and faults',
+  metrics: 'Metrics',
+  components: 'Components',
+  charts: 'Other charts',
+  reproduce: 'Assumptions and reproduction',
+} as const;
+
+export type Section = keyof typeof SECTIONS;
 
 export type Medium = 'pages' | 'terminal';
 
 type Content =
-  | { readonly kind: 'heading'; readonly text: string; readonly id: string }
+  | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'question'; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: string }
   | { readonly kind: 'note'; readonly text: string }
   | { readonly kind: 'list'; readonly texts: readonly string[] }
+  /** One sentence that says what was found. A command such as `size` has no verdict. */
+  | { readonly kind: 'answer'; readonly verdict?: Verdict | undefined; readonly text: string }
+  | ({ readonly kind: 'check' } & Check)
+  | ({ readonly kind: 'remark'; readonly role: 'warning' | 'finding' | 'step' } & Remark)
+  /** The steps that led to a violation. `length` also counts those that were omitted. */
+  | { readonly kind: 'chain'; readonly length: number; readonly steps: readonly ChainStep[] }
+  /** The runs on which the answer is based, the command that repeats them, and the files of the result. */
   | {
-      readonly kind: 'verdict';
-      readonly verdict: Verdict;
+      readonly kind: 'basis';
       readonly text: string;
-      readonly reasons: readonly string[];
+      readonly rerun: string;
+      readonly files: Readonly<Record<string, string>>;
     }
-  /** The result of a command that has no pass or fail verdict, such as `size`. */
-  | { readonly kind: 'answer'; readonly texts: readonly string[] }
   | { readonly kind: 'story'; readonly lines: readonly TimelineLine[] }
-  /** Warnings about limits of the result, such as missing coverage. */
-  | { readonly kind: 'warnings'; readonly texts: readonly string[] }
   /** Text to copy, which is never wrapped. */
   | { readonly kind: 'code'; readonly about?: string; readonly text: string }
   /** A list of named values, and of files with their paths. */
@@ -54,6 +74,31 @@ type Content =
   | ChartBlock
   | { readonly kind: 'details'; readonly summary: string; readonly blocks: readonly Block[] };
 
+/** An expectation with its result. */
+export interface Check {
+  readonly verdict: Verdict;
+  readonly text: string;
+  readonly observed: string;
+  /** What a screen shows in place of `observed`, because the answer above already states that. */
+  readonly besideAnswer?: string;
+  /** Set for a condition under `observe`, which does not affect the verdict. */
+  readonly isOptional?: true;
+}
+
+export interface Remark {
+  /** One or two words, such as `Cause`. */
+  readonly label: string;
+  readonly text: string;
+  /** Set if the text is a command to copy, which is never wrapped. */
+  readonly isCommand?: true;
+  /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */
+  readonly options?: string;
+  /** The maximum number of lines on a terminal, if it is lower than usual. */
+  readonly linesMax?: number;
+}
+
+export type ChainStep = Chain[number] & { readonly number: number; readonly priority: number };
+
 /** An event on the timeline. Its time is in seconds since the start of the run. */
 export interface TimelineLine {
   readonly time_s: number;
@@ -67,6 +112,9 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
   /** Whether a terminal shows all rows, however many there are. */
   readonly isWhole?: true;
+  /** For a leading table, the priority of each row, and what one row is, such as `client group`. */
+  readonly rowPriorities?: readonly number[];
+  readonly noun?: string;
 }
 
 export interface Column {
@@ -105,6 +153,7 @@ export interface ChartBlock {
   /** Remarks on this result that have no room in the chart. */
   readonly notes: readonly string[];
   readonly svg: string;
+  readonly isDiagram?: true;
 }
 
 /** A table. Plain strings are allowed for columns and cells. */
@@ -166,11 +215,6 @@ export function questionText(
   return [asked, ...set].filter((part) => part !== '').join(' ');
 }
 
-export function question(...parts: Parameters<typeof questionText>): Block[] {
-  const text = questionText(...parts);
-  return text === '' ? [] : [{ kind: 'question', text }];
-}
-
 export const note = (text: string, medium?: Medium): Block => ({
   kind: 'note',
   text,
@@ -191,6 +235,28 @@ export const only = (medium: Medium, blocks: readonly Block[]): Block[] =>
 export const shownOn = (medium: Medium, blocks: readonly Block[]): readonly Block[] =>
   blocks.filter((block) => block.only === undefined || block.only === medium);
 
+/** The blocks of one kind. */
+export const blocksOf = <Kind extends Block['kind']>(blocks: readonly Block[], kind: Kind) =>
+  blocks.filter((block): block is Extract<Block, { kind: Kind }> => block.kind === kind);
+
+export const remarksOf = (
+  blocks: readonly Block[],
+  ...roles: readonly Extract<Block, { kind: 'remark' }>['role'][]
+) => blocksOf(blocks, 'remark').filter(({ role }) => roles.includes(role));
+
+export const leadingBlocks = (blocks: readonly Block[]): Block[] =>
+  blocks.filter(({ priority }) => priority !== undefined);
+
+/** The sections that have content on a page, in order. */
+export const sectionsOf = (blocks: readonly Block[]) =>
+  (Object.keys(SECTIONS) as Section[])
+    .map((id) => ({
+      id,
+      title: SECTIONS[id],
+      blocks: shownOn('pages', blocks).filter(({ section }) => section === id),
+    }))
+    .filter((each) => each.blocks.length > 0);
+
 /** Facts as a table. */
 export const factTable = ({ facts, files }: Extract<Content, { kind: 'facts' }>): Table =>
   table(['Name', 'Value'], [...facts, ...Object.entries(files)]);
@@ -205,8 +271,8 @@ export function capped(whole: Table, max: number = ROWS_MAX): Block[] {
 }
 
 /** A heading with its blocks; empty if there are no blocks. */
-export const titled = (text: string, id: string, blocks: readonly Block[]): Block[] =>
-  blocks.length === 0 ? [] : [{ kind: 'heading', text, id }, ...blocks];
+export const titled = (text: string, blocks: readonly Block[]): Block[] =>
+  blocks.length === 0 ? [] : [{ kind: 'heading', text }, ...blocks];
 
 export interface Drawn {
   readonly charts: readonly ChartBlock[];
@@ -217,10 +283,3 @@ export interface Drawn {
   /** Charts of model families. A sweep includes their findings in its answer. */
   readonly families?: FamilyCharts | undefined;
 }
-
-export const chartBlocks = ({ charts, missing }: Drawn): Block[] =>
-  only('pages', [
-    { kind: 'heading', text: 'Other charts', id: 'charts' },
-    ...charts,
-    ...missing.map((text) => note(text)),
-  ]);

@@ -21,15 +21,20 @@ export interface Reproduction {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export function reproduce({ version, seeds }: Provenance, { rerun, digests, files }: Reproduction): Block[] {
-  return [
-    { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
-    ...only('pages', [{ kind: 'code', about: 'Run it again', text: rerun }]),
-    { kind: 'facts', facts: [['runs', `${seedsText(seeds)}, foretell ${version}`], ...digests], files },
-    ...(digests.length === 0 ? [] : [SAME]),
-    ...allSeeds('All seeds', seeds, SEEDS_MAX),
-  ];
-}
+export const reproduce = ({ version, seeds }: Provenance, { digests, ...result }: Reproduction): Block[] => [
+  ...reproduceWith(result, [['runs', `${seedsText(seeds)}, foretell ${version}`], ...digests]),
+  ...(digests.length === 0 ? [] : [SAME]),
+  ...allSeeds('All seeds', seeds, SEEDS_MAX),
+];
+
+export const reproduceWith = (
+  { rerun, files }: Omit<Reproduction, 'digests'>,
+  facts: Reproduction['digests'],
+): Block[] => [
+  { kind: 'heading', text: 'Reproduce' },
+  { kind: 'code', about: 'Run it again', text: rerun, only: 'pages' },
+  { kind: 'facts', facts, files },
+];
 
 /** The seeds in a collapsed block, if there are several. */
 export function allSeeds(summary: string, seeds: readonly string[], max: number): Block[] {
@@ -47,7 +52,7 @@ export function reproduceHunt(
 ): Block[] {
   const again: Block = { kind: 'code', about: 'Repeat the hunt', text: rerun };
   return [
-    { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
+    { kind: 'heading', text: 'Reproduce' },
     ...only('pages', [again]),
     {
       kind: 'facts',

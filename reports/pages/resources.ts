@@ -28,9 +28,5 @@ export function resourceBlocks(resources: readonly ResourceResult[] = []): Block
     each.queue < 0.01 ? '0' : formatNumber(each.queue),
     each.utilisation === null ? '–' : formatRatio(each.utilisation),
   ]);
-  return titled(
-    'Resources',
-    'resources',
-    capped(table(['Resource', ...titles.map((title) => right(title))], rows)),
-  );
+  return titled('Resources', capped(table(['Resource', ...titles.map((title) => right(title))], rows)));
 }

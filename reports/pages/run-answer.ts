@@ -29,24 +29,27 @@ export interface Answer {
   readonly text: string;
   /** The reason for the verdict that the answer states, if any. */
   readonly reason?: Reason;
+  /** The expectations whose results it states. */
+  readonly stated?: readonly ExpectationResult[];
   /** The part of that reason that has no room in the answer. */
   readonly rest?: string;
 }
 
 export function answerOf(data: Judged): Answer {
   const { verdict } = data.result;
-  if (verdict === 'pass') return { text: sentence(passed(data.result)) };
+  if (verdict === 'pass') return { text: sentence(passed(data.result)), stated: namedIn(data.result) };
   const reason = leadingReason(data);
   if (reason === undefined) return { text: sentence(`the verdict is ${verdict}`) };
   const subject = reason.kind === 'expectation' ? reason.expectation : undefined;
   const { head, rest } = split(subject === undefined ? reasonText(reason) : expectationReasonText(subject));
   if (subject === undefined) return { text: sentence(head), reason, rest };
+  const stated = [subject];
   if (verdict === 'inconclusive')
-    return { text: sentence(`${subject.text} is inconclusive: ${head}`), reason, rest };
+    return { text: sentence(`${subject.text} is inconclusive: ${head}`), reason, stated, rest };
   const { metric, text, checked } = subject;
   if (metric !== undefined && isViolated(metric)) {
     const side = metric.value! > metric.bound ? 'above' : 'below';
-    return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason };
+    return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason, stated };
   }
   const kind = violationOf(data, subject);
   const often =
@@ -57,12 +60,14 @@ export function answerOf(data: Judged): Answer {
     return {
       text: `${text} fails${often}: there is ${kind} among ${formatCount(checked, 'operation')}.`,
       reason,
+      stated,
     };
   return {
     text: sentence(
       `${text} fails${subject.reason?.kind === 'runs' ? head.slice('fails'.length) : `: ${head}`}`,
     ),
     reason,
+    stated,
     rest,
   };
 }
@@ -93,19 +98,21 @@ function split(text: string): { readonly head: string; readonly rest: string } {
 
 const valueText = (metric: MetricResult): string =>
   `${metric.name} is ${formatBeside(metric.value!, metric.bound, formatterOf(metric))}${metric.window && (metric.ciLow === null || isViolated(metric)) ? `${metric.ciLow === null ? '' : ', typically'} ${metric.window.text}` : ''}`;
-/** The answer of a passing run. It names the first expectation and the tightest bound, and then other findings. */
-function passed(result: Result): string {
-  const { expectations, informational } = result;
+
+/** The answer of a passing run names the first expectation and the tightest bound. */
+function namedIn({ expectations }: Result): ExpectationResult[] {
   const named = inReportOrder(expectations);
   const byMetric = new Map(named.toReversed().map((each) => [each.metric?.name ?? each.text, each]));
-  const clauses = named
-    .filter((each) => byMetric.get(each.metric?.name ?? each.text) === each)
-    .slice(0, CLAUSES_MAX)
-    .map(({ metric, text, observed }) =>
-      metric?.value == null
-        ? `${text} holds${/^[\d,]+ [a-z]{2,}s\b/.test(observed) ? ' over' : ':'} ${observed.split(/[;,] /)[0]}`
-        : `${valueText(metric)} (bound: ${boundText(metric)})`,
-    );
+  return named.filter((each) => byMetric.get(each.metric?.name ?? each.text) === each).slice(0, CLAUSES_MAX);
+}
+
+function passed(result: Result): string {
+  const { expectations, informational } = result;
+  const clauses = namedIn(result).map(({ metric, text, observed }) =>
+    metric?.value == null
+      ? `${text} holds${/^[\d,]+ [a-z]{2,}s\b/.test(observed) ? ' over' : ':'} ${observed.split(/[;,] /)[0]}`
+      : `${valueText(metric)} (bound: ${boundText(metric)})`,
+  );
   const violated = informational.filter(({ finding }) => finding === 'fail').map(({ text }) => text);
   const but = violated.length === 0 ? '' : `; not required, but violated: ${listed(violated, CLAUSES_MAX)}`;
   const { length } = expectations;

@@ -11,13 +11,12 @@ import { isViolation } from '../charts/expectation.js';
 import { seconds } from '../charts/text.js';
 import { causeRemarks } from './advice.js';
 import { costRemarks } from './cost.js';
-import { measuredCell } from './metric-cells.js';
-import { type Remark, remark } from './overview.js';
+import { remark } from './overview.js';
+import type { Remark } from './page.js';
 import { clientNames } from './stations.js';
 
 const FAULTS_MAX = 3;
 const PLACES_MAX = 3;
-const MEASURES_MAX = 2;
 /** A resource is named only if it is at least this busy. */
 const BUSY_MIN = 0.1;
 
@@ -49,7 +48,6 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     text && result.seeds.length > 1
       ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
       : text;
-  const measured = measuresText(relevantMeasures(data));
   const recovered = isOfLoad && ofOneRun(recovery?.text);
   // Findings are truncated from the end. If a delay violates no bound, list the recovery before it.
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
@@ -68,7 +66,6 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     ...causeRemarks(result, ofOneRun(episode && since(episode))),
   ];
   const all: readonly (readonly [string, string | false | undefined])[] = [
-    ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
     [
       'Per year',
@@ -96,12 +93,8 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
         isOfLatency &&
         ofOneRun(slowestText(result)),
     ],
-    // A family's own findings replace the plain list of measures.
-    ['Measured', !isFailed && !result.notes?.some(({ label }) => label !== undefined) && measured],
   ];
   const found = [...causes, ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : []))];
-  const others = found.length === 0 && !isFailed && measuresText(data.measures);
-  if (others) found.push(remark('Measured', others));
   // Show input uncertainty and the cost early, but never in place of the cause of a failure.
   return found.toSpliced(
     isFailed ? Math.max(1, causes.length) : 0,
@@ -171,31 +164,3 @@ function slowestText({ system, expectations }: Result): string | undefined {
     `the slowest 1 % of the operations of ${path!.client} take ${formatDuration(path!.mean_ms * 1e6)}, of which ${formatRatio(hop.mean_ms / path!.mean_ms, 2)} is ${hop.hop}`
   );
 }
-
-/**
- * The measures of the relevant groups: the only group, or the groups that have a bound, caused the failure or were hit
- * by a fault.
- */
-function relevantMeasures({ measures, result, detail, diagram }: ReportData): ReportData['measures'] {
-  if (diagram?.groups.filter(({ kind }) => kind !== 'client').length === 1) return measures;
-  const groups = [
-    ...(diagram?.failure?.cause ?? []).map(({ group }) => group),
-    ...result.expectations.map(({ metric }) => metric?.row.of),
-    ...detail.faults.flatMap(({ nodes }) => nodes.map((node) => node.split('/')[0])),
-  ];
-  return measures.filter(({ of }) => groups.includes(of));
-}
-
-/** The means of the first measures. */
-const measuresText = (measures: ReportData['measures']): string =>
-  measures
-    .filter(
-      ({ quantile, value, unfinished, after_ms }) =>
-        quantile === null && value && !unfinished && after_ms === undefined,
-    )
-    .slice(0, MEASURES_MAX)
-    .map(
-      (row) =>
-        `${row.measure}: ${measuredCell(row).text}${row.unit === 'ratio' || row.samples === 1 ? '' : ' on average'}`,
-    )
-    .join('; ');

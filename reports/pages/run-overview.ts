@@ -1,16 +1,19 @@
 /** The overview of a run: the answer, the expectations, one line per client group, the cause and the next step. */
 
-import { formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
+import { formatBeside, formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
-import { caveatText } from '../expectation-reason.js';
+import { joinedRange } from '../charts/text.js';
+import { caveatText, formatterOf } from '../expectation-reason.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
 import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import type { Check } from './page.js';
 import { type Drawn, questionText, right, table } from './page.js';
 import { answerOf, type Judged, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
@@ -36,6 +39,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   // Without faults, the critical path is the best explanation of a latency.
   const isOfLatency = result.faults.length === 0 && leadBound(data)?.metric?.unit === 'ms';
   return {
+    topic: result.question || 'Does the design meet its expectations?',
     question: questionText(result, result.settings),
     verdict,
     answer,
@@ -82,16 +86,30 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
 
 export function checksOf(data: Judged): Check[] {
   const { expectations, informational } = data.result;
+  const { stated = [] } = answerOf(data);
   const required = expectations.map((each) => ({
     verdict: each.verdict,
     text: each.text,
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
+    ...(stated.some(({ text }) => text === each.text) && { besideAnswer: precisionText(each) }),
   }));
   const optional = informational.map(({ text, finding, observed, checked }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
     return { verdict, text, observed: heldText({ verdict, observed, checked }), isOptional: true };
   });
   return [...worstFirst(required), ...worstFirst(optional)];
+}
+
+/** What the line of an expectation adds to an answer that has its value. */
+function precisionText(expectation: ExpectationResult): string {
+  const { metric, reason } = expectation;
+  // The reason for a close result contains the interval.
+  const ends = metric?.value == null || reason?.kind === 'close' ? [] : [metric.ciLow, metric.ciHigh];
+  const [low, high] = ends.map(
+    (each) => each !== null && formatBeside(each, metric!.bound, formatterOf(metric!)),
+  );
+  const interval = low && high && low !== high ? `95 % interval: ${joinedRange(low, high)}` : '';
+  return (interval + caveatText(expectation)).replace(/^,? /, '');
 }
 
 /** A checker reports only how much it has checked, so the text adds what it found. */
@@ -114,7 +132,7 @@ function failedText(data: Judged, expectation: ExpectationResult): string {
   return seeds.length === 1 ? kind : `${kind}; fails in ${expectation.seeds.length} of ${seeds.length} runs`;
 }
 
-function clientTable({ result: { rows, faults } }: ReportData): Overview['numbers'] {
+function clientTable({ result: { rows, faults, expectations } }: ReportData): Overview['numbers'] {
   const clients = clientNames(rows);
   if (clients.length === 0) return undefined;
   const hasOutage = faults.length > 0 && clients.some((client) => hasNotableOutage(rows, client));
@@ -125,11 +143,31 @@ function clientTable({ result: { rows, faults } }: ReportData): Overview['number
     return [whole, ...parts.map((cells) => (hasOutage ? [...cells, ''] : cells))];
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
+  const whole = table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body);
+  // Omit a column whose values are all in the lines of the expectations.
+  const isBounded = (row: Row | undefined) =>
+    row !== undefined && expectations.some(({ metric }) => metric && !metric.window && isRowOf(metric, row));
+  const isRepeated = (column: number) =>
+    body.length === clients.length &&
+    column in CLIENT_METRICS &&
+    clients.every((client) => isBounded(clientMetric(rows, client, ...CLIENT_METRICS[column]!)));
+  const isNew = (_: unknown, i: number) => !isRepeated(i - 1);
   return {
-    table: table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body),
+    table: {
+      ...whole,
+      columns: whole.columns.filter(isNew),
+      rows: whole.rows.map((row) => row.filter(isNew)),
+    },
     noun: 'client group',
   };
 }
+
+const CLIENT_METRICS: readonly (readonly [metric: string, quantile?: number])[] = [
+  ['throughput'],
+  ['availability'],
+  ['latency', 0.5],
+  ['latency', 0.99],
+];
 
 /** One row for each class of keys, such as `users.healthy`, unless the client group uses only one. */
 function classRows(rows: readonly Row[], client: string): string[][] {

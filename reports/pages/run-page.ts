@@ -12,23 +12,21 @@ import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import { caveatText } from '../expectation-reason.js';
-import { reasonText, warningTexts } from '../reason-text.js';
+import { reasonText } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
-import { adviceBlocks } from './advice.js';
+import { searchNote } from './advice.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
-import type { Overview, ResultPage } from './overview.js';
+import { type Overview, type ResultPage, resultPage, sentence } from './overview.js';
 import {
   type Block,
   type Cell,
-  chartBlocks,
   type Drawn,
   findingCell,
   left,
   note,
   only,
   paragraph,
-  question,
   right,
   table,
   titled,
@@ -37,10 +35,9 @@ import {
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview } from './run-overview.js';
-import { headroomBlocks } from './sensitivity.js';
 import { clientNames } from './stations.js';
 import { summaryTables } from './summary.js';
-import { systemAtAGlance, systemInDetail } from './system-page.js';
+import { systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
 import { formatTimeline } from './timeline.js';
 import { yearlyBlocks } from './yearly.js';
@@ -54,73 +51,36 @@ const OUTAGE_CLIENTS_MAX = 4;
 export function composePage(data: ReportData, drawn: Drawn): ResultPage {
   const { result, detail } = data;
   const overview = runOverview(data, drawn);
-  return {
-    title: result.scenario,
-    overview,
-    blocks: [
-      ...question(result, result.settings),
-      {
-        kind: 'verdict',
-        verdict: result.verdict,
-        text: overview.answer,
-        reasons: result.reasons.map(reasonText),
-      },
-      ...only('pages', outages(data)),
-      ...failures(data),
-      ...only('terminal', conclusions(data, overview)),
-      ...adviceBlocks(result),
-      ...systemAtAGlance(drawn),
+  const unmet = result.reasons.filter(({ kind }) => kind === 'expectation').map(reasonText);
+  const steadiness = result.steadiness.kind === 'steady' ? [] : [sentence(steadinessText(result.steadiness))];
+  return resultPage(result.scenario, overview, drawn, {
+    evidence: [
+      ...titled('Reasons', unmet.length === 0 ? [] : [{ kind: 'list', texts: unmet }]),
+      ...failures(data, overview),
+      ...searchNote(result),
       ...expectations(data),
       ...informational(data),
-      ...data.tables.flatMap(familyTable),
-      ...costBlocks(result.rows),
-      ...headroomBlocks(result.sensitivity),
-      ...yearlyBlocks(result.yearly),
-      ...only('pages', whatHappened(data)),
-      ...systemInDetail(data, drawn),
-      { kind: 'heading', text: 'Summary', id: 'summary' },
-      ...(data.result.traffic === undefined ? [] : [note(`${data.result.traffic}.`)]),
-      ...steadiness(data),
-      ...warningTexts(result).map((text): Block => ({ kind: 'warnings', texts: [text] })),
+    ],
+    timeline: [...only('pages', [...outages(data), ...whatHappened(data)]), ...faults(data)],
+    metrics: [
+      ...steadiness.filter((text) => !overview.warnings.includes(text)).map((text) => note(text)),
       ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
-      ...resourceBlocks(result.resources),
-      ...chartBlocks(drawn),
-      ...faults(data),
-      ...reproduce(result, {
-        rerun: detail.rerun,
-        digests: [['digest', result.digest]],
-        files: result.files,
-      }),
+      ...data.tables.flatMap(familyTable),
+      ...costBlocks(result.rows),
+      ...yearlyBlocks(result.yearly),
     ],
-  };
+    components: [...resourceBlocks(result.resources), ...systemInDetail(data, drawn)],
+    reproduce: reproduce(result, {
+      rerun: detail.rerun,
+      digests: [['digest', result.digest]],
+      files: result.files,
+    }),
+  });
 }
 
 /** Terminal output of `foretell run`. */
 export const summary = printed(composePage);
-
-/** The overview's remarks that appear in no other section. They are needed because `--verbose` omits the overview. */
-function conclusions({ result }: ReportData, { findings, steps }: Overview): Block[] {
-  const labels = [
-    'Size',
-    'Saturated',
-    'Impact',
-    'Recovery',
-    !result.diagnosis && 'Next',
-    ...(result.notes ?? []).map(({ label }) => label),
-  ];
-  const texts = [...findings, ...steps]
-    .filter(({ label }) => labels.includes(label))
-    .map(({ label, text }) => `${label}: ${text}`);
-  return titled('Findings', 'findings', texts.length === 0 ? [] : [{ kind: 'list', texts }]);
-}
-
-/** A note if the metrics do not describe a steady state. */
-function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
-  if (found.kind === 'steady') return [];
-  if (found.kind === 'changing') return [note(steadinessText(found))];
-  return [{ kind: 'warnings', texts: [steadinessText(found).replace(/\.$/, '')] }];
-}
 
 /** The longest outage of each client group. */
 function outages({ result }: ReportData): Block[] {
@@ -147,17 +107,16 @@ function outages({ result }: ReportData): Block[] {
 }
 
 /** One section for each failure, with its own evidence. Terminals show only the first. */
-function failures({ result, detail }: ReportData): Block[] {
+function failures({ result, detail }: ReportData, { chain }: Overview): Block[] {
   const { failure: first, violated = [] } = detail;
   const failing = detail.operations.filter((row) => row.failing);
   const isRequired = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
   const isFailed = result.verdict === 'fail';
-  const cause = isFailed ? result.cause?.text : undefined;
   return [
-    ...(first === undefined ? [] : failure(first, failing, isFailed, 'failure', cause)),
+    ...(first === undefined ? [] : failure(first, failing, isFailed, chain !== undefined)),
     ...only(
       'pages',
-      violated.flatMap((each, i) => failure(each, each.rows, isRequired(each), `failure-${i + 2}`)),
+      violated.flatMap((each) => failure(each, each.rows, isRequired(each))),
     ),
   ];
 }
@@ -166,8 +125,7 @@ function failure(
   timeline: Failure,
   rows: readonly OperationRow[],
   isRequired: boolean,
-  id: string,
-  cause?: string,
+  isChainLeading = false,
 ): Block[] {
   const explanation = timeline.explanation || (timeline.reason ? reasonText(timeline.reason) : '');
   const wrong = isRequired ? 'Failure' : 'Observed violation';
@@ -185,8 +143,7 @@ function failure(
       ]),
   );
   return [
-    { kind: 'heading', text: `${wrong}: ${timeline.title}`, id },
-    ...(cause === undefined ? [] : [paragraph(cause)]),
+    { kind: 'heading', text: `${wrong}: ${timeline.title}` },
     ...(timeline.context === '' ? [] : [paragraph(timeline.context)]),
     // On a terminal, the reasons for a failed verdict already include the explanation.
     ...(isRequired ? only('pages', [paragraph(explanation)]) : [paragraph(explanation)]),
@@ -202,7 +159,8 @@ function failure(
         ? [note(`Showing the first ${FAILING_MAX} of ${rows.length} operations.`)]
         : []),
     ]),
-    ...chainBlocks(timeline.chain),
+    // The first screen of a page has no room for the steps.
+    ...(isChainLeading ? only('pages', chainBlocks(timeline.chain)) : chainBlocks(timeline.chain)),
     ...(timeline.steps
       ? [
           table(
@@ -211,7 +169,7 @@ function failure(
           ),
         ]
       : []),
-    { kind: 'code', about: 'Replay', text: timeline.replay },
+    { kind: 'code', about: 'Replay', text: timeline.replay, ...(isRequired && { only: 'pages' }) },
   ];
 }
 
@@ -231,7 +189,7 @@ const evaluatedRow = (
 
 function expectations({ result }: ReportData): Block[] {
   if (result.expectations.length === 0) return [];
-  return titled('Expectations', 'expectations', [
+  return titled('Expectations', [
     table(
       ['Expectation', 'Verdict', 'Observed', right('Checked', 0), left('Not passed in', 0)],
       result.expectations.map((row) =>
@@ -244,7 +202,7 @@ function expectations({ result }: ReportData): Block[] {
 
 function informational({ result }: ReportData): Block[] {
   if (result.informational.length === 0) return [];
-  return titled('Observed expectations', 'observed', [
+  return titled('Observed expectations', [
     table(
       ['Observed, not required', 'Finding', 'Observed', right('Checked', 0), left('Seeds', 0)],
       result.informational.map((row) => evaluatedRow(row, findingCell(row))),
@@ -253,8 +211,8 @@ function informational({ result }: ReportData): Block[] {
   ]);
 }
 
-const familyTable = ({ title, id, columns, rows, note: text }: DataTable): Block[] =>
-  titled(title, id, [
+const familyTable = ({ title, columns, rows, note: text }: DataTable): Block[] =>
+  titled(title, [
     table(
       columns.map((column) => (column.isNumeric ? right(column.title) : column.title)),
       rows,
@@ -267,7 +225,7 @@ function whatHappened(data: ReportData): Block[] {
   if (lines.length === 0) return [];
   const { seed, why } = data.detail;
   const runs = data.result.seeds.length;
-  return titled('Timeline', 'story', [
+  return titled('Timeline', [
     note(
       `This is the run with seed ${seed}${runs > 1 ? ` (of ${runs} runs, ${why})` : ''}. Times are simulated.`,
     ),
@@ -277,7 +235,7 @@ function whatHappened(data: ReportData): Block[] {
 }
 
 function faults({ result, detail }: ReportData): Block[] {
-  const section = (blocks: readonly Block[]) => titled('Faults and their effects', 'faults', blocks);
+  const section = (blocks: readonly Block[]) => titled('Faults and their effects', blocks);
   if (result.faults.length === 0) return only('pages', section([paragraph('No faults were injected.')]));
   const here = groupRepeated(detail.faults.map((fault, i) => ({ ...fault, number: i + 1 })));
   const rows = result.faults.slice(0, FAULTS_MAX).map((fault, i) => {

@@ -3,8 +3,8 @@ import type { Remedy } from '../../src/analysis/results/advice.js';
 import type { Headroom, Sensitivity } from '../../src/analysis/results/sensitivity.js';
 import { remedyText, setOptions } from '../advice-text.js';
 import { testedAloneText } from '../charts/sensitivity.js';
-import { remarkBlocks } from './advice.js';
-import { type Remark, remark } from './overview.js';
+import { remark } from './overview.js';
+import type { Remark } from './page.js';
 import { type Block, paragraph, titled } from './page.js';
 
 /** Gains and savings take turns, so that the best of each remain if the list is cut. */
@@ -28,9 +28,6 @@ export function headroomRemarks(headroom: Headroom | undefined): Remark[] {
   ];
 }
 
-export const headroomBlocks = (headroom: Headroom | undefined): Block[] =>
-  titled('Gains and spare capacity', 'sensitivity', headroomRemarks(headroom).flatMap(remarkBlocks));
-
 /** The inputs that change the answer most. */
 export function sensitivityRemarks(sensitivity: Sensitivity | undefined, max = 3): Remark[] {
   if (sensitivity === undefined) return [];
@@ -46,7 +43,7 @@ export function sensitivityRemarks(sensitivity: Sensitivity | undefined, max = 3
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (!sensitivity?.base) return [];
-  return titled('Sensitivity to inputs', 'sensitivity', [
+  return titled('Sensitivity to inputs', [
     paragraph(
       `With the original inputs, ${sensitivity.statistic} is ${[sensitivity.base.text, sensitivity.base.verdict].filter(Boolean).join(', ')}.`,
     ),

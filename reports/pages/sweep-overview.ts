@@ -10,7 +10,8 @@ import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
 import { firstReasonText, warningTexts } from '../reason-text.js';
-import { type Check, command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import type { Check } from './page.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
 
 const NAMED_MAX = 2;
@@ -58,7 +59,7 @@ export function sweepOverview(
       ...steadinessWarnings(result),
       ...familyWarnings(result),
     ].map(sentence),
-    checks: checksOf(outcomes, hasVariantsOnly(result)),
+    checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? failed : undefined),
     numbers: points.length === 0 ? undefined : numbersOf(result),
     findings: [
       ...reasons,
@@ -185,8 +186,8 @@ function otherFailureText(result: SweepResult): string | undefined {
   return `${where}. ${at.length === 1 ? sentence(why) : `At ${place}, ${why}`}`;
 }
 
-/** One check per expectation. If several expectations hold at all points, they share one. */
-function checksOf(outcomes: readonly Outcome[], areVariants: boolean): Check[] {
+/** One check per expectation. If several expectations hold at all points, they share one. The answer has `stated`. */
+function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: Outcome | undefined): Check[] {
   const where = (each: Outcome) =>
     (areVariants ? `in ${each.at.length} of ${counted(each.evaluated, 'variant')}` : `at ${shareOf(each)}`) +
     (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '');
@@ -206,6 +207,7 @@ function checksOf(outcomes: readonly Outcome[], areVariants: boolean): Check[] {
       verdict: each.verdict,
       text: each.text,
       observed: `${verbs[each.verdict]} ${where(each)}`,
+      ...(each === stated && { besideAnswer: '' }),
     })),
   );
 }

@@ -4,23 +4,20 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import type { Verdict } from '../../src/analysis/verdict.js';
 import { findings, sweepChartsFor } from '../charts/index.js';
 import { parameterTitle, pointsDone, settingsText, valueText } from '../charts/sweep-variants.js';
-import { counted } from '../charts/text.js';
+import { counted, listed } from '../charts/text.js';
 import { reasonText } from '../reason-text.js';
-import { checkTable } from './check-table.js';
 import { informationalTables } from './informational-tables.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf, type ResultPage } from './overview.js';
+import { basisOf, type ResultPage, resultPage, sentence } from './overview.js';
 import {
   type Block,
   type Cell,
   capped,
-  chartBlocks,
   type Drawn,
   left,
   note,
   only,
   paragraph,
-  question,
   questionText,
   right,
   table,
@@ -49,35 +46,29 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
   const informational = informationalTables(result);
   const points = pointTables(result);
   const outcome = verdict(result);
-  const overview = sweepOverview(result, found, outcome);
-  return {
-    title: result.scenario,
-    overview: {
-      question: questionText(result, fixedSettings(result)),
-      ...overview,
-      basis: basisOf(result),
-      rerun: result.rerun,
-      files: result.files,
-      charts: drawn.charts,
-    },
-    blocks: [
-      ...question(result, fixedSettings(result)),
-      outcome,
-      ...(result.unlisted === undefined ? [] : [coarser(result)]),
-      ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
-      ...titled('Expectations', 'expectations', checkTable(overview.checks)),
-      ...informational,
-      ...chartBlocks(drawn),
-      ...systemVariants(variantsOfSweep(result), drawn),
-      ...(informational.length > 0 ? only('pages', points) : points),
-      ...only('pages', lost(result)),
-      ...reproduce(result, {
-        rerun: result.rerun,
-        digests: [['digest', result.digest]],
-        files: result.files,
-      }),
-    ],
+  const { rerun, files } = result;
+  const overview = {
+    topic: `How do the results depend on ${listed(namingParameters(result).map((i) => result.parameters[i]!.label))}?`,
+    question: questionText(result, fixedSettings(result)),
+    ...sweepOverview(result, found, outcome),
+    basis: basisOf(result),
+    rerun,
+    files,
   };
+  const isNew = (text: string) =>
+    ![overview.answer, ...overview.findings.map((each) => each.text)].includes(sentence(text));
+  const texts = [outcome.text, ...outcome.reasons, ...found].filter(isNew);
+  return resultPage(result.scenario, overview, drawn, {
+    evidence: [
+      ...(texts.length === 0 ? [] : [{ kind: 'list', texts } as const]),
+      ...(result.unlisted === undefined ? [] : [coarser(result)]),
+      ...informational,
+      ...only('pages', lost(result)),
+    ],
+    metrics: informational.length > 0 ? only('pages', points) : points,
+    components: systemVariants(variantsOfSweep(result), drawn),
+    reproduce: reproduce(result, { rerun, digests: [['digest', result.digest]], files }),
+  });
 }
 
 /** Terminal output of `foretell sweep`. */
@@ -104,12 +95,7 @@ function verdict(result: SweepResult) {
     fail: `Expectations failed at ${counted(at('fail'), 'point')}${at('inconclusive') > 0 ? `; ${unknown}` : ''}. Completed ${done}.`,
     inconclusive: `${unknown}. Completed ${done}.`,
   };
-  return {
-    kind: 'verdict',
-    verdict: result.verdict,
-    text: texts[result.verdict],
-    ...reasonsOf(result),
-  } as const;
+  return { text: texts[result.verdict], ...reasonsOf(result) };
 }
 
 /** Lists the reasons why points did not pass, each with the points affected. Every point's first reason has priority. */
@@ -147,7 +133,7 @@ function pointTables(result: SweepResult): Block[] {
   if (result.points.length === 0) return [paragraph('No point was completed.')];
   const metrics = pointMetrics(result);
   const [grid, list] = [twoWays(result, metrics), everyPoint(result, metrics)];
-  return titled('Points', 'points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
+  return titled('Points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
 }
 
 /** Builds a table of one metric over two parameters. Returns no blocks if there would be too many columns. */
@@ -222,7 +208,7 @@ function lost(result: SweepResult): Block[] {
     point.lost.map(({ seed, why }) => [...varying.map((i) => valueText(result, i, point.at[i])), seed, why]),
   );
   const columns = [...varying.map((i) => parameterTitle(result.parameters[i]!)), 'seed', 'reason'];
-  return titled('Lost runs', 'lost', capped(table(columns, rows), LOST_MAX));
+  return titled('Lost runs', capped(table(columns, rows), LOST_MAX));
 }
 
 /** A value, or the reason why it is missing. The cell is marked if the point did not pass. */

@@ -33,9 +33,6 @@ export const variantsOfSweep = (result: SweepResult) =>
 const picture = ({ system = [] }: Drawn, name: string): Block[] =>
   system.filter((chart) => chart.name === name);
 
-/** The graph, for the top of a run's page. */
-export const systemAtAGlance = (drawn: Drawn): Block[] => picture(drawn, 'system-graph');
-
 export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn): Block[] {
   if (system === undefined) return [];
   const members = system.nodes.flatMap((node) => node.members);
@@ -45,11 +42,8 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
     note('For large groups, the table lists only the nodes in which requests spent the most time.'),
   ];
   return [
-    ...titled('Latency breakdown', 'time', [
-      ...picture(drawn, 'critical-path'),
-      ...picture(drawn, 'hop-by-hop'),
-    ]),
-    ...titled('Edges and nodes', 'edges', tables(system)),
+    ...titled('Latency breakdown', [...picture(drawn, 'critical-path'), ...picture(drawn, 'hop-by-hop')]),
+    ...titled('Edges and nodes', tables(system)),
     ...only(
       'pages',
       members.length === 0 ? [] : [{ kind: 'details', summary: 'Node by node', blocks: each }],
@@ -85,7 +79,7 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
   );
   // A terminal is too narrow for all columns. It shows saturation if there is any, and otherwise the longest hop.
   const saturated = Number(variants.some(({ system }) => saturatedIn(system.timeline).length > 0));
-  return titled('Saturation and latency breakdown', 'system', [
+  return titled('Saturation and latency breakdown', [
     table(
       [
         'Variant',

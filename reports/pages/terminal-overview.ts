@@ -1,23 +1,25 @@
 /**
- * Writes the overview of a result for a terminal, in a fixed number of lines.
+ * Writes the leading blocks of a result for a terminal.
  *
- * If the overview is too long, lists are shortened in the order of `CUTS`, and the last line says what is missing.
+ * The default output has a fixed number of lines, and its last line says what is missing.
  */
 
 import { formatCount } from '../../src/analysis/format.js';
+import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
-import { CHAIN_TITLE, mainSteps } from './chain.js';
+import { CHAIN_TITLE } from './chain.js';
+import { checkText, command, distinctLabels, observedText, SIGNS, withUnitsJoined } from './overview.js';
 import {
+  type Block,
+  blocksOf,
   type Check,
-  checkText,
-  command,
-  distinctLabels,
-  type Overview,
+  leadingBlocks,
+  type Page,
   type Remark,
-  SIGNS,
-  withUnitsJoined,
-} from './overview.js';
+  remarksOf,
+} from './page.js';
 import { printable } from './printable.js';
+import { fitted } from './priority.js';
 import { tableLines } from './terminal-table.js';
 import { clip, type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
@@ -27,157 +29,132 @@ const TEXT_LINES_MAX = { question: 3, answer: 5, check: 3, remark: 6, warning: 8
 const OBSERVED_WIDTH_MIN = 20;
 const INDENT = '  ';
 
-/** How many items of each list are shown. `rows` does not count the key rows, which are always shown. */
-type Shown = Record<'question' | 'checks' | 'rows' | 'findings' | 'chain' | 'steps' | 'warnings', number>;
-
-/** Each entry names a list that may be shortened, and the minimum number of items to keep. Warnings are cut last. */
-const CUTS: readonly (readonly [list: keyof Shown, least: number])[] = [
-  ['chain', 8],
-  ['findings', 3],
-  ['chain', 3],
-  ['rows', 12],
-  ['checks', 8],
-  ['findings', 2],
-  ['steps', 2],
-  ['findings', 1],
-  ['rows', 6],
-  ['question', 0],
-  ['checks', 4],
-  ['chain', 0],
-  ['rows', 2],
-  ['checks', 1],
-  ['rows', 0],
-  ['steps', 1],
-  ['findings', 0],
-  ['checks', 0],
-  ['steps', 0],
-  ['warnings', 1],
-];
-/** No list can show more items than there are lines. */
-const ITEMS_MAX = LINES_MAX.fail;
-
-export function overviewLines(title: string, overview: Overview, width: number, paint: Paint): string[] {
-  const all = countsOf(overview);
-  const shown = { ...all };
-  for (const [list] of CUTS) shown[list] = Math.min(shown[list], ITEMS_MAX);
-  const write = (colours: Paint) => linesOf(title, overview, shown, { width, paint: colours });
-  // Commands are not wrapped here, but the terminal wraps long ones, so count their extra lines.
-  const height = () =>
-    write(PLAIN).reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / width)), 0);
-  const max = LINES_MAX[overview.verdict ?? 'pass'];
-  for (const [list, least] of CUTS) while (shown[list] > least && height() > max) shown[list] -= 1;
-  return write(paint);
-}
-
-const PLAIN: Paint = painter(false);
-
-const countsOf = ({ checks, numbers, findings, chain = [], steps, warnings }: Overview): Shown => ({
-  chain: chain.length,
-  question: 1,
-  checks: checks.length,
-  rows: (numbers?.table.rows.length ?? 0) - (numbers?.keyRows?.length ?? 0),
-  findings: findings.length,
-  steps: steps.length,
-  warnings: warnings.length,
-});
-
 interface Writing {
   readonly width: number;
   readonly paint: Paint;
+  /** Whether texts are written in full. */
+  readonly isWhole?: boolean;
 }
 
-function linesOf(title: string, overview: Overview, shown: Shown, writing: Writing): string[] {
-  const { checks, numbers, findings, steps, warnings, basis, files } = overview;
-  const path = files.report ?? files.result;
-  const remarks: readonly Remark[] = [
-    ...warnings.slice(0, shown.warnings).map((text) => ({ label: WARNING, text })),
-    ...distinctLabels([...findings.slice(0, shown.findings), ...steps.slice(0, shown.steps)]),
-  ];
-  const footer: readonly Remark[] = [
-    { label: 'Runs', text: basis },
-    ...(path === undefined ? [] : [command(files.report === undefined ? 'Result' : 'Report', path)]),
-    { label: 'More', text: moreText(overview, shown) },
-  ];
+/** The default output of a command. */
+export function overviewLines({ title, blocks }: Page, writing: Writing): string[] {
+  const { width } = writing;
+  const all = leadingBlocks(blocks);
+  const write = (shown: readonly Block[], paint: Paint) =>
+    leadLines(title, shown, { width, paint }, footerOf(all, shown));
+  // Commands are not wrapped here, but the terminal wraps long ones, so count their extra lines.
+  const heightOf = (shown: readonly Block[]) =>
+    sumOf(write(shown, painter(false)), ({ length }) => Math.max(1, Math.ceil(length / width)));
+  const max = LINES_MAX[blocksOf(all, 'answer')[0]?.verdict ?? 'pass'];
+  return write(
+    fitted(all, (shown) => heightOf(shown) <= max),
+    writing.paint,
+  );
+}
+
+export function leadLines(
+  title: string,
+  blocks: readonly Block[],
+  writing: Writing,
+  footer: readonly Remark[] = [],
+): string[] {
+  const remarks = [...remarksOf(blocks, 'warning'), ...distinctLabels(remarksOf(blocks, 'finding', 'step'))];
   const margin = Math.max(...[...remarks, ...footer].map(({ label }) => label.length)) + 2;
-  const table = numbers && { ...numbers.table, rows: rowsOf(numbers, shown.rows) };
   return [
-    head(title, overview, shown, writing),
-    checkLines(checks.slice(0, shown.checks), writing),
-    table ? tableLines(table, writing.width, writing.paint, 'the report') : [],
+    head(title, blocks, writing),
+    checkLines(blocksOf(blocks, 'check'), writing),
+    blocksOf(blocks, 'table').flatMap((table) =>
+      tableLines(table, writing.width, writing.paint, 'the report'),
+    ),
     remarks.flatMap((each) => remarkLines(each, margin, writing)),
-    chainLines(overview, shown.chain, writing),
+    blocksOf(blocks, 'chain').flatMap((chain) => chainLines(chain, writing)),
     footer.flatMap((each) => remarkLines(each, margin, writing, true)),
   ]
     .filter((lines) => lines.length > 0)
     .flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
 }
 
-/** The key rows and the first `count` other rows, in the order of the table. */
-function rowsOf({ table: { rows }, keyRows = [] }: NonNullable<Overview['numbers']>, count: number) {
-  const others = [...rows.keys()].filter((i) => !keyRows.includes(i)).slice(0, count);
-  return rows.filter((_, i) => keyRows.includes(i) || others.includes(i));
-}
+const footerOf = (all: readonly Block[], shown: readonly Block[]): Remark[] =>
+  blocksOf(all, 'basis').flatMap(({ text, files }) => {
+    const path = files.report ?? files.result;
+    return [
+      { label: 'Runs', text },
+      ...(path === undefined ? [] : [command(files.report === undefined ? 'Result' : 'Report', path)]),
+      { label: 'More', text: moreText(all, shown) },
+    ];
+  });
 
-const WARNING = 'Warning';
-
-function head(title: string, overview: Overview, shown: Shown, { width, paint }: Writing): string[] {
-  const { verdict, question, answer } = overview;
+function head(title: string, blocks: readonly Block[], writing: Writing): string[] {
+  const { width, paint, isWhole } = writing;
+  const [{ verdict, text: answer } = { verdict: undefined, text: undefined }] = blocksOf(blocks, 'answer');
   const label = verdict === undefined ? '' : `${verdictLabel(verdict)}  `;
   const margin = verdict === undefined ? INDENT.length : 'PASS  '.length;
-  const asked = shown.question === 0 ? [] : wrapped(question, width - margin, TEXT_LINES_MAX.question);
-  const answered = wrapped(
-    verdict === undefined ? `Answer: ${answer}` : answer,
-    width - margin,
-    TEXT_LINES_MAX.answer,
-  );
+  const lines = (text: string, max: number) => wrapped(text, width - margin, isWhole ? Infinity : max);
+  const asked = blocksOf(blocks, 'question').flatMap(({ text }) => lines(text, TEXT_LINES_MAX.question));
+  const answered =
+    answer === undefined
+      ? []
+      : lines(verdict === undefined ? `Answer: ${answer}` : answer, TEXT_LINES_MAX.answer);
+  const room = width - label.length;
+  const [first = '', ...rest] = isWhole ? wrap(printable(title), room) : [clip(printable(title), room)];
   return [
-    toneOf(verdict, paint)(label) + paint.bold(clip(printable(title), width - label.length)),
+    toneOf(verdict, paint)(label) + paint.bold(first),
+    ...rest.map((line) => ' '.repeat(label.length) + paint.bold(line)),
     ...[...asked.map(paint.dim), ...answered.map(paint.bold)].map((line) => ' '.repeat(margin) + line),
   ];
 }
 
 /** One line per expectation, with the observed values in a column. A value that does not fit goes below. */
-function checkLines(checks: readonly Check[], { width, paint }: Writing): string[] {
+function checkLines(checks: readonly Check[], { width, paint, isWhole }: Writing): string[] {
+  const linesMax = isWhole ? Infinity : TEXT_LINES_MAX.check;
   const room = width - INDENT.length - 2;
   const lengths = checks.map((check) => checkText(check).length + 2);
   const column = Math.max(0, ...lengths.filter((length) => length <= room - OBSERVED_WIDTH_MIN));
   return checks.flatMap((check, i) => {
     const text = printable(checkText(check));
-    const beside = wrapped(check.observed, room - column, Infinity);
+    const observed = isWhole ? check.observed : observedText(check);
+    const beside = wrapped(observed, room - column, Infinity);
     const lines =
       lengths[i]! <= column && beside.length <= 2
         ? (beside.length === 0 ? [''] : beside).map((line, y) =>
             ((y === 0 ? text : '').padEnd(column) + line).trimEnd(),
           )
         : [
-            ...wrapped(text, room, TEXT_LINES_MAX.check),
-            ...wrapped(check.observed, room - INDENT.length, TEXT_LINES_MAX.check).map(
-              (line) => INDENT + line,
-            ),
+            ...wrapped(text, room, linesMax),
+            ...wrapped(observed, room - INDENT.length, linesMax).map((line) => INDENT + line),
           ];
     const sign = toneOf(check.verdict, paint)(SIGNS[check.verdict]);
     return lines.map((line, y) => `${INDENT}${y === 0 ? sign : ' '} ${line}`);
   });
 }
 
-function remarkLines(remark: Remark, margin: number, { width, paint }: Writing, isFooter = false): string[] {
+function remarkLines(
+  remark: Remark & { readonly role?: string },
+  margin: number,
+  { width, paint, isWhole }: Writing,
+  isFooter = false,
+): string[] {
   const { label, text, isCommand, options } = remark;
-  const max = label === WARNING ? TEXT_LINES_MAX.warning : (remark.linesMax ?? TEXT_LINES_MAX.remark);
-  const lines = isCommand ? [printable(text)] : wrapped(text, width - margin, max);
+  const isWarning = remark.role === 'warning';
+  const max = isWarning ? TEXT_LINES_MAX.warning : (remark.linesMax ?? TEXT_LINES_MAX.remark);
+  const lines = isCommand ? [printable(text)] : wrapped(text, width - margin, isWhole ? Infinity : max);
   if (options !== undefined) lines.push(printable(options));
-  const tone = label === WARNING ? paint.yellow : isFooter ? paint.dim : paint.bold;
+  const tone = isWarning ? paint.yellow : isFooter ? paint.dim : paint.bold;
   const lead = label === '' ? ' '.repeat(margin) : `${tone(`${label}:`.padStart(margin - 1))} `;
   return lines.map((line, i) => (i === 0 ? lead : ' '.repeat(margin)) + line);
 }
 
-function chainLines({ chain = [] }: Overview, count: number, { width, paint }: Writing): string[] {
-  if (count === 0) return [];
-  const part = count < chain.length ? ` (${count} of ${chain.length})` : '';
+function chainLines(
+  { length, steps }: Extract<Block, { kind: 'chain' }>,
+  { width, paint, isWhole }: Writing,
+): string[] {
+  if (steps.length === 0) return [];
+  const part = steps.length < length ? ` (${steps.length} of ${length})` : '';
   return [
     paint.bold(clip(`${CHAIN_TITLE}${part}:`, width)),
-    ...mainSteps(chain, count).flatMap(({ number, text, isWitness }) => {
+    ...steps.flatMap(({ number, text, isWitness }) => {
       const label = `${isWitness ? '*' : ''}${number}.`.padStart(4);
-      return wrapped(text, width - label.length - 1, TEXT_LINES_MAX.step).map(
+      return wrapped(text, width - label.length - 1, isWhole ? Infinity : TEXT_LINES_MAX.step).map(
         (line, i) => `${i === 0 ? label : ' '.repeat(label.length)} ${line}`,
       );
     }),
@@ -185,17 +162,20 @@ function chainLines({ chain = [] }: Overview, count: number, { width, paint }: W
 }
 
 /** Says what `--verbose` adds. */
-function moreText(overview: Overview, shown: Shown): string {
-  const all = countsOf(overview);
-  const nouns = [
-    ['warnings', 'warning'],
-    ['checks', 'expectation'],
-    ['rows', overview.numbers?.noun],
-    ['findings', 'finding'],
-    ['chain', 'step'],
-  ] as const;
-  const cut = nouns.flatMap(([list, noun]) =>
-    all[list] > shown[list] ? formatCount(all[list] - shown[list], `more ${noun}`) : [],
+function moreText(all: readonly Block[], shown: readonly Block[]): string {
+  const counts: readonly (readonly [string | undefined, (blocks: readonly Block[]) => number])[] = [
+    ['warning', (blocks) => remarksOf(blocks, 'warning').length],
+    ['expectation', (blocks) => blocksOf(blocks, 'check').length],
+    [
+      blocksOf(all, 'table')[0]?.noun,
+      (blocks) => sumOf(blocksOf(blocks, 'table'), ({ rows }) => rows.length),
+    ],
+    ['finding', (blocks) => remarksOf(blocks, 'finding').length],
+    ['suggestion', (blocks) => remarksOf(blocks, 'step').filter(({ options }) => options).length],
+    ['step', (blocks) => sumOf(blocksOf(blocks, 'chain'), ({ steps }) => steps.length)],
+  ];
+  const cut = counts.flatMap(([noun, countIn]) =>
+    countIn(all) > countIn(shown) ? formatCount(countIn(all) - countIn(shown), `more ${noun}`) : [],
   );
   return `--verbose shows ${listed([...cut, 'all details'])}`;
 }

@@ -1,88 +1,69 @@
 /**
- * Writes a page as terminal text: the verdict before the title, then one section per topic. Omits charts, timelines and
+ * Writes a page as terminal text: the leading blocks, then one paragraph per topic. Omits charts, timelines and
  * collapsed parts, which are in the report.
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
-import type { Overview, ResultPage } from './overview.js';
-import { type Block, type Drawn, type Page, shownOn } from './page.js';
+import { type Block, type Drawn, leadingBlocks, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
-import { overviewLines } from './terminal-overview.js';
+import { leadLines, overviewLines } from './terminal-overview.js';
 import { tableLines } from './terminal-table.js';
-import { type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
+import { type Paint, painter, wrap } from './terminal-text.js';
 
 export interface TerminalOptions {
   /** Number of columns, at least 40. */
   readonly width: number;
   readonly color: boolean;
-  /** Whether to print the complete result instead of the overview. */
+  /** Whether to print the complete result instead of one screen. */
   readonly verbose?: boolean;
-  /** Receives the overview from which the text is written. */
-  readonly onOverview?: (overview: Overview) => void;
+  /** Receives the leading blocks from which the text is written. */
+  readonly onLeading?: (blocks: readonly Block[]) => void;
 }
 
 const PLAIN: TerminalOptions = { width: 80, color: false };
 const WIDTH_MIN = 40;
 const INDENT = '  ';
 /** Blocks of these kinds always start a new section. */
-const OWN_SECTION: ReadonlySet<Block['kind']> = new Set([
-  'verdict',
-  'answer',
-  'warnings',
-  'details',
-  'facts',
-]);
+const OWN_SECTION: ReadonlySet<Block['kind']> = new Set(['details', 'facts']);
 
-/** The terminal output of a command: the overview of its page, or with `verbose` the whole page without charts. */
+/** The terminal output of a command: one screen of its leading blocks, or with `verbose` the whole page without charts. */
 export const printed =
-  <Data>(compose: (data: Data, drawn: Drawn) => ResultPage) =>
+  <Data>(compose: (data: Data, drawn: Drawn) => Page) =>
   (data: Data, options: TerminalOptions & Pick<Drawn, 'families'>): string => {
     const page = compose(data, { charts: [], missing: [], families: options.families });
-    options.onOverview?.(page.overview);
+    options.onLeading?.(leadingBlocks(page.blocks));
     if (options.verbose) return writeTerminal(page, options);
     const width = Math.max(WIDTH_MIN, options.width);
-    return `${overviewLines(page.title, page.overview, width, painter(options.color)).join('\n')}\n`;
+    return `${overviewLines(page, { width, paint: painter(options.color) }).join('\n')}\n`;
   };
 
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {
   const width = Math.max(WIDTH_MIN, options.width);
   const paint = painter(options.color);
-  const sections: string[][] = [head(page, width, paint)];
+  const sections: string[][] = [
+    leadLines(page.title, leadingBlocks(page.blocks), { width, paint, isWhole: true }),
+  ];
   const rest = hasReport(page) ? 'the report' : 'result.json';
   let heading = '';
+  let section: Block['section'];
   let hasTable = true;
   for (const block of shownOn('terminal', page.blocks)) {
+    if (block.priority !== undefined) continue;
     if (block.kind === 'heading') heading = block.text;
     const lines = linesOf(block, { width, paint, rest });
     if (lines.length === 0) continue;
     const isTable = block.kind === 'table';
-    const isNew: boolean = heading !== '' || OWN_SECTION.has(block.kind) || (isTable && hasTable);
+    const isNew: boolean =
+      block.section !== section || heading !== '' || OWN_SECTION.has(block.kind) || (isTable && hasTable);
     // A table needs no heading, because its column titles describe it.
     const title = isTable || OWN_SECTION.has(block.kind) ? '' : heading;
     if (isNew) sections.push(wrap(title, width).map(paint.bold));
     sections.at(-1)!.push(...lines);
     hasTable = isTable || OWN_SECTION.has(block.kind) || (hasTable && !isNew);
-    heading = '';
+    [heading, section] = ['', block.section];
   }
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
-}
-
-/** Verdict, title, question, and summary. */
-function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
-  const textOf = (kind: 'question' | 'verdict') => blocks.find((block) => block.kind === kind);
-  const [question, verdict] = [textOf('question'), textOf('verdict')] as const;
-  const label = verdict?.kind === 'verdict' ? `${verdictLabel(verdict.verdict)}  ` : '';
-  const margin = ' '.repeat(label.length);
-  const texts = [question, verdict].flatMap((block) =>
-    block !== undefined && 'text' in block ? [block.text] : [],
-  );
-  const [first = '', ...rest] = [
-    ...wrap(printable(title), width - margin.length).map(paint.bold),
-    ...texts.flatMap((text) => wrap(printable(text), width - margin.length)),
-  ].map((line) => margin + line);
-  const paintedLabel = verdict?.kind === 'verdict' ? toneOf(verdict.verdict, paint)(label) : '';
-  return [paintedLabel + first.slice(margin.length), ...rest];
 }
 
 /** Options for writing blocks. `rest` tells the reader where to find omitted content. */
@@ -99,12 +80,6 @@ const hasReport = ({ blocks }: Page): boolean =>
 function linesOf(block: Block, writing: Writing): readonly string[] {
   const { width, paint, rest } = writing;
   switch (block.kind) {
-    case 'verdict':
-      return titled('Reasons', bullets(block.reasons, width), paint);
-    case 'answer':
-      return titled('Answer', bullets(block.texts, width), paint);
-    case 'warnings':
-      return titled('Warnings', bullets(block.texts, width).map(paint.yellow), paint);
     case 'list':
       return bullets(block.texts, width);
     case 'paragraph':
@@ -123,7 +98,7 @@ function linesOf(block: Block, writing: Writing): readonly string[] {
         shownOn('terminal', block.blocks).flatMap((inner) => linesOf(inner, writing)),
         paint,
       );
-    default: // shown in the head, or only on pages
+    default: // a leading block, or shown only on pages
       return [];
   }
 }

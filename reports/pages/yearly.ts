@@ -31,7 +31,7 @@ export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
     ...cells(fault),
   ]);
   const left = formatRatio(Math.max(0, 1 - total.minutes / MINUTES_PER_YEAR), 6);
-  return titled('Minutes lost per year', 'yearly', [
+  return titled('Minutes lost per year', [
     table(columns, [...rows, ['all', '', '', ...cells(total)]]),
     note(
       `These faults cost ${cells(total)[0]!.text} minutes a year, which is an availability of ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no response within the expected latency bound. Losing a third of the operations for one minute counts as 20 s.`,

@@ -10,7 +10,7 @@ import { currencyIn } from '../../scenario/price.js';
 import { tryFolder } from '../files/read-write.js';
 import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from './results.js';
+import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { readVaried } from './sizing.js';
 
@@ -50,7 +50,7 @@ export async function sizeSeveral(
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', cheapestCsv(result)]]), options, (of) =>
-        of.renderCheapest(result, { ...options, assumptions }),
+        of.renderCheapest(result, { ...options, assumptions, origin: originOf([source], search.request.set) }),
       ),
     cheapestSummary,
     options,

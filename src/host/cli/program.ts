@@ -129,6 +129,23 @@ searches(program.command('limit'), precisionOption().default(0.03, '3%'), 20)
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
+program
+  .command('report')
+  .description('join the results of several commands into one design document')
+  .argument('<result...>', 'the folder or the report of a result, or out/NAME for all results of a scenario')
+  .option(
+    '--title <text>',
+    'title of the document (default: the name of the first scenario)',
+    someText('--title'),
+  )
+  .option(
+    '--out <folder>',
+    'folder for report.md, report.html and the charts',
+    someText('--out'),
+    'out/report',
+  )
+  .action(lazily(async () => (await import('./commands/report.js')).report));
+
 common(program.command('hunt'))
   .description('search for failures in many runs with random faults, and shrink the failing case')
   .argument('<file...>', 'scenario files')

@@ -2,8 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
+import type { ScenarioVersion } from '../../../reports/pages/document.js';
 import type { Report, ReportOptions } from '../../../reports/pages/index.js';
-import type { Overview } from '../../../reports/pages/overview.js';
+import type { Block } from '../../../reports/pages/page.js';
 import type { TerminalOptions } from '../../../reports/pages/terminal.js';
 import { writeEdnHistory } from '../../analysis/history/edn.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
@@ -13,7 +14,7 @@ import type { Experiment } from '../../experiment/experiment.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import { datasetsIn } from '../../scenario/family.js';
-import type { LoadedScenario } from '../../scenario/source.js';
+import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
 import { isConfined } from '../files/confinement.js';
@@ -93,14 +94,14 @@ export async function keepAndPrint<R extends Result>(
 
 type Text<R> = (result: R, options: TerminalOptions) => string;
 
-/** Prints a result to stdout, as JSON or text, or sends its overview to the MCP server that started the command. */
+/** Prints a result to stdout, as JSON or text, or sends its leading blocks to the MCP server that started the command. */
 export function print<R extends object>(result: R, text: Text<R>, json = false): void {
   if (isConfined()) {
-    let overview: Overview | undefined;
-    const summary = text(result, { width: 80, color: false, onOverview: (each) => (overview = each) });
+    let blocks: readonly Block[] = [];
+    const summary = text(result, { width: 80, color: false, onLeading: (all) => (blocks = all) });
     const { advice, diagnosis }: Partial<Advised> = result;
     const advised = advice && diagnosis && { advice, diagnosis };
-    send({ answer: { summary, overview, advised, cutShort: wasCutShort() } });
+    send({ answer: { summary, blocks, advised, cutShort: wasCutShort() } });
     return;
   }
   process.stdout.write(
@@ -155,7 +156,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 export async function contentsOf(
   { scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>,
   { report: data, record, traces }: Experiment,
-  options: OutputOptions & Pick<ReportOptions, 'more'> & Pick<RunnerOptions, 'history'>,
+  options: OutputOptions & Pick<ReportOptions, 'more' | 'origin'> & Pick<RunnerOptions, 'history'>,
 ): Promise<Contents> {
   const { clients, families, report: charts } = scenario;
   const contents: Contents = new Map();
@@ -180,6 +181,16 @@ export async function contentsOf(
     renderReport(data, { ...chosen, assumptions: assumptionsOf({ scenario, models }) }),
   );
 }
+
+export const versionOf = (source: ScenarioFile): ScenarioVersion => ({
+  file: relative('', source.file),
+  digest: hashOf(source.values([])),
+});
+
+export const originOf = (sources: readonly ScenarioFile[], overrides: readonly string[] = []) => ({
+  scenarios: sources.map(versionOf),
+  overrides,
+});
 
 /** Hashes the parts to a name of 12 hex digits. */
 export const hashOf = (parts: readonly unknown[]): string =>

@@ -1,12 +1,12 @@
 /** The messages that a command sends to the MCP server that started it, as JSON lines on stdout. */
-import type { Overview } from '../../../reports/pages/overview.js';
+import type { Block } from '../../../reports/pages/page.js';
 import type { Advised } from '../../analysis/results/advice.js';
 
 export interface Answer {
   /** The text that a terminal would show. */
   readonly summary: string;
-  /** Absent for a command that writes no report. */
-  readonly overview: Overview | undefined;
+  /** The leading blocks. A command that writes no report has none. */
+  readonly blocks: readonly Block[];
   readonly advised: Advised | undefined;
   /** Whether a time limit or an interrupt stopped any work other than the search for a remedy. */
   readonly cutShort: boolean;

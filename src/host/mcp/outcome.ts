@@ -2,7 +2,8 @@
 import { dirname, join } from 'node:path';
 import type { CallToolResult } from '@modelcontextprotocol/server';
 import { z } from 'zod';
-import { checkText, type Remark, worstFirst } from '../../../reports/pages/overview.js';
+import { checkText, worstFirst } from '../../../reports/pages/overview.js';
+import { blocksOf, type Remark, remarksOf } from '../../../reports/pages/page.js';
 import { png } from '../../../reports/pages/png.js';
 import { remedy } from '../../analysis/results/advice.js';
 import { validationResult } from '../../analysis/results/command-results.js';
@@ -68,20 +69,23 @@ export async function outcomeOf({ code, answer, stderr }: Exited): Promise<CallT
   return resultOf({ verdict: 'inconclusive', answer: shortened(text.trim()), cutShort: true });
 }
 
-async function answered({ summary, overview, advised, cutShort }: Answer, code: number | null) {
-  if (overview === undefined) return resultOf({ answer: shortened(summary), cutShort });
-  const { answer, warnings, checks, findings, steps, files, rerun } = overview;
-  const hasFailed = code === EXIT.fail || overview.verdict === 'fail';
+async function answered({ summary, blocks, advised, cutShort }: Answer, code: number | null) {
+  const [answer] = blocksOf(blocks, 'answer');
+  if (answer === undefined) return resultOf({ answer: shortened(summary), cutShort });
+  const { files, rerun } = blocksOf(blocks, 'basis')[0]!;
+  const hasFailed = code === EXIT.fail || answer.verdict === 'fail';
   const outcome: Outcome = {
     verdict: hasFailed ? 'fail' : code === EXIT.pass ? 'pass' : 'inconclusive',
-    answer,
+    answer: answer.text,
     cutShort,
-    warnings: warnings.slice(0, ITEMS_MAX),
-    expectations: worstFirst(checks)
+    warnings: remarksOf(blocks, 'warning')
+      .slice(0, ITEMS_MAX)
+      .map(({ text }) => text),
+    expectations: worstFirst(blocksOf(blocks, 'check'))
       .slice(0, ITEMS_MAX)
       .map((check) => ({ text: checkText(check), verdict: check.verdict, observed: check.observed })),
-    findings: labelled(findings),
-    nextSteps: labelled(steps),
+    findings: labelled(remarksOf(blocks, 'finding')),
+    nextSteps: labelled(remarksOf(blocks, 'step')),
     advice: advised?.advice.map(({ seeds: _, ...rest }) => rest),
     adviceComplete: advised?.diagnosis.complete,
     report: files.report,

@@ -1,6 +1,5 @@
 /** The messages between the page and its web workers. */
 
-import type { Overview } from '../../../reports/pages/overview.js';
 import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData, Result } from '../../analysis/results/result.js';
@@ -87,7 +86,8 @@ export interface Answer {
   readonly kind: 'answer';
   readonly stage: 'partial' | 'complete';
   readonly report: { readonly result: Result };
-  readonly overview: Pick<Overview, 'answer' | 'checks' | 'warnings' | 'findings' | 'steps'>;
+  /** The answer and the expectations. */
+  readonly blocks: readonly Block[];
 }
 
 export interface Metrics {
@@ -98,9 +98,7 @@ export interface Metrics {
    */
   readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
-  /** The answer. A preview has none. */
-  readonly overview: Overview | undefined;
-  /** The report's page, without charts. */
+  /** The result without its charts. A preview has no blocks. */
   readonly blocks: readonly Block[];
   readonly charts: readonly Picture[];
 }

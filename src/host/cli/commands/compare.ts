@@ -18,7 +18,7 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
-import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
+import { homeOf, keepAndPrint, nameOf, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -68,7 +68,11 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { home, name: `compare-runs-${result.seeds.length}-${digest.slice(0, 8)}` },
     () =>
       withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
-        of.renderComparison(result, { ...options, assumptions: assumptionsOfBoth(loaded) }),
+        of.renderComparison(result, {
+          ...options,
+          assumptions: assumptionsOfBoth(loaded),
+          origin: originOf(designs.map(({ source }) => source)),
+        }),
       ),
     comparisonSummary,
     options,
@@ -84,9 +88,7 @@ function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
   const isIn = (all: readonly Assumption[], { topic, text, settings }: Assumption) =>
     all.some((each) => each.topic === topic && each.text === text && each.settings === settings);
   const own = (letter: string, all: readonly Assumption[], others: readonly Assumption[]) =>
-    all
-      .filter((each) => !isIn(others, each))
-      .map((each) => ({ ...each, topic: `${each.topic} (${letter})` }));
+    all.filter((each) => !isIn(others, each)).map((each) => ({ ...each, scope: letter }));
   return [...own('A', a, b), ...own('B', b, a), ...a.filter((each) => isIn(b, each))];
 }
 

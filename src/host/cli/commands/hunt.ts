@@ -20,7 +20,7 @@ import { UsageError } from '../exit.js';
 import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
 import { replayCorpus } from '../hunt/regressions.js';
-import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
+import { hashOf, homeOf, keepAndPrint, originOf, slug, withReport } from '../results.js';
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -82,7 +82,10 @@ async function huntFile(
   return keepAndPrint(
     result,
     { home, name },
-    () => withReport(contents, options, ({ renderHunt }) => renderHunt(result, { assumptions })),
+    () =>
+      withReport(contents, options, ({ renderHunt }) =>
+        renderHunt(result, { assumptions, origin: originOf([source], options.set) }),
+      ),
     (written, terminal) => `${first ? '' : '\n'}${huntSummary(written, terminal)}`,
     options,
   );

@@ -9,7 +9,7 @@ import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
@@ -56,7 +56,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     { home, name: `limit-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
-        of.renderLimit(result, { ...options, assumptions }),
+        of.renderLimit(result, { ...options, assumptions, origin: originOf([source], options.set) }),
       ),
     limitSummary,
     options,

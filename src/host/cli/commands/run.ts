@@ -14,7 +14,15 @@ import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { browse, pageOf, wayToPage } from '../page.js';
-import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug, terminalOptions } from '../results.js';
+import {
+  contentsOf,
+  homeOf,
+  keepAndPrint,
+  type OutputOptions,
+  originOf,
+  slug,
+  terminalOptions,
+} from '../results.js';
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -74,6 +82,7 @@ export async function runFile(
     async () => {
       const contents = await contentsOf({ ...loaded, scenario: ran.scenario }, ran, {
         ...options,
+        origin: originOf([source], options.set),
         more: wayToPage(file, loaded, options),
       });
       return page === undefined ? contents : contents.set('page.html', page);

@@ -10,7 +10,7 @@ import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
-import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
@@ -63,7 +63,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
-        of.renderSizing(result, { ...options, assumptions }),
+        of.renderSizing(result, { ...options, assumptions, origin: originOf([source], options.set) }),
       ),
     sizingSummary,
     options,

@@ -20,7 +20,15 @@ import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { exitOf } from '../exit.js';
-import { type Contents, hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import {
+  type Contents,
+  hashOf,
+  homeOf,
+  keepAndPrint,
+  type OutputOptions,
+  originOf,
+  withReport,
+} from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
@@ -48,7 +56,8 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
   const { families, models } = await loadModels(source.modelFiles([]));
   const assumptions = assumptionsOf({ scenario: plan.scenario, models }, sweptText(plan));
-  const contents = () => contentsOf(result, store, { ...options, families, assumptions });
+  const contents = () =>
+    contentsOf(result, store, { ...options, families, assumptions, origin: originOf([source]) });
   await keepAndPrint(
     result,
     place,
@@ -64,7 +73,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
 async function contentsOf(
   result: SweepResult,
   all: Iterable<SweepPoint>,
-  options: OutputOptions & Pick<ReportOptions, 'families' | 'assumptions'>,
+  options: OutputOptions & Pick<ReportOptions, 'families' | 'assumptions' | 'origin'>,
 ): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));

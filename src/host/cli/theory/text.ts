@@ -97,7 +97,7 @@ export const listing = (): string =>
         });
         const also = aliases.length === 0 ? '' : ` (also ${aliases.join(', ')})`;
         return [
-          { kind: 'heading', text: name, id: name },
+          { kind: 'heading', text: name },
           paragraph(`${about}${also}`),
           paragraph(options.join(' ')),
           { kind: 'code', text: `$ foretell theory ${example}` },

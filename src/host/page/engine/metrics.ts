@@ -12,20 +12,16 @@ import type { Answer, Metrics, Picture } from '../messages.js';
 
 export function earlyAnswerOf(stage: Answer['stage'], result: Result): Answer {
   const data = { result, detail: {} };
-  const overview = {
-    answer: answerOf(data).text,
-    checks: checksOf(data),
-    warnings: [],
-    findings: [],
-    steps: [],
-  };
-  return { kind: 'answer', stage, report: { result }, overview };
+  const blocks = [
+    { kind: 'answer', verdict: result.verdict, text: answerOf(data).text } as const,
+    ...checksOf(data).map((check) => ({ kind: 'check', ...check }) as const),
+  ];
+  return { kind: 'answer', stage, report: { result }, blocks };
 }
 
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
-  if (stage === 'preview')
-    return { kind: 'metrics', stage, report: brief(report), overview: undefined, blocks: [], charts: [] };
+  if (stage === 'preview') return { kind: 'metrics', stage, report: brief(report), blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(
@@ -36,8 +32,8 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
       ? pictures(choose(systemCharts(variantsOfRun(report), report.diagram), source, undefined), source)
       : []),
   ];
-  const { overview, blocks } = composePage(report, { charts: [], missing: [] });
-  return { kind: 'metrics', stage, report, overview, blocks, charts };
+  const { blocks } = composePage(report, { charts: [], missing: [] });
+  return { kind: 'metrics', stage, report, blocks, charts };
 }
 
 /** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */

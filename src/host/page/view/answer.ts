@@ -1,5 +1,6 @@
 /** The question, the verdict with its sentence, and the expectations and findings. */
-import { checkText, distinctLabels, SIGNS } from '../../../../reports/pages/overview.js';
+import { checkText, distinctLabels, observedText, SIGNS } from '../../../../reports/pages/overview.js';
+import { blocksOf } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { Verdict } from '../../../analysis/verdict.js';
 import { byId, html, refill } from '../dom.js';
@@ -28,10 +29,11 @@ export function showPendingChecks({ expectations }: Outline): void {
 
 /** @param isRunning whether more runs follow, which may still decide an inconclusive result */
 export function showAnswer(
-  { stage, report: { result }, overview }: Answer | Metrics,
+  { stage, report: { result }, blocks }: Answer | Metrics,
   isRunning: boolean,
 ): void {
-  if (overview === undefined) return;
+  const [answer] = blocksOf(blocks, 'answer');
+  if (answer === undefined) return;
   const { verdict, seeds } = result;
   const shown = (each: Verdict) => (each === 'inconclusive' && isRunning ? 'pending' : each);
   if (shown(verdict) === 'pending')
@@ -39,21 +41,25 @@ export function showAnswer(
       'Running',
       `There is no verdict after ${formatCount(seeds.length, 'run')}. More runs follow.`,
     );
-  else if (stage === 'partial') showLine(verdict, `${LABELS[verdict]} so far`, overview.answer, true);
-  else showLine(verdict, LABELS[verdict], overview.answer, false);
+  else if (stage === 'partial') showLine(verdict, `${LABELS[verdict]} so far`, answer.text, true);
+  else showLine(verdict, LABELS[verdict], answer.text, false);
+  const isDecided = shown(verdict) !== 'pending';
   refill(
     byId('checks'),
-    overview.checks.map((each) => check(shown(each.verdict), checkText(each), each.observed)),
+    blocksOf(blocks, 'check').map((each) =>
+      check(shown(each.verdict), checkText(each), isDecided ? observedText(each) : each.observed),
+    ),
   );
-  // Warnings about short runs are premature while the page is still extending the runs.
-  const isDecided = shown(verdict) !== 'pending';
-  const warnings = overview.warnings.map((text) => ({ label: 'Warning', text }));
-  const advice = overview.steps.filter(({ isCommand, options }) => !isCommand && !options);
+  // Remedies are buttons, and warnings about short runs are premature while the page is still extending the runs.
+  const remarks = blocksOf(blocks, 'remark').filter(
+    ({ isCommand, options }) => isDecided && !isCommand && !options,
+  );
   refill(
     byId('remarks'),
-    distinctLabels(isDecided ? [...warnings, ...overview.findings, ...advice] : []).flatMap(
-      ({ label, text }) => [...(label === '' ? [] : [html('dt', {}, label)]), html('dd', {}, text)],
-    ),
+    distinctLabels(remarks).flatMap(({ label, text }) => [
+      ...(label === '' ? [] : [html('dt', {}, label)]),
+      html('dd', {}, text),
+    ]),
   );
 }
 

@@ -1,16 +1,13 @@
 /** The main metrics, the charts, and the sections of the report. */
 import { seconds } from '../../../../reports/charts/text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
-import type { Block } from '../../../../reports/pages/page.js';
+import { sectionsOf } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
 import { byId, html, refill } from '../dom.js';
 import type { Metrics } from '../messages.js';
 import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
-
-/** Sections that are open by default, and appear above the charts. */
-const FINDINGS = ['failure'];
 
 export function createResults() {
   const figures = createCharts();
@@ -42,42 +39,28 @@ export function createResults() {
             ? `Result of the file’s ${runs}, identical to foretell run: ${result.verdict.toUpperCase()}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
       if (stage === 'preview') return;
-      const [, ...sections] = sectionsOf(blocks);
-      showSections(
-        byId('findings'),
-        sections.filter(({ id }) => FINDINGS.includes(id)),
-      );
+      const sections = sectionsOf(blocks).filter(({ id }) => id !== 'charts');
+      // The evidence of a failure is open, and precedes the charts.
+      const isOpen = ({ id }: Section) => id === 'evidence' && detail.failure !== undefined;
+      showSections(byId('findings'), sections.filter(isOpen), true);
       showSections(
         byId('tables'),
-        sections.filter(({ id }) => !FINDINGS.includes(id) && id !== 'charts'),
+        sections.filter((each) => !isOpen(each)),
+        false,
       );
       figures.show(charts);
     },
   };
 }
 
-interface Section {
-  readonly id: string;
-  readonly text: string;
-  readonly blocks: Block[];
-}
-
-/** Splits blocks into sections: first the blocks before any heading, then one section per heading. */
-function sectionsOf(blocks: readonly Block[]): readonly Section[] {
-  const sections: Section[] = [{ id: '', text: '', blocks: [] }];
-  for (const block of blocks) {
-    if (block.kind === 'heading') sections.push({ ...block, blocks: [] });
-    else sections.at(-1)!.blocks.push(block);
-  }
-  return sections;
-}
+type Section = ReturnType<typeof sectionsOf>[number];
 
 /** Replaces the sections, and preserves whether each one is expanded or collapsed. */
-function showSections(parent: HTMLElement, sections: readonly Section[]): void {
-  const elements = sections.map(({ id, text, blocks }) => {
-    const details = html('details', { id: `section-${id}` }, html('summary', {}, text));
+function showSections(parent: HTMLElement, sections: readonly Section[], isOpen: boolean): void {
+  const elements = sections.map(({ id, title, blocks }) => {
+    const details = html('details', { id: `section-${id}` }, html('summary', {}, title));
     details.insertAdjacentHTML('beforeend', writeBlocks(blocks));
-    details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? FINDINGS.includes(id);
+    details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? isOpen;
     return details;
   });
   refill(parent, elements);

@@ -1,0 +1,195 @@
+/**
+ * Joins the leading blocks of several results into a design document: a summary, the system diagram, the evidence for
+ * each answer, the assumptions, and the commands that reproduce it.
+ */
+
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import { groupedBy } from '../../src/kernel/collect.js';
+import { listed } from '../../src/kernel/text.js';
+import { escapeHtml, writeBlocks as writeHtml } from './html.js';
+import { assumptionTable, htmlDocument } from './html-report.js';
+import { escapeMarkdown, writeBlocks as writeMarkdown } from './markdown.js';
+import { assumptionsMarkdown, withRowsCapped } from './markdown-report.js';
+import type { ResultPage } from './overview.js';
+import { type Block, blocksOf, note, table, verdictCell } from './page.js';
+import { priorityOf, upTo } from './priority.js';
+
+/** What a document needs of one result. `blocks` are the leading ones. */
+export interface DocumentPart extends ResultPage {
+  readonly version: string;
+  /** The scenario files that the command read. */
+  readonly scenarios: readonly ScenarioVersion[];
+  /** The values of `--set` that apply to the whole result. */
+  readonly overrides: readonly string[];
+  readonly assumptions: readonly Assumption[];
+}
+
+export interface ScenarioVersion {
+  readonly file: string;
+  /** Changes with the values of the file, but not with its comments or layout. */
+  readonly digest: string;
+}
+
+/** Four findings and eight steps of a violation are shown, besides everything more important. */
+const PRIORITY_MAX = priorityOf('findings', 3);
+
+interface Chapter {
+  readonly heading: string;
+  readonly blocks: readonly Block[];
+  readonly assumptions?: readonly Assumption[];
+}
+
+/**
+ * Returns the files of the document by path.
+ *
+ * @param warnings sentences from {@link versionWarnings}
+ */
+export function writeDocument(
+  title: string,
+  parts: readonly DocumentPart[],
+  warnings: readonly string[],
+): Map<string, string> {
+  const chapters = chaptersOf(parts.map(withOwnChartNames), warnings);
+  const markdown = chapters.flatMap(({ heading, blocks, assumptions }) => [
+    `## ${escapeMarkdown(heading)}`,
+    writeMarkdown(blocks),
+    ...(assumptions ? [assumptionsMarkdown(assumptions)] : []),
+  ]);
+  const html = chapters.flatMap(({ heading, blocks, assumptions = [] }) => [
+    `<h2>${escapeHtml(heading)}</h2>`,
+    writeHtml([...blocks.map(asImage), ...assumptionTable(assumptions)]),
+  ]);
+  const charts = chapters.flatMap(({ blocks }) => blocksOf(blocks, 'chart'));
+  return new Map([
+    ['report.md', `${[`# ${escapeMarkdown(title)}`, ...markdown].join('\n\n')}\n`],
+    [
+      'report.html',
+      htmlDocument(title, ['<article>', `<h1>${escapeHtml(title)}</h1>`, ...html, '</article>']),
+    ],
+    ...charts.map(({ name, svg }) => [`charts/${name}.svg`, svg] as const),
+  ]);
+}
+
+const withOwnChartNames = (part: DocumentPart, i: number): DocumentPart => ({
+  ...part,
+  blocks: part.blocks.map((block) =>
+    block.kind === 'chart' ? { ...block, name: `${i + 1}-${block.name}` } : block,
+  ),
+});
+
+/** Two charts of the same kind have the same ids in their SVG, so each becomes an image of its own. */
+const asImage = (block: Block): Block =>
+  block.kind === 'chart'
+    ? { ...block, svg: `<img alt="" src="data:image/svg+xml,${escapeHtml(encodeURIComponent(block.svg))}">` }
+    : block;
+
+function chaptersOf(parts: readonly DocumentPart[], warnings: readonly string[]): Chapter[] {
+  const diagram = parts.flatMap(({ blocks }) => blocksOf(blocks, 'chart')).find(({ isDiagram }) => isDiagram);
+  const flagged = warnings.map(
+    (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
+  );
+  const versions = listed([...new Set(parts.map(({ version }) => version))]);
+  return [
+    { heading: 'Summary', blocks: [...flagged, summaryOf(parts)] },
+    ...(diagram ? [{ heading: 'System', blocks: [diagram] }] : []),
+    ...parts.map((part, i) => ({
+      heading: `${i + 1}. ${questionOf(part, parts)}`,
+      blocks: evidenceOf(part, parts.slice(0, i)),
+    })),
+    {
+      heading: 'Assumptions',
+      blocks: [
+        note('An entry applies to all answers, unless it or another entry on its topic names some of them.'),
+      ],
+      assumptions: assumptionsOfAll(parts),
+    },
+    {
+      heading: 'How to reproduce',
+      blocks: [
+        note(
+          `The results are simulations by Foretell ${versions}. The same commands give the same results on any machine.`,
+        ),
+        ...parts.flatMap(commandOf),
+      ],
+    },
+  ];
+}
+
+const commandOf = ({ blocks }: DocumentPart, i: number): Block[] =>
+  blocksOf(blocks, 'basis').map(({ text, rerun }) => ({
+    kind: 'code',
+    about: `Answer ${i + 1}, from ${text}`,
+    text: rerun,
+  }));
+
+function questionOf({ title, topic, overrides }: DocumentPart, all: readonly DocumentPart[]): string {
+  const subject = all.every((each) => each.title === title) ? '' : `${title}: `;
+  return `${subject}${topic}${overrides.length === 0 ? '' : ` (with ${overrides.join(', ')})`}`;
+}
+
+const summaryOf = (parts: readonly DocumentPart[]): Block =>
+  table(
+    ['Question', 'Answer'],
+    parts.flatMap((part, i) =>
+      blocksOf(part.blocks, 'answer').map(({ verdict, text }) => [
+        `${i + 1}. ${questionOf(part, parts)}`,
+        verdict === undefined ? text : verdictCell(verdict, { small: text }),
+      ]),
+    ),
+  );
+
+/** The answer, its numbers and findings, and the chart that proves it. A remark of an earlier part is not repeated. */
+function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]): Block[] {
+  const shown = upTo(blocks, PRIORITY_MAX);
+  const said = earlier.flatMap((each) => blocksOf(upTo(each.blocks, PRIORITY_MAX), 'remark'));
+  const isWanted = (block: Block) =>
+    block.kind === 'remark'
+      ? !block.isCommand && (block.role !== 'finding' || said.every(({ text }) => text !== block.text))
+      : ['answer', 'check', 'table', 'chain'].includes(block.kind);
+  const proof = blocksOf(shown, 'chart').find(({ isDiagram }) => !isDiagram);
+  return [...shown.filter(isWanted).flatMap(withRowsCapped), ...(proof ? [proof] : [])];
+}
+
+/** Each assumption once. One that the first result does not share names the answers that rest on it. */
+function assumptionsOfAll(parts: readonly DocumentPart[]): Assumption[] {
+  const uses = parts.flatMap(({ assumptions }, i) => assumptions.map((each) => ({ ...each, number: i + 1 })));
+  const distinct = groupedBy(uses, ({ topic, text, settings }) => JSON.stringify([topic, text, settings]));
+  const merged = Array.from(distinct.values(), (same) => {
+    const { number, scope, ...assumption } = same[0]!;
+    const names = same.map(
+      (each) => `${each.number}${each.scope === undefined ? '' : ` in design ${each.scope}`}`,
+    );
+    return number === 1 && scope === undefined ? assumption : { ...assumption, scope: answersText(names) };
+  });
+  return [...groupedBy(merged, ({ topic }) => topic).values()].flat();
+}
+
+const answersText = (numbers: readonly (number | string)[]): string =>
+  `${numbers.length === 1 ? 'answer' : 'answers'} ${listed(numbers.map(String))}`;
+
+/**
+ * Warns of results that rest on different versions of a scenario file, or of Foretell.
+ *
+ * @param currentOf returns the present digest of a file, or `undefined` if it cannot be read
+ */
+export function versionWarnings(
+  parts: readonly DocumentPart[],
+  currentOf: (file: string) => string | undefined,
+): string[] {
+  const uses = parts.flatMap(({ scenarios }, i) => scenarios.map((each) => ({ ...each, number: i + 1 })));
+  const named = (some: readonly { readonly number: number }[]) =>
+    answersText([...new Set(some.map(({ number }) => number))]);
+  const ofFiles = [...groupedBy(uses, ({ file }) => file)].flatMap(([file, own]) => {
+    const current = currentOf(file);
+    const versions = [...groupedBy(own, ({ digest }) => digest).values()];
+    const outdated = own.filter(({ digest }) => current !== undefined && digest !== current);
+    const stale = outdated.length === 0 ? [] : [`${file} has changed since it gave ${named(outdated)}.`];
+    const mixed = `The results come from ${versions.length} versions of ${file}: ${versions.map(named).join('; ')}.`;
+    return versions.length === 1 ? stale : [mixed, ...stale].join(' ');
+  });
+  const versions = [...new Set(parts.map(({ version }) => version))];
+  return [
+    ...ofFiles,
+    ...(versions.length > 1 ? [`The results come from Foretell ${listed(versions)}.`] : []),
+  ];
+}

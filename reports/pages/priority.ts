@@ -1,0 +1,65 @@
+/** The priorities of the leading blocks, which decide what a medium with limited room shows. 0 is always shown. */
+
+import type { Block } from './page.js';
+
+/** A list whose items have falling importance. `rows` does not count the key rows of a table. */
+export type List = 'question' | 'warnings' | 'checks' | 'rows' | 'findings' | 'chain' | 'steps';
+
+/** The order in which lists are shortened, each to the given number of items. */
+const CUTS: readonly (readonly [list: List, least: number])[] = [
+  ['chain', 8],
+  ['findings', 3],
+  ['chain', 3],
+  ['rows', 12],
+  ['checks', 8],
+  ['findings', 2],
+  ['steps', 2],
+  ['findings', 1],
+  ['rows', 6],
+  ['question', 0],
+  ['checks', 4],
+  ['chain', 0],
+  ['rows', 2],
+  ['checks', 1],
+  ['rows', 0],
+  ['steps', 1],
+  ['findings', 0],
+  ['checks', 0],
+  ['steps', 0],
+  ['warnings', 1],
+];
+
+/** The priority of the item with this index. An item with a larger number is omitted earlier. */
+export function priorityOf(list: List, index: number): number {
+  const cut = CUTS.findIndex(([name, least]) => name === list && index >= least);
+  return cut < 0 ? 0 : CUTS.length - cut + index / (index + 1);
+}
+
+/** The blocks, rows and steps whose priority is at most `max`. */
+export const upTo = (blocks: readonly Block[], max: number): Block[] =>
+  blocks.flatMap((block): Block[] => {
+    if ((block.priority ?? 0) > max) return [];
+    if (block.kind === 'chain')
+      return [{ ...block, steps: block.steps.filter(({ priority }) => priority <= max) }];
+    if (block.kind !== 'table' || block.rowPriorities === undefined) return [block];
+    const isShown = (_: unknown, i: number) => block.rowPriorities![i]! <= max;
+    return [
+      { ...block, rows: block.rows.filter(isShown), rowPriorities: block.rowPriorities.filter(isShown) },
+    ];
+  });
+
+const prioritiesIn = (block: Block): readonly number[] => [
+  block.priority ?? 0,
+  ...(block.kind === 'chain' ? block.steps.map(({ priority }) => priority) : []),
+  ...(block.kind === 'table' ? (block.rowPriorities ?? []) : []),
+];
+
+/** No screen has room for more items of one list. Skipping them saves trials. */
+const ITEMS_MAX = 40;
+
+/** Omits the least important items until the rest fits, or only priority 0 is left. */
+export function fitted(blocks: readonly Block[], fits: (shown: readonly Block[]) => boolean): Block[] {
+  const isTried = (priority: number) => priority % 1 <= ITEMS_MAX / (ITEMS_MAX + 1);
+  const levels = [...new Set(blocks.flatMap(prioritiesIn))].filter(isTried).sort((a, b) => b - a);
+  return upTo(blocks, levels.find((level) => fits(upTo(blocks, level))) ?? 0);
+}

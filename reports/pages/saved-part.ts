@@ -1,0 +1,45 @@
+/** The file in the folder of a result from which `foretell report` takes its leading blocks. */
+
+import { hashOf } from '../../src/kernel/hash.js';
+import type { DocumentPart } from './document.js';
+import { type Block, blocksOf } from './page.js';
+
+export const PART_FILE = 'blocks.json';
+
+/** Increases with each incompatible change to blocks. */
+const FORMAT = 1;
+
+/** The checksum stands in for a schema: only what this version has written is read back. */
+const checksumOf = (part: unknown): number => hashOf(JSON.stringify([FORMAT, part]));
+
+const withCharts = (part: DocumentPart, svgOf: (name: string) => string): DocumentPart => ({
+  ...part,
+  blocks: part.blocks.map(
+    (block): Block => (block.kind === 'chart' ? { ...block, svg: svgOf(block.name) } : block),
+  ),
+});
+
+/** The content of the file. The charts have files of their own. */
+export function savedPart(whole: DocumentPart): string {
+  const part = withCharts(whole, () => '');
+  return `${JSON.stringify({ checksum: checksumOf(part), part })}\n`;
+}
+
+/**
+ * Returns `undefined` if the file is not one that `savedPart` has written.
+ *
+ * @param textOf reads a file of the result's folder
+ */
+export function partIn(textOf: (path: string) => string): DocumentPart | undefined {
+  const text = textOf(PART_FILE);
+  let saved: { readonly checksum?: number; readonly part: DocumentPart } | null;
+  try {
+    saved = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  if (saved?.checksum === undefined || saved.checksum !== checksumOf(saved.part)) return undefined;
+  // The name of a chart becomes a path, both here and in the document.
+  if (blocksOf(saved.part.blocks, 'chart').some(({ name }) => !/^\w[\w.-]*$/.test(name))) return undefined;
+  return withCharts(saved.part, (name) => textOf(`charts/${name}.svg`));
+}

@@ -1,0 +1,77 @@
+/** `foretell report`: joins the results of several commands into one document. */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type DocumentPart, versionWarnings, writeDocument } from '../../../../reports/pages/document.js';
+import { blocksOf } from '../../../../reports/pages/page.js';
+import { PART_FILE, partIn } from '../../../../reports/pages/saved-part.js';
+import { formatCount } from '../../../analysis/format.js';
+import { ifMistake } from '../../../scenario/source.js';
+import { readText, statOf, writeFile } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { EXIT, UsageError } from '../exit.js';
+import { versionOf } from '../results.js';
+
+export interface ReportCommandOptions {
+  readonly out: string;
+  readonly title?: string;
+}
+
+const FILE_BYTES_MAX = 2 ** 26;
+
+/** Returns the exit code, which does not depend on the verdicts of the results. */
+export function report(paths: readonly string[], { out, title }: ReportCommandOptions): number {
+  if (existsSync(join(out, PART_FILE)))
+    throw new UsageError(
+      `--out ${out} is the folder of a result, whose report would be overwritten. Choose another folder`,
+    );
+  const parts = paths.flatMap(partsAt);
+  const warnings = versionWarnings(parts, currentDigestOf);
+  for (const [path, content] of writeDocument(title ?? parts[0]!.title, parts, warnings))
+    writeFile(join(out, path), content);
+  const lines = [
+    `Joined ${formatCount(parts.length, 'result')}.`,
+    ...warnings.map((text) => `Warning: ${text}`),
+    `Markdown: ${join(out, 'report.md')}`,
+    `HTML: ${join(out, 'report.html')}`,
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
+  return EXIT.pass;
+}
+
+/** The result in a folder, or all results of a scenario in the order in which they were made. */
+function partsAt(path: string): DocumentPart[] {
+  const folder = statOf(path).isDirectory() ? path : dirname(path);
+  if (existsSync(join(folder, PART_FILE))) return [read(folder)];
+  const inside = readdirSync(folder, { withFileTypes: true })
+    .filter(
+      (entry) => folder === path && entry.isDirectory() && existsSync(join(folder, entry.name, PART_FILE)),
+    )
+    .map(({ name }) => join(folder, name));
+  if (inside.length === 0)
+    throw new UsageError(
+      `${path}: expected the folder of a result with a report, such as out/NAME/latest, or out/NAME for all results of a scenario. A result of --no-report cannot be used`,
+    );
+  const madeAt = (each: string) => statOf(join(each, PART_FILE)).mtimeMs;
+  const parts = inside.sort((a, b) => madeAt(a) - madeAt(b)).map(read);
+  // The latest result of a command takes the place of its earlier ones.
+  return [...new Map(parts.map((part) => [blocksOf(part.blocks, 'basis')[0]?.rerun, part])).values()];
+}
+
+function read(folder: string): DocumentPart {
+  const textOf = (path: string) => readText(join(folder, path), FILE_BYTES_MAX);
+  const part = partIn(textOf);
+  if (part === undefined)
+    throw new UsageError(
+      `${join(folder, PART_FILE)} was changed, or has another format. Run its command again`,
+    );
+  return part;
+}
+
+function currentDigestOf(file: string): string | undefined {
+  try {
+    return versionOf(openScenario(file)).digest;
+  } catch (error) {
+    return ifMistake(undefined)(error);
+  }
+}
