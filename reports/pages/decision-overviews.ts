@@ -23,6 +23,7 @@ import {
   limitFinding,
   loadText,
   needsText,
+  timeText,
 } from '../charts/limit-text.js';
 import {
   bottleneckFindings,
@@ -226,7 +227,8 @@ export const sizingOverview = (result: SizingResult): Overview => ({
 
 export function limitOverview(result: LimitResult): Overview {
   const overloads = result.overloads.map(
-    (each) => `at ${loadText(result, each.load)} (${each.factor} × the limit): ${afterText(each)}`,
+    (each) =>
+      `at ${loadText(result, each.load)} (${each.factor} × the limit) for ${timeText(each.to_s - each.from_s)}: ${afterText(each)}`,
   );
   return {
     ...searchOverview(result),

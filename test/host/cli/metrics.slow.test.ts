@@ -10,6 +10,7 @@ import { renderComparison, renderSweep } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { result } from '../../../src/analysis/results/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../../../src/analysis/results/sweep.js';
+import { leadOf } from '../../support/blocks.js';
 import { designs } from '../../support/designs.js';
 
 const { runCommand, report, write } = designs();
@@ -302,8 +303,8 @@ test('compare uses three seeds by default, and suggests --runs after a single on
       ...args,
     );
   const stepsOf = (json: unknown) =>
-    composeComparison(comparisonResult.parse(json), { charts: [], missing: [] })
-      .overview.steps.map(({ text }) => text)
+    leadOf(composeComparison(comparisonResult.parse(json), { charts: [], missing: [] }))
+      .steps.map(({ text }) => text)
       .join();
   const { json } = compare();
   expect(comparisonResult.parse(json).seeds).toHaveLength(3);

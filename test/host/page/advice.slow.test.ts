@@ -61,8 +61,10 @@ test.each([
     const [first, final, metrics] = all.filter((each) => 'stage' in each);
     expect(first).toMatchObject({ kind: 'answer', stage: 'partial' });
     expect(final).toMatchObject({ kind: 'answer', stage: 'complete', report: { result: { verdict } } });
-    const { answer, checks } = final!.overview!;
-    expect(metrics).toMatchObject({ kind: 'metrics', report: final!.report, overview: { answer, checks } });
+    expect(metrics).toMatchObject({ kind: 'metrics', report: final!.report });
+    expect(metrics!.blocks.filter(({ kind }) => kind === 'answer' || kind === 'check')).toMatchObject(
+      final!.blocks,
+    );
   },
 );
 

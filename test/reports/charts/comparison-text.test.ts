@@ -85,6 +85,6 @@ test.each([
 });
 
 test('the first finding is the sentence in which the notes of a family differ', () => {
-  const [first] = comparisonOverview(compared(['p50', 12, 20, 1]), { charts: [] } as never).findings;
+  const [first] = comparisonOverview(compared(['p50', 12, 20, 1])).findings;
   expect(first).toEqual({ label: 'Release', text: 'A: It was rolled back; B: It was completed.' });
 });

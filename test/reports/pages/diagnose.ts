@@ -2,6 +2,7 @@ import { composePage } from '../../../reports/pages/run-page.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { scenarioWith } from '../../sim/spans/followed.js';
+import { leadOf } from '../../support/blocks.js';
 import { models } from '../../support/small-scenario.js';
 
 export async function diagnose(seeds: readonly string[], ...parts: Parameters<typeof scenarioWith>) {
@@ -14,7 +15,7 @@ export async function diagnose(seeds: readonly string[], ...parts: Parameters<ty
   });
   for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
   const { report } = await experiment.concludeWithCause();
-  const { findings, steps, numbers } = composePage(report, { charts: [], missing: [] }).overview;
+  const { findings, steps, numbers } = leadOf(composePage(report, { charts: [], missing: [] }));
   const lines = Object.fromEntries([...findings, ...steps].map(({ label, text }) => [label, text]));
   const backlog = report.result.system?.timeline.find(({ kind }) => kind === 'backlog')?.text;
   return { report, lines, backlog, table: JSON.stringify(numbers) };

@@ -1,7 +1,9 @@
 /** The verdict, cause, bottleneck and time windows that the overview reports for backlogs. */
+
 import { describe, expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { service, station } from '../../sim/spans/followed.js';
+import { leadOf } from '../../support/blocks.js';
 import { diagnose } from './diagnose.js';
 
 describe('one consumer of six partitions, which get 60 records a second', () => {
@@ -94,7 +96,7 @@ test('a bound says that its value is rough if the table omits that value', async
       { arrivals },
       rest,
     );
-    const { checks } = composePage(report, { charts: [], missing: [] }).overview;
+    const { checks } = leadOf(composePage(report, { charts: [], missing: [] }));
     return [checks[0]!.observed, table].map((text) => text.includes('run too short'));
   };
   expect(await textsOf('poisson(85/s)')).toEqual([true, true]);

@@ -1,4 +1,5 @@
 /** The overview: what the default terminal output says, what it cuts first, and which chart proves the answer. */
+
 import { describe, expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
@@ -8,6 +9,7 @@ import { reasonText } from '../../../reports/reason-text.js';
 import { steadinessText } from '../../../reports/steadiness-text.js';
 import type { ExpectationResult, ReportData, Result } from '../../../src/analysis/results/result.js';
 import { sweepSummary } from '../../../src/host/builtin.js';
+import { leadOf } from '../../support/blocks.js';
 import { BACKLOG, TOO_SHORT, unmet } from '../../support/reasons.js';
 import { heightOf } from '../../support/terminal.js';
 import { comparison, sizing } from './fixture-decisions.js';
@@ -25,7 +27,7 @@ const changed = (data: ReportData, change: Partial<Result>): ReportData => ({
   ...data,
   result: { ...data.result, ...change },
 });
-const overviewOf = (data: ReportData) => composePage(data, { charts: [], missing: [] }).overview;
+const overviewOf = (data: ReportData) => leadOf(composePage(data, { charts: [], missing: [] }));
 
 function bounded(name: string, unit: 'ms' | 'ratio', value: number, bound: number): ExpectationResult {
   const better = unit === 'ms' ? 'lower' : 'higher';

@@ -1,13 +1,13 @@
 /** `foretell report`: joins the results of several commands into one document. */
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type DocumentPart, versionWarnings, writeDocument } from '../../../../reports/pages/document.js';
 import { blocksOf } from '../../../../reports/pages/page.js';
 import { PART_FILE, partIn } from '../../../../reports/pages/saved-part.js';
 import { formatCount } from '../../../analysis/format.js';
 import { ifMistake } from '../../../scenario/source.js';
-import { readText, statOf, writeFile } from '../../files/read-write.js';
+import { readText, writeFile } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { EXIT, UsageError } from '../exit.js';
 import { versionOf } from '../results.js';
@@ -41,7 +41,8 @@ export function report(paths: readonly string[], { out, title }: ReportCommandOp
 
 /** The result in a folder, or all results of a scenario in the order in which they were made. */
 function partsAt(path: string): DocumentPart[] {
-  const folder = statOf(path).isDirectory() ? path : dirname(path);
+  if (!existsSync(path)) throw new UsageError(`${path}: no such file or folder`);
+  const folder = statSync(path).isDirectory() ? path : dirname(path);
   if (existsSync(join(folder, PART_FILE))) return [read(folder)];
   const inside = readdirSync(folder, { withFileTypes: true })
     .filter(
@@ -52,7 +53,7 @@ function partsAt(path: string): DocumentPart[] {
     throw new UsageError(
       `${path}: expected the folder of a result with a report, such as out/NAME/latest, or out/NAME for all results of a scenario. A result of --no-report cannot be used`,
     );
-  const madeAt = (each: string) => statOf(join(each, PART_FILE)).mtimeMs;
+  const madeAt = (each: string) => statSync(join(each, PART_FILE)).mtimeMs;
   const parts = inside.sort((a, b) => madeAt(a) - madeAt(b)).map(read);
   // The latest result of a command takes the place of its earlier ones.
   return [...new Map(parts.map((part) => [blocksOf(part.blocks, 'basis')[0]?.rerun, part])).values()];
