@@ -5,7 +5,7 @@
  *     node test/gallery.mjs hockey pool      (only those whose name has one of these words)
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -65,16 +65,16 @@ const wanted = PICTURES.filter(
     Object.values(charts).some((picture) => words.some((word) => picture.includes(word))),
 );
 
-for (const [command, scenario, args, charts] of wanted) {
-  const file = `scenarios/${scenario}.yaml`;
+function foretell(...args) {
   try {
-    execFileSync('node', ['dist/bundle/cli.js', command, file, ...args, '--out', out], {
-      cwd: root,
-      stdio: 'ignore',
-    });
+    execFileSync('node', ['dist/bundle/cli.js', ...args], { cwd: root, stdio: 'ignore' });
   } catch (error) {
     if (error.status !== 1) throw error; // 1 means a failed expectation, which some pictures show
   }
+}
+
+for (const [command, scenario, args, charts] of wanted) {
+  foretell(command, `scenarios/${scenario}.yaml`, ...args, '--out', out);
   const name = scenario.split('/').at(-1);
   for (const [chart, picture] of Object.entries(charts)) {
     copyFileSync(
@@ -83,4 +83,22 @@ for (const [command, scenario, args, charts] of wanted) {
     );
     console.log(`reports/gallery/${picture}.svg`);
   }
+}
+
+/** The commands whose results make up the design document. */
+const REVIEW = [
+  ['run'],
+  ['limit'],
+  ['size', '--vary', 'nodes.postgres.count=3..5', '--slo', 'p99(users) < 100ms in every 10s'],
+  ['compare', '--set', 'nodes.postgres.count=4'],
+];
+
+if (words.length === 0 || words.includes('design-review')) {
+  const [results, document] = [join(out, 'review'), join(root, 'reports/gallery/design-review')];
+  for (const [command, ...args] of REVIEW)
+    foretell(command, 'scenarios/designs/web-stack.yaml', ...args, '--out', results);
+  foretell('report', join(results, 'web-stack'), '--out', join(out, 'document'));
+  rmSync(document, { recursive: true, force: true });
+  cpSync(join(out, 'document'), document, { recursive: true, filter: (path) => !path.endsWith('.html') });
+  console.log('reports/gallery/design-review/report.md');
 }

@@ -62,7 +62,7 @@ export const isTabulated = (
 ): boolean =>
   step?.verdict === 'fail' &&
   step.value !== null &&
-  step.reasons.length === 1 &&
+  step.reasons.length <= 1 &&
   briefReason(step, search) === undefined;
 
 /** The note beside a verdict. */

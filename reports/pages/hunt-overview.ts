@@ -32,8 +32,10 @@ export function huntOverview(result: HuntResult): Overview {
   const { verdict, failures, regressions, reasons, seeds, digest, rerun, files } = result;
   const [first] = failures;
   const past = regressionsText(result);
-  // The first reasons are the failures, which are skipped here because they have their own lines.
-  const others = reasons.filter(({ kind }) => kind !== 'failure').map(huntReasonText);
+  // Failures and inconclusive runs have their own lines.
+  const others = reasons
+    .filter(({ kind }) => kind !== 'failure' && kind !== 'unchecked')
+    .map(huntReasonText);
   const advice = adviceRemarks(result);
   return {
     topic: 'Is the design correct under random faults?',

@@ -23,9 +23,8 @@ import {
   settingsTexts,
   shrunkText,
   totalsText,
-  warningsOf,
 } from './hunt-text.js';
-import { type ResultPage, resultPage, sentence } from './overview.js';
+import { type ResultPage, resultPage } from './overview.js';
 import {
   type Block,
   capped,
@@ -49,13 +48,8 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
   const shown = result.failures.slice(0, FAILURES_MAX);
   const more = result.failures.length - shown.length;
   const past = regressionsText(result);
-  const overview = huntOverview(result);
-  const warnings = warningsOf(result)
-    .map(sentence)
-    .filter((text) => !overview.warnings.includes(text));
-  return resultPage(result.scenario, overview, drawn, {
+  return resultPage(result.scenario, huntOverview(result), drawn, {
     evidence: [
-      paragraph(`${capital(totalsText(result))}.`),
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
       ...(more > 0 ? [note(`${formatCount(more, 'more failure')} listed in result.json.`)] : []),
       ...searchNote(result),
@@ -63,18 +57,18 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
         ...(past === undefined ? [] : [paragraph(`${past}.`)]),
         ...only('pages', regressionBlocks(result)),
       ]),
-      ...only('pages', titled('Inconclusive runs', unknownBlocks(result))),
+      ...titled('Inconclusive runs', unknownBlocks(result)),
     ],
     metrics: titled('Coverage', [
+      paragraph(`${capital(totalsText(result))}.`),
       ...only(
         'pages',
         findings(huntCharts, result).map((text) => paragraph(`${text}.`)),
       ),
-      ...warnings.map((text) => note(`Warning: ${text}`)),
       ...conditionBlocks(result),
       ...requiredBlocks(result),
       ...faultBlocks(result),
-      ...titled('Expectations checked', expectations(result)),
+      ...only('pages', titled('Expectations checked', expectations(result))),
     ]),
     reproduce: reproduceHunt(result, seedsText(result)),
   });

@@ -14,7 +14,8 @@ export const writeBlocks = (blocks: readonly Block[]): string =>
     )
     .join('');
 
-const isListItem = (item: Block): boolean => item.kind === 'remark' && item.role !== 'warning';
+const isListItem = (item: Block): boolean =>
+  item.kind === 'remark' && item.role !== 'warning' && !item.isCommand;
 
 export const labelled = (label: string, text: string): string =>
   `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
@@ -82,8 +83,8 @@ function block(item: Exclude<Block, { kind: 'check' }>): string {
 }
 
 function remark({ role, label, text, isCommand, options }: Extract<Block, { kind: 'remark' }>): string {
-  const code = isCommand ? text : options;
-  const line = `${labelled(label, isCommand ? '' : text).trimEnd()}${code ? ` ${inlineCode(code)}` : ''}`;
+  if (isCommand) return block({ kind: 'code', about: label, text });
+  const line = `${labelled(label, text)}${options ? ` ${inlineCode(options)}` : ''}`;
   return `${role === 'warning' ? '>' : '-'} ${line}`;
 }
 

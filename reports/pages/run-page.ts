@@ -58,7 +58,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
       ...titled('Reasons', unmet.length === 0 ? [] : [{ kind: 'list', texts: unmet }]),
       ...failures(data, overview),
       ...searchNote(result),
-      ...expectations(data),
+      ...only('pages', expectations(data)),
       ...informational(data),
     ],
     timeline: [...only('pages', [...outages(data), ...whatHappened(data)]), ...faults(data)],
@@ -196,7 +196,7 @@ function expectations({ result }: ReportData): Block[] {
         evaluatedRow({ ...row, observed: row.observed + caveatText(row) }, verdictCell(row.verdict)),
       ),
     ),
-    note('Checked: the number of operations or checks behind the verdict, summed over all runs.', 'pages'),
+    note('Checked: the number of operations or checks behind the verdict, summed over all runs.'),
   ]);
 }
 

@@ -4,7 +4,7 @@
  *
  * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
-import { type Block, type Drawn, leadingBlocks, type Page, shownOn } from './page.js';
+import { type Block, blocksOf, type Drawn, leadingBlocks, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
 import { leadLines, overviewLines } from './terminal-overview.js';
 import { tableLines } from './terminal-table.js';
@@ -41,9 +41,10 @@ export const printed =
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {
   const width = Math.max(WIDTH_MIN, options.width);
   const paint = painter(options.color);
-  const sections: string[][] = [
-    leadLines(page.title, leadingBlocks(page.blocks), { width, paint, isWhole: true }),
-  ];
+  // A leading table is an excerpt of the tables in the details.
+  const hasTables = blocksOf(page.blocks, 'table').some(({ section }) => section !== undefined);
+  const leading = leadingBlocks(page.blocks).filter(({ kind }) => kind !== 'table' || !hasTables);
+  const sections: string[][] = [leadLines(page.title, leading, { width, paint, isWhole: true })];
   const rest = hasReport(page) ? 'the report' : 'result.json';
   let heading = '';
   let section: Block['section'];

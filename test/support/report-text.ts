@@ -3,13 +3,13 @@ import type { Report } from '../../reports/pages/index.js';
 
 const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/<(svg|style|title)[\s\S]*?<\/\1>/g, ''],
-  [/<h2[^>]*>|<details class="section"[^>]*><summary>/g, '\n## '],
+  [/<h[23][^>]*>|<details class="section"[^>]*><summary>/g, '\n## '],
   [/<b class="tag[^>]*>(.*?)<\/b>/g, '**$1**'],
   [/<a href="([^"]*)">(.*?)<\/a>/g, '[$2]($1)'],
   [/<t[hd] [^>]*>/g, '| '],
   [/<\/t[hd]>/g, ' '],
   [/<\/tr>\n?/g, '|\n'],
-  [/<\/(p|li|dd|h1|h2|summary|pre)>/g, '\n'],
+  [/<\/(p|li|dd|h1|h2|h3|summary|pre)>/g, '\n'],
   [/<\/dt>/g, ': '],
   [/<[^>]*>/g, ''],
   [/\u00a0/g, ' '],

@@ -19,6 +19,7 @@ import { grid, hockeyStick, range } from './fixture-sweeps.js';
 test('a sweep shows question, verdict and answer first, then charts, points and the command to reproduce it', async () => {
   const report = await renderSweep(hockeyStick(), { charts: ['latency-against-load'] });
   expect([...report.files.keys()].sort()).toEqual([
+    'blocks.json',
     'charts/latency-against-load.svg',
     'charts/latency-against-load.vl.json',
     'report.html',
@@ -112,7 +113,7 @@ test('a sizing gives the size, its confidence, and why a smaller one fails', asy
   const report = await renderSizing(sizing());
   const text = reportText(report);
   expect(text).toContain(
-    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 95 % confidence, 5 % tolerance on the metric',
+    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4 (95 % confidence, 5 % tolerance on the metric)',
   );
   expect(text).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms)');
   expect(text).toMatch(

@@ -152,8 +152,8 @@ test('each of a few failing points has at least its first reason, and a point wi
   expect(text).toMatch(
     /Expectations failed at 8 points; 1 point is inconclusive\.\s+Completed\s+12\s+of\s+12\s+points/,
   );
+  expect(text).toContain('Reason: p99: too short; at day name 8.\n');
   for (const i of range(0, 1, 8)) expect(text).toContain(`- slow: name ${i}; at day name ${i}\n`);
-  expect(text).toContain('- p99: too short; at day name 8\n');
   expect(text).toContain('- and 8 more reasons\n');
   // Control: of many failing points, only some are named.
   const many = sweepSummary(failing(60, 50), plain);

@@ -44,17 +44,10 @@ test('an observation from one of several runs is labelled with its seed', async 
   expect(lines.Saturated).toMatch(/threads of c .*\(seed 1\)\.$/);
 });
 
-test('the measures of a group are shown only if the result concerns that group', async () => {
-  const light = { arrivals: 'constant(5/s)' };
-  expect((await diagnose(['1'], workers, light)).lines).not.toHaveProperty('Measured');
-  expect((await diagnose(['1'], workers, light, crash('q'))).lines).toHaveProperty('Measured');
-});
-
 test('the hit ratio of a cache is not repeated as a measure', async () => {
   const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
   const { lines } = await diagnose(['1'], nodes, load, crash('c'));
   expect(lines).toHaveProperty('Hit ratio');
-  expect(lines).not.toHaveProperty('Measured');
 });
 
 test('a stale read is not said to happen during a fault that has ended', async () => {
@@ -75,7 +68,7 @@ test('a stale read is not said to happen during a fault that has ended', async (
   });
   expect(lines.Evidence).toContain('No fault was active');
   expect(reasonTexts(report.result)[0]).toMatch(/, after partition .* \(which ended at 7 s\)/);
-  expect(Object.keys(lines).slice(0, 3)).toEqual(['Cause', 'Measured', 'Evidence']);
+  expect(Object.keys(lines).slice(0, 2)).toEqual(['Cause', 'Evidence']);
 });
 
 describe('a failover that leaves one replica', () => {

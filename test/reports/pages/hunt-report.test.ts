@@ -18,6 +18,7 @@ function places(text: string, parts: readonly string[]): number[] {
 test('verdict and failures come first, each with its explanation and a link to its own report', async () => {
   const report = await renderHunt(failingHunt());
   expect([...report.files.keys()].sort()).toEqual([
+    'blocks.json',
     'charts/hunt-coverage.svg',
     'charts/hunt-coverage.vl.json',
     'report.html',
@@ -67,7 +68,7 @@ test('the same hunt gives the same bytes', async () => {
 test('a passing hunt reports what it ran and which conditions it never reached', async () => {
   const text = reportText(await renderHunt(cleanHunt()));
   expect(text).toContain('**PASS** The hunt found no failure in 1,000 seeds with 213,452 operations.');
-  expect(text).toContain('Warning: never reached: db: a torn entry is found after a crash.');
+  expect(text).toContain('never reached: db: a torn entry is found after a crash');
   expect(text).not.toContain('## Failure');
 });
 

@@ -30,7 +30,7 @@ for (const [name, hunt] of [
     for (let width = 40; width <= 120; width += 8) {
       const text = huntSummary(hunt(), { width, color: false, verbose: true });
       for (const line of text.split('\n'))
-        if (!/^(report|result| {2}(Repeat the hunt|Replay): )/.test(line))
+        if (!/^(report|result| +(Repeat the hunt|Replay): )/.test(line))
           expect(line.length, line).toBeLessThanOrEqual(width);
       expect(text).not.toMatch(/ \n|NaN|Infinity|undefined|null/);
       expect(text.endsWith('\n')).toBe(true);
@@ -42,8 +42,8 @@ for (const [name, hunt] of [
 test('a pass refers only to what was run, and a weak pass has a warning', () => {
   const text = huntSummary(cleanHunt(), plain);
   expect(text).toContain('1,000 seeds, 213,452 operations, no failure');
-  expect(text).toContain('- never reached: db: a torn entry is found after a crash');
-  expect(text).toContain('- faults that never hit a node: disk');
+  expect(text).toContain('never reached: db: a torn entry is found');
+  expect(text).toContain('Warning: Faults that never hit a node: disk');
   const short = cleanHunt({ seeds: { first: '1', done: 12, requested: 1000 } });
   expect(huntSummary(short, plain)).toContain('only 12 of 1,000 seeds were run');
 });
@@ -57,7 +57,7 @@ test('inconclusive runs are named, and never counted as passing', () => {
   const text = huntSummary(partialHunt(), plain);
   expect(text.startsWith('INCONCLUSIVE')).toBe(true);
   expect(text).toContain(
-    'shard 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2\n              runs inconclusive',
+    'Shard 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2 runs\n      inconclusive',
   );
   expect(text).toContain('inconclusive: stopped: 2,000,000 events before the end (seeds 6, 10)');
 });
@@ -123,7 +123,7 @@ test('--verbose prints a long chain to its end', () => {
     messages: [],
   }));
   const hunt = failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] });
-  expect(huntSummary(hunt, plain)).toMatch(/\* 50 .* line 50/);
+  expect(huntSummary(hunt, plain)).toMatch(/\*50\. line 50/);
 });
 
 test.each([true, false])(

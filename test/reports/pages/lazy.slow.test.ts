@@ -11,7 +11,7 @@ vi.mock('@resvg/resvg-js', () => Promise.reject(new Error('resvg was loaded')));
 
 test('importing the report and writing one without charts does not load Vega', async () => {
   const { files } = await renderReport(emptyRun());
-  expect([...files.keys()]).toEqual(['report.html', 'report.md', 'rows.csv']);
+  expect([...files.keys()]).toEqual(['blocks.json', 'report.html', 'report.md', 'rows.csv']);
 });
 
 test('drawing a chart loads Vega', async () => {

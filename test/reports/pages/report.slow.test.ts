@@ -23,6 +23,7 @@ test('the files of a report', async () => {
   const { files } = await renderReport(smallRun(), { charts: ['throughput'], png: true });
   expect([...files.keys()].sort()).toEqual(
     [
+      'blocks.json',
       ...['operations', 'space-time', 'throughput'].flatMap((name) =>
         ['png', 'svg', 'vl.json'].map((end) => `charts/${name}.${end}`),
       ),
