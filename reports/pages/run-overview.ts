@@ -91,7 +91,7 @@ export function checksOf(data: Judged): Check[] {
     verdict: each.verdict,
     text: each.text,
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
-    ...(stated.some(({ text }) => text === each.text) && { besideAnswer: precisionText(each) }),
+    ...(stated.some(({ text }) => text === each.text) && { besideAnswer: precisionText(each, data.result) }),
   }));
   const optional = informational.map(({ text, finding, observed, checked }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -101,14 +101,14 @@ export function checksOf(data: Judged): Check[] {
 }
 
 /** What the line of an expectation adds to an answer that has its value. */
-function precisionText(expectation: ExpectationResult): string {
+function precisionText(expectation: ExpectationResult, { uncertainty }: Judged['result']): string {
   const { metric, reason } = expectation;
-  // The reason for a close result contains the interval.
-  const ends = metric?.value == null || reason?.kind === 'close' ? [] : [metric.ciLow, metric.ciHigh];
+  const isInAnswer = reason?.kind === 'close' || reason?.kind === 'inputs';
+  const ends = metric?.value == null || isInAnswer ? [] : [metric.ciLow, metric.ciHigh];
   const [low, high] = ends.map(
     (each) => each !== null && formatBeside(each, metric!.bound, formatterOf(metric!)),
   );
-  const interval = low && high && low !== high ? `95 % interval: ${joinedRange(low, high)}` : '';
+  const interval = low && high && low !== high ? `95 % interval${uncertainty ? ' over seeds and inputs' : ''}: ${joinedRange(low, high)}` : '';
   return (interval + caveatText(expectation)).replace(/^,? /, '');
 }
 
