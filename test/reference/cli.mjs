@@ -9,6 +9,7 @@ const help = program.createHelp();
 
 export function cliPage() {
   const commands = help.visibleCommands(program).filter((command) => command.name() !== 'help');
+  const groups = [...help.groupItems(commands, commands, () => 'Commands:')];
   const summary = (command) => [
     `[${code(command.name())}](#${anchorOf(headingOf(command))})`,
     sentence(command.description()),
@@ -16,35 +17,32 @@ export function cliPage() {
   return [
     '# Command line',
     'Run each command as `npx foretell COMMAND`. [Verdicts](../explanation/verdicts.md#exit-codes) lists the exit codes, and [JSON results](results.md) describes the output of `--json`.',
-    table(['Command', 'Purpose'], commands.map(summary)),
-    ...commands.flatMap(commandSection),
+    ...groups.map(([heading, members]) => table([titleOf(heading), 'Purpose'], members.map(summary))),
+    ...groups.flatMap(([heading, members]) => [`## ${titleOf(heading)}`, ...members.flatMap(commandSection)]),
   ];
 }
 
+const titleOf = (heading) => heading.replace(/:$/, '');
 const headingOf = (command) => `foretell ${command.name()}`;
 
 function commandSection(command) {
   const options = help.visibleOptions(command);
-  const opening = [`## ${headingOf(command)}`, sentence(command.description())];
+  const opening = [`### ${headingOf(command)}`, sentence(command.description())];
   // A command without commander's help option parses its own arguments and prints its own help.
   if (!options.some(({ long }) => long === '--help'))
     return [...opening, codeBlock('text', ownHelp(command.name()))];
-  const rows = [
-    ...command.registeredArguments.map((each) => [
-      code(each.name()),
-      sentence(help.argumentDescription(each)),
-    ]),
-    ...options
-      .filter(({ long }) => long !== '--help')
-      .map((each) => [
-        code(each.flags),
-        (each.mandatory ? 'Required. ' : '') + sentence(help.optionDescription(each)),
-      ]),
+  const argumentRow = (each) => [code(each.name()), sentence(help.argumentDescription(each))];
+  const optionRow = (each) => [
+    code(each.flags),
+    (each.mandatory ? 'Required. ' : '') + sentence(help.optionDescription(each)),
   ];
+  const listed = options.filter(({ long }) => long !== '--help');
+  const groups = [...help.groupItems(listed, listed, (each) => each.helpGroupHeading ?? 'Options:')];
   return [
     ...opening,
     codeBlock('text', help.commandUsage(command)),
-    table(['Argument or option', 'Description'], rows),
+    table(['Arguments', 'Description'], command.registeredArguments.map(argumentRow)),
+    ...groups.map(([heading, members]) => table([titleOf(heading), 'Description'], members.map(optionRow))),
   ];
 }
 

@@ -7,6 +7,7 @@
 import { Command, Option } from 'commander';
 import { TIME_UNITS } from '../../analysis/history/times.js';
 import { version } from '../files/version.js';
+import { HELP_LAYOUT } from './help.js';
 import {
   instant,
   milliseconds,
@@ -44,10 +45,10 @@ export const program = new Command('foretell')
   )
   .version(version())
   .showHelpAfterError('(run foretell --help for a list of commands)')
-  .configureHelp({ helpWidth: 80 })
+  .configureHelp(HELP_LAYOUT)
   .addHelpText(
     'after',
-    '\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 error in the command or a file,\n70 internal error, 130 interrupted.',
+    '\nTo start:\n  foretell new my-design.yaml\n  foretell run my-design.yaml\n\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 error in the command or a file,\n70 internal error, 130 interrupted.',
   )
   .exitOverride();
 
@@ -275,6 +276,7 @@ program
   .addOption(new Option('--guarantee <name>').argParser(several('--guarantee')).hideHelp())
   .addOption(new Option('--consistency-models <levels>').hideHelp())
   .addOption(new Option('--bound <limit>').hideHelp())
+  .optionsGroup('Checkers:')
   .option('--linearizable', 'for set-full: treat stale reads as errors')
   .option(
     '--group-size <keys>',
@@ -291,6 +293,17 @@ program
     wholeNumber('--total-amount', 0),
   )
   .option('--negative-balances', 'for bank: allow accounts to be overdrawn')
+  .option('--anomalies <names>', 'for transactions: anomalies that must not occur, such as G1,G-single')
+  .option(
+    '--assume <names>',
+    'for rw-register: assumptions about the version order: wfr-keys, sequential-keys, linearizable-keys',
+  )
+  .option(
+    '--budget <steps>',
+    'stop with an inconclusive verdict after this many search steps',
+    wholeNumber('--budget', 1),
+  )
+  .optionsGroup('Reading the history:')
   .option(
     '--initial <json>',
     'initial state: a JSON value for all keys, a map by key (transactions only), or unknown',
@@ -314,16 +327,6 @@ program
     new Option('--time-unit <unit>', 'unit of timestamps (default: inferred from their magnitude)').choices(
       TIME_UNITS,
     ),
-  )
-  .option('--anomalies <names>', 'for transactions: anomalies that must not occur, such as G1,G-single')
-  .option(
-    '--assume <names>',
-    'for rw-register: assumptions about the version order: wfr-keys, sequential-keys, linearizable-keys',
-  )
-  .option(
-    '--budget <steps>',
-    'stop with an inconclusive verdict after this many search steps',
-    wholeNumber('--budget', 1),
   )
   .option('--json', 'print the result as one JSON object')
   .action(lazily(async () => (await import('./commands/check.js')).check));

@@ -6,6 +6,7 @@ import { parseQuantity, type QuantityKind } from '../../../language/quantity.js'
 import { type Columns, ROLES, type Stated } from '../../traces/columns.js';
 import { FORMATS } from '../../traces/requests.js';
 import { UsageError } from '../exit.js';
+import { HELP_LAYOUT } from '../help.js';
 import { known, nanoseconds, several, someText, wholeNumber } from '../option-values.js';
 import type { ProgressOptions } from '../progress.js';
 import type { OutputOptions } from '../results.js';
@@ -56,7 +57,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     .description(
       'Replays a trace through eviction policies at several sizes, and draws their miss-ratio curves.',
     )
-    .configureHelp({ helpWidth: 80 })
+    .configureHelp(HELP_LAYOUT)
     .addHelpText('after', MORE_HELP)
     .exitOverride()
     .argument(
@@ -78,6 +79,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
       `use the eviction policies of this program: ${PROGRAMS.join(' or ')}`,
       readProgram,
     )
+    .optionsGroup('Reading the trace:')
     .option('--format <format>', `${FORMATS.join(', ')} (default: detected from the content)`, (text) =>
       known('format', text, FORMATS),
     )
@@ -119,6 +121,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
         'unit of timestamps; a tick is 100 ns (default: inferred from their magnitude)',
       ).choices(Object.keys(NS)),
     )
+    .optionsGroup('Expiry, admission and eviction:')
     .option('--ttl <duration>', 'entries expire after this time', nanoseconds('--ttl'))
     .addOption(quantity('--jitter <share>', 'shorten each TTL at random by up to this share', 'ratio', '10%'))
     .option(

@@ -2,6 +2,7 @@
 import { Command, Option } from 'commander';
 import { type Algorithm, type Change, DEFAULTS } from '../../../../models/kit/partitioners/index.js';
 import { oneOf } from '../../../language/suggest.js';
+import { HELP_LAYOUT } from '../help.js';
 import { readMember, readWeightChange } from './members.js';
 import { HASH_NAMES, SETTINGS, type SettingName } from './settings.js';
 
@@ -42,7 +43,7 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
   const add = (change: Change) => changes.push(change);
   const command = new Command(`foretell partition ${algorithm.name}`)
     .description(`${algorithm.about} (${algorithm.source})`)
-    .configureHelp({ helpWidth: 80 })
+    .configureHelp(HELP_LAYOUT)
     .addHelpText('after', JSON_HELP)
     .exitOverride()
     .option(
@@ -60,13 +61,15 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
     )
     .option('--raw', 'treat the keys as hashes: decimal or hexadecimal numbers below 2^64')
     .option('--replicas <k>', 'show the k nodes that hold each key, in different zones if there are any')
+    .optionsGroup('Membership changes:')
     .option(
       '--add <node>',
       'add a node, written as in --nodes; changes are applied in the order given',
       (text) => add({ kind: 'add', member: readMember('--add', text) }),
     )
     .option('--remove <id>', 'remove a node', (id) => add({ kind: 'remove', id }))
-    .option('--weight <id=w>', 'change the weight of a node', (text) => add(readWeightChange(text)));
+    .option('--weight <id=w>', 'change the weight of a node', (text) => add(readWeightChange(text)))
+    .optionsGroup('Algorithm:');
   if (algorithm.name === 'range')
     command.option('--bounds <keys>', 'lower bounds of all ranges except the first, such as g,n,t');
   addSettings(command, algorithm);
