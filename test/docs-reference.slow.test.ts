@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { builtinModels } from '../models/index.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { Json } from '../src/kernel/json.js';
 import * as modelApi from '../src/model/index.js';
@@ -70,6 +71,27 @@ test('every key and keyword of scenario files is in the reference', () => {
   expect(words.size).toBeGreaterThan(200);
   expect([...words].filter((word) => !allPages.includes(`\`${word}\``))).toEqual([]);
   expect(allPages).not.toContain('`electionTimeouts`'); // negative control
+});
+
+/** The type that the reference gives for a parameter of a model. */
+function typeOf(model: string, param: string): string {
+  const section = allPages.slice(allPages.indexOf(`\n## ${model}\n`));
+  const rows = section.slice(section.indexOf('### Parameters')).split('\n');
+  return rows.find((row) => row.startsWith(`| \`${param}\` |`))!.split(' | ')[2]!;
+}
+
+test('the reference gives counts as integers, and names the type of every other value', () => {
+  expect(allPages).not.toMatch(/text or number|\| see the description \|/);
+  const counts = builtinModels.flatMap(({ name, params }) =>
+    Object.keys(params)
+      .filter((param) => params[param]!.kind === 'count')
+      .map((param) => ({ name, param, type: typeOf(name, param) })),
+  );
+  expect(counts.length).toBeGreaterThan(100);
+  expect(counts.filter(({ type }) => !/^integer, \d+ to \d+(, or `\w+`)*$/.test(type))).toEqual([]);
+  expect(typeOf('streaming/log', 'topics')).toBe('mapping from topic to integer');
+  expect(typeOf('database', 'service')).toMatch(/, or mapping from name to /);
+  expect(typeOf('consensus/raft', 'heartbeat')).not.toContain('integer'); // negative control
 });
 
 test('every keyword of an expression has a description and an example', () => {

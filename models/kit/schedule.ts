@@ -67,6 +67,7 @@ export const scheduleParam = structured<Schedule>(
         return [f, isValid ? period : value.fail('a period of at least 1ms')];
       }),
     ),
+  'mapping from operation to duration',
 );
 
 /** The operations that have steps, or `undefined` if all operations share their steps. */

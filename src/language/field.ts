@@ -70,7 +70,7 @@ function rangeKeywords(spec: ArgumentSpec) {
 function keywordsOf(spec: ArgumentSpec): object {
   const { is, options, examples, unlimited } = spec;
   if (is === 'count' || is === 'number') return {};
-  if (examples !== undefined) return { samples: [...examples] };
+  if (examples !== undefined) return { title: spec.expected, samples: [...examples] };
   if (options !== undefined) return { enum: [...options] };
   if (typeof is === 'function' || !Object.hasOwn(UNIT_PATTERN, is)) return {};
   return { pattern: `${unlimited ? '^\\s*unlimited\\s*$|' : ''}${quantityPattern(is as ReadKind)}` };

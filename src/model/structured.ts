@@ -60,27 +60,31 @@ export type StructuredSpec<Value = unknown> = {
   readonly kind: 'structured';
   readonly default: '';
   readonly doc: string;
+  /** The type of the value as the reference gives it, such as `mapping from topic to integer`. */
+  readonly form: string;
   /** Returns plain data. It is not called if the parameter is absent; the model then receives `undefined`. */
   readonly read: (given: Given) => Value;
 };
 
-export const structured = <Value>(doc: string, read: (given: Given) => Value): StructuredSpec<Value> => ({
-  kind: 'structured',
-  default: '',
-  doc,
-  read,
-});
+export const structured = <Value>(
+  doc: string,
+  read: (given: Given) => Value,
+  form = 'see the description',
+): StructuredSpec<Value> => ({ kind: 'structured', default: '', doc, form, read });
 
 /** Positive numbers by the name of a key class, such as `{ gold: 4 }`. Classes may be omitted. */
 export const numbersByKeyClass = (doc: string): StructuredSpec<Readonly<Record<string, number>>> =>
-  structured(doc, (given) =>
-    Object.fromEntries(
-      given.byKeyClass().map(([name, value]) => {
-        const { json } = value;
-        return [
-          name,
-          typeof json === 'number' && json > 0 && json < Infinity ? json : value.fail('a number above 0'),
-        ];
-      }),
-    ),
+  structured(
+    doc,
+    (given) =>
+      Object.fromEntries(
+        given.byKeyClass().map(([name, value]) => {
+          const { json } = value;
+          return [
+            name,
+            typeof json === 'number' && json > 0 && json < Infinity ? json : value.fail('a number above 0'),
+          ];
+        }),
+      ),
+    'mapping from key class to number',
   );

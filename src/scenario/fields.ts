@@ -59,7 +59,7 @@ const topFields = {
   seed: z
     .union([z.string(), z.number()], { error: 'a string or an integer' })
     .default('1')
-    .meta({ description: 'The seed for all random numbers, as a string or an integer.' }),
+    .meta({ title: 'text or integer', description: 'The seed for all random numbers.' }),
   runs: field({
     is: 'count',
     min: 1,

@@ -288,7 +288,7 @@ const withExamples = ([key, property]: [string, Json]): [string, Json] => {
     ([, { keywords }]) => String(keywords.map(({ example }) => example)) === String(samples),
   )?.[0];
   if (kind === undefined) return [key, { ...rest, examples: samples }];
-  const { type: _, anyOf, ...annotations } = rest;
+  const { type: _, title: _title, anyOf, ...annotations } = rest;
   const one = expressionRef(kind);
   return [
     key,

@@ -71,7 +71,7 @@ function paramSchema(spec: ParamSpec): Schema {
         anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
       };
     case 'structured':
-      return { description: spec.doc };
+      return { title: spec.form, description: spec.doc };
     case 'counts': {
       const one = countSchema(0, COUNT_MAX);
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };

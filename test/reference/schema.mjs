@@ -2,6 +2,7 @@
 import { builtinFamilies } from '../../dist/models/index.js';
 import { chartNames } from '../../dist/reports/charts/index.js';
 import { quantityPattern } from '../../dist/src/language/field.js';
+import { LARGE_NUMBER } from '../../dist/src/language/large-number.js';
 import { scenarioJsonSchema } from '../../dist/src/scenario/json-schema.js';
 import { anchorOf, code, plain, table } from './markdown.mjs';
 
@@ -68,24 +69,29 @@ function valueText(property, up) {
   const quantity = quantities.get(pattern);
   if (quantity !== undefined) return link('scenario.md', quantity, quantity.toLowerCase());
   if (properties !== undefined) return 'mapping, described below';
-  if (anyOf !== undefined) {
-    if (anyOf[1]?.type === 'array' && anyOf[0].type !== 'integer')
-      return `${inner(anyOf[0])}, or a list of them`;
-    return [...new Set(anyOf.map(inner))].join(', or ');
-  }
-  if (String(type) === 'object,array') return `mapping, described below, or a list: ${inner(items)}`;
-  if (type === 'array') return !items ? 'list' : `list: ${inner(items)}`;
   if (type === 'object') {
     const each = property.additionalProperties;
     return each?.$ref === undefined ? 'mapping' : `mapping from name to ${inner(each)}`;
   }
+  if (anyOf !== undefined) {
+    if (anyOf[1]?.type === 'array' && anyOf[0].type !== 'integer')
+      return `${inner(anyOf[0])}, or a list of them`;
+    // A suffix, as in 10k, is only another notation of the number.
+    const forms = anyOf.filter((each) => each.type !== 'string' || each.pattern !== LARGE_NUMBER);
+    return [...new Set(forms.map(inner))].join(', or ');
+  }
+  if (String(type) === 'object,array') return `mapping, described below, or a list: ${inner(items)}`;
+  if (type === 'array') return !items ? 'list' : `list: ${inner(items)}`;
   if (type === 'boolean') return '`true`, `false`';
-  if (type === 'integer') {
+  if ([type].flat().includes('integer')) {
     const most = maximum === undefined || maximum >= Number.MAX_SAFE_INTEGER ? ' or more' : ` to ${maximum}`;
     return minimum === undefined ? 'integer' : `integer, ${minimum}${most}`;
   }
   if (type === 'number') return 'number';
-  return type === 'string' ? 'text' : 'text or number';
+  if (property.title !== undefined) return plain(property.title);
+  if (type === 'string') return 'text';
+  if (type === undefined) return 'any value';
+  throw new Error(`The reference cannot name this type. Give it a title: ${JSON.stringify(property)}`);
 }
 
 /** A table of the keys of a mapping, without the deprecated ones. */

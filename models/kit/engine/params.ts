@@ -26,6 +26,7 @@ const engine = structured(
   'The storage engine of each node and its disk, such as `{ kind: b-tree, stored: 100GB, cache: 8GB, disk: { iops: 3000 } }`. ' +
     'See docs/how-to/storage-engines.md. Without it, the amount of data and the write rate do not affect the disk',
   readEngine,
+  'mapping',
 );
 
 export const engineParams = withChanges(

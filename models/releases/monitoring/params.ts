@@ -113,10 +113,12 @@ const definitions = {
   targets: structured(
     'The groups to scrape. A node counts the responses that it sends, and a client counts the outcomes that it sees',
     readTargets,
+    'group name, or a list of them',
   ),
   alerts: structured(
     'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min',
     (given) => given.fields().map(readAlert),
+    'mapping from name to alert',
   ),
   slo: sloParam('At a burn rate of 1, the rest fail'),
   scrapeInterval: duration(DEFAULTS.scrapeInterval, 'The time between two scrapes. The first is at time 0'),

@@ -95,9 +95,12 @@ const definitions = {
   version: structured(
     'The version to release, from the `versions` of the group. A list gives several releases, each of which replaces the one before it',
     readVersions,
+    'version name, or a list of them',
   ),
-  at: structured('The time of the release, or a list with the time of each. The default is 1min', (given) =>
-    given.items().map((each) => each.quantity('duration')),
+  at: structured(
+    'The time of the release, or a list with the time of each. The default is 1min',
+    (given) => given.items().map((each) => each.quantity('duration')),
+    'duration, or a list of them',
   ),
   strategy: choice(
     ['rolling', 'recreate', 'blue-green', 'canary', 'config'],
@@ -107,15 +110,18 @@ const definitions = {
   maxSurge: structured(
     `The nodes that a rolling update may add, ${AMOUNT}. A share is rounded up, and the default is 25%`,
     readAmount,
+    'integer or share',
   ),
   maxUnavailable: structured(
     `The nodes that may be unavailable during a rolling update, ${AMOUNT}. A share is rounded down, and the default is 25%`,
     readAmount,
+    'integer or share',
   ),
   minReady: duration('0s', 'The time for which a new node must be ready before it counts as available'),
   stages: structured(
     'The shares of the nodes that get the version first, such as `[10%, 50%]`. Each is rounded down to whole nodes',
     readSteps,
+    'list of shares',
   ),
   bake: duration(
     BAKE,
@@ -124,6 +130,7 @@ const definitions = {
   gate: structured(
     'Conditions on the new version, such as `[errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, no alerts]`, or `none`. If one is false, the release is rolled back. The baseline is the previous version; without stages, that includes its requests before the release',
     readConditions,
+    'list of conditions, or none',
   ),
   monitoring: nodes('The monitoring that the gate queries'),
   gateInterval: orNone(

@@ -79,23 +79,28 @@ const definitions = {
   metric: structured(
     'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. Machines are scaled by the number of nodes that need them',
     (given) => given.items().map(readSignal),
+    'metric, or a list of them',
   ),
   target: structured(
     'The value at which to keep each metric, such as `60%` or `100/s`. The CPU, utilisation, rate and concurrency of the scaled group are means over its nodes. For any other metric, `100 per node` divides it by the number of nodes, and `100` does not',
     (given) => given.items().map(readTarget),
+    'value of the metric, or a list of them',
   ),
   adjustments: structured(
     'Step scaling, in place of `target`: a list such as `[{ above: 70%, add: 2 }, { above: 90%, add: 50% }, { below: 30%, remove: 1 }]`. The most extreme step that applies is taken',
     (given) => given.items().map(readStep),
+    'list of mappings',
   ),
   cooldown: duration('1min', 'The time after a step during which no other step is taken'),
   schedule: structured(
     'Actions that the model takes at fixed times. These are changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
     (given) => given.items().map(readAppointment),
+    'list of mappings',
   ),
   cpuRequest: structured(
     'The CPU that a node requests, in millicores such as `500m`, or as a share of one core such as `50%`. `cpu` is measured as a share of it. The default is all cores of the node, or one core if they are unlimited',
     readCores,
+    'millicores or share',
   ),
   decisionInterval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
@@ -112,14 +117,17 @@ const definitions = {
   behavior: structured(
     'The `behavior` of a HorizontalPodAutoscaler. As in Kubernetes, setting it selects a different algorithm, even if the value is `{}`',
     readBehavior,
+    'mapping',
   ),
   spec: structured(
     'A HorizontalPodAutoscaler or its `spec`, pasted or as the path of a YAML file. It replaces `min`, `max`, `metric`, `target` and `behavior`',
     readSpec,
+    'mapping, or the path of a file',
   ),
   metricNames: structured(
     'What the custom metrics of a `spec` stand for, such as `{ jobs_ready: queue(jobs) }`',
     (given) => given.fields().map(([, each]) => readSignal(each).text),
+    'mapping from name to metric',
   ),
 };
 

@@ -64,7 +64,11 @@ const definitions = {
     'The presets for librdkafka are the three styles of @confluentinc/kafka-javascript: consume(1) in a loop, data events, and eachMessage',
   ),
   log: nodes('The brokers of the log that this group consumes'),
-  subscribe: structured('The topics to consume. The default is the first topic of the log', readTopics),
+  subscribe: structured(
+    'The topics to consume. The default is the first topic of the log',
+    readTopics,
+    'list of topics',
+  ),
   ...serviceParams,
   handlers: count(1, 'Maximum number of partitions whose records a consumer processes concurrently', {
     min: 1,
@@ -132,11 +136,13 @@ const definitions = {
   retryTopics: structured(
     'Topics of the same log through which a failing record moves in turn. The group also consumes them',
     readTopics,
+    'list of topics',
   ),
   retryDelays: durations('For each retry topic, the time for which a record waits there'),
   deadLetterTopic: structured(
     'The topic that receives a failing record after its last retry. It must be in the same log',
     readTopic,
+    'topic name',
   ),
 };
 

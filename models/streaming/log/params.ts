@@ -39,6 +39,7 @@ const definitions = {
         return { name, partitions: partitions.count(1, PARTITIONS_MAX) };
       });
     },
+    'mapping from topic to integer',
   ),
   partitioner: shared.partitioner(
     ['murmur2', 'crc32'],

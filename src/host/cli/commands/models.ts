@@ -145,7 +145,7 @@ function kindOf(spec: ParamSpec): string {
     case 'routes':
       return 'a mapping from node groups to shares';
     case 'structured':
-      return 'see the description';
+      return spec.form;
     case 'counts':
       return 'a list of whole numbers';
     case 'durations':
