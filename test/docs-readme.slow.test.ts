@@ -1,6 +1,6 @@
 /** Runs the code blocks of the README; see support/documents.ts. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { blocksOf, matchesPrinted, runAll } from './support/documents.js';
@@ -8,7 +8,11 @@ import { effort } from './support/effort.js';
 import { projectOutside } from './support/outside.js';
 import { ROOT } from './support/repository.js';
 
+/** A row of the table of classics: its topic and its command. */
+const CLASSIC = /^\| \[(.+?)\]\(\S+\) \| `(.+?)`/gm;
+
 describe('the README', () => {
+  const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
   const blocks = blocksOf('README.md');
   const project = projectOutside();
   afterAll(project.remove);
@@ -40,8 +44,24 @@ describe('the README', () => {
     );
   });
 
-  test('it has at most ten links', () => {
-    expect(readFileSync(join(ROOT, 'README.md'), 'utf8').match(/\]\(/g)!.length).toBeLessThanOrEqual(10);
+  test('it has at most ten links outside the table of classics', () => {
+    expect(readme.replace(CLASSIC, '').match(/\]\(/g)!.length).toBeLessThanOrEqual(10);
+  });
+
+  test('the command of each classic works, and only the asynchronous failover fails', () => {
+    symlinkSync(join(ROOT, 'scenarios'), join(project.folder, 'scenarios'));
+    const codes = [...readme.matchAll(CLASSIC)].map(([, topic, command]) => {
+      const cheaply = command!.startsWith('npx foretell run') ? ' --jobs 1 --no-report' : '';
+      return [topic, project.run(command + cheaply).code];
+    });
+    expect(Object.fromEntries(codes)).toEqual({
+      Raft: 0,
+      'Leader/follower': 1,
+      'Leaderless quorums': 0,
+      'Consistent hashing': 0,
+      'M/M/c': 0,
+      "Little's law": 0,
+    });
   });
 
   test('its console blocks match the real output, and its property test passes only with the fix', () => {
