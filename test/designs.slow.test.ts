@@ -1,6 +1,7 @@
 /** Checks the answers for the files in `scenarios/designs` against the utilisation law and the fluid model of a burst. */
 import { describe, expect, test } from 'vitest';
 import { limitResult } from '../src/analysis/results/limit.js';
+import { result } from '../src/analysis/results/result.js';
 import { comparisonResult, sizingResult } from '../src/analysis/results/sweep.js';
 import { designs } from './support/designs.js';
 import { effort } from './support/effort.js';
@@ -17,11 +18,13 @@ const expectNear = (found: number | null | undefined, predicted: number) =>
   expect(Math.abs(found! / predicted - 1)).toBeLessThan(0.05);
 
 function compare(name: string, setting: string) {
-  const { json, output } = run('compare', name, '--set', setting, '--runs', '1');
-  const { a, b } = comparisonResult.parse(json);
-  const valuesOf = (start: string) =>
-    [a, b].map(({ expectations }) => expectations!.find(({ text }) => text.startsWith(start))!.metric!.value);
-  return { output, valuesOf };
+  const { a, b } = comparisonResult.parse(run('compare', name, '--set', setting, '--runs', '1').json);
+  const inBoth = (start: string) =>
+    [a, b].map(({ expectations }) => expectations!.find(({ text }) => text.startsWith(start))!);
+  return {
+    valuesOf: (start: string) => inBoth(start).map(({ metric }) => metric!.value),
+    verdictsOf: (start: string) => inBoth(start).map(({ verdict }) => verdict),
+  };
 }
 
 describe('the photo feed', () => {
@@ -103,9 +106,9 @@ describe('the notifications', () => {
     expect(size('notifications', 'nodes.mailers.count=1..2').answer?.number).toBe(2);
   });
 
-  test('delay only mail, and compare leads with the duplicates that a longer timeout avoids', () => {
-    const { output, valuesOf } = compare('notifications', 'mail timeout=5 s');
-    expect(output).toContain('no-duplicates(mailers) passes in A and fails in B');
+  test('delay only mail, and send duplicates that a longer timeout avoids', () => {
+    const { verdictsOf, valuesOf } = compare('notifications', 'mail timeout=5 s');
+    expect(verdictsOf('no-duplicates(mailers)')).toEqual(['pass', 'fail']);
     // The fault lasts 30 s. A batch of text messages takes 100 ms.
     expect(valuesOf('lag(mailers)')[0]).toBeGreaterThan(25_000);
     expect(valuesOf('lag(texters)')[0]).toBeLessThan(10 * 100);
@@ -114,8 +117,8 @@ describe('the notifications', () => {
 
 describe('the ticket sale', () => {
   test('makes fans wait for the waiting room, and oversells without the lock', () => {
-    const { output, valuesOf } = compare('ticket-sale', 'clients.fans.transactions.buy=reserve(100)');
-    expect(output).toContain('never-oversold(seats) passes in A and fails in B');
+    const { verdictsOf, valuesOf } = compare('ticket-sale', 'clients.fans.transactions.buy=reserve(100)');
+    expect(verdictsOf('never-oversold(seats)')).toEqual(['pass', 'fail']);
     expectNear(valuesOf('p99(fans)')[0], 0.99 * (10_000 / 300 - 10) * 1000);
   });
 
@@ -124,12 +127,12 @@ describe('the ticket sale', () => {
   });
 
   test('absorbs the burst that the waiting room drains in 30 s, which is not a sustained load', () => {
-    const { json, output } = run('limit', 'ticket-sale', '--runs', '5', '--precision', '10%');
-    const { answer, resources, overloads } = limitResult.parse(json);
+    const { json } = run('limit', 'ticket-sale', '--runs', '5', '--precision', '10%');
+    const { answer, resources, overloads, burst_s } = limitResult.parse(json);
     const limit = 300 * (1 + 30 / 0.99 / 10);
     expect(answer?.number).toBeLessThan(limit);
     expect(answer?.number).toBeGreaterThan(0.9 * limit);
-    expect(output).toMatch(/absorbs a burst of [\d,]+\/s for 10 s/);
+    expect(burst_s).toBeCloseTo(10, 1);
     expect([resources[0]!.group, overloads]).toEqual(['waiting-room', []]);
   });
 
@@ -138,8 +141,11 @@ describe('the ticket sale', () => {
       '\nnodes:',
       '\nnodes:\n  other: { model: database }',
     );
-    const { status, output } = runCommand('run', text, '--set', 'expect=[never-oversold(other)]');
-    expect([status, output]).toEqual([1, expect.stringContaining('no transaction committed at other')]);
+    const { status, json } = runCommand('run', text, '--set', 'expect=[never-oversold(other)]');
+    expect(status).toBe(1);
+    expect(result.parse(json).expectations).toMatchObject([
+      { text: 'never-oversold(other)', verdict: 'fail', checked: 0 },
+    ]);
     expect(load('designs/ticket-sale.yaml', { expect: '[never-oversold(shop)]' }).ok).toBe(false);
   });
 });

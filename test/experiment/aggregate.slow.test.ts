@@ -77,8 +77,10 @@ describe('verdict', () => {
     const missed = fault(0, { from: 900 * MS, to: 900 * MS, nodes: [], notReached: true });
     const bad = { ...good('1'), violations: [violation(), thrown], faults: [missed] };
     const result = aggregated(scenario(), [bad]).result();
-    expect(reasonTexts(result)[0]).toMatch(/^db\.no-exception violated .* threw Error: x at kv\.js:7$/);
-    expect(reasonTexts(result)).toHaveLength(2);
+    expect(result.reasons).toMatchObject([
+      { kind: 'violation', group: 'db', rule: 'no-exception', explanation: thrown.explanation },
+      { kind: 'violation' },
+    ]);
     expect(result.faults[0]).toMatchObject({ affected: 0, idleSeeds: [] });
   });
 

@@ -77,10 +77,9 @@ describe('a resource that completes 10 jobs a second', () => {
   test('fails at 15 jobs a second although every expectation passes, and reports both rates', () => {
     const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
     expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
-    expect(reasons.map(reasonText)).toEqual([
-      expect.stringMatching(
-        /^the backlog of lp \(spool\) grows without bound: 15\.0\/s .* (9\.9\d|10\.0)\/s/,
-      ),
+    const rates = { offered_per_s: expect.closeTo(15, 1), completed_per_s: expect.closeTo(10, 1) };
+    expect(reasons).toMatchObject([
+      { kind: 'growing backlog', backlog: { group: 'lp', resource: 'spool', isAtPeak: false, ...rates } },
     ]);
     // The queue grows from 0 to 300.
     expect(resources).toMatchObject([{ group: 'lp', resource: 'spool', utilisation: null }]);
@@ -149,7 +148,9 @@ describe('daily traffic at a resource that completes 10 jobs a second', () => {
   });
 
   test('a mean above the capacity grows without bound, although the backlog shrinks every night', () => {
-    expect(reasonTexts(overDays(16, '12s'))).toEqual([expect.stringContaining('grows without bound')]);
+    expect(overDays(16, '12s').reasons).toMatchObject([
+      { kind: 'growing backlog', backlog: { isAtPeak: false } },
+    ]);
   });
 
   test('a single day that ends with a backlog is inconclusive, and the advice is two days', () => {

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { answerOf } from '../../reports/pages/run-answer.js';
-import { steadinessText } from '../../reports/steadiness-text.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { changedSettings } from '../../src/experiment/hunt/changed-settings.js';
 import { runOne } from '../../src/experiment/run-one.js';
@@ -40,7 +39,7 @@ test('failures that fill the end of a run with a load ramp fail the bound, and t
     expect: '[ availability(peak) > 95% ]',
   });
   const { result, sizeCourse } = results(scenario, 1);
-  expect(steadinessText(result.steadiness)).toContain('may grow without bound');
+  expect(result.steadiness).toMatchObject({ kind: 'too short', backlog: expect.any(Object) });
   expect(result.expectations[0]!.verdict).toBe('fail');
   const { values } = sizeCourse!.metrics.find(({ unit }) => unit === 'ms')!;
   expect(values.filter((value) => value !== null).length).toBeGreaterThan(values.length / 4);

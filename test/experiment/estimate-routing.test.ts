@@ -22,27 +22,36 @@ test.each([
   ['sharded store', { model: 'partitioning/sharded-store', count: 6 }],
   ['load balancer', { model: 'traffic/load-balancer', params: { upstream: 'web', balance: 'hash' } }],
 ])('few keys at a %s are listed as ignored, and many keys are not', (_, api) => {
-  const textOf = (keys: string) => of({ api, web: service(['wait 1ms'], 4) }, { keys }).text;
-  expect(textOf('uniform(60)')).toContain('the uneven spread of keys over nodes');
-  expect(textOf('uniform(1M)')).not.toContain('the uneven spread of keys');
+  const ignoredWith = (keys: string) => of({ api, web: service(['wait 1ms'], 4) }, { keys }).ignored.join();
+  expect(ignoredWith('uniform(60)')).toContain('uneven spread of keys');
+  expect(ignoredWith('uniform(1M)')).not.toContain('uneven spread of keys');
 });
 
 test('prefetch slots count towards the consumers that are needed', () => {
-  const textOf = (params: object) =>
+  const resourcesOf = (params: object) =>
     of({
       api: { model: 'messaging/queue', params: { subscribers: ['mailers'], prefetch: 1, ...params } },
       mailers: service(['wait 398ms'], 2),
-    }).text;
-  expect(textOf({})).toMatch(/mailers +6 \(has 2\) for api prefetch slots: 2 × 200 % ÷ 70 %/);
-  expect(textOf({})).not.toContain('no number of nodes');
-  expect(textOf({ maxUnacked: 4 })).toContain('no number of nodes');
+    }).resources;
+  expect(resourcesOf({})[0]).toMatchObject({
+    group: 'api',
+    resource: 'prefetch slots',
+    utilisation: expect.closeTo(2, 2),
+    nodesOf: 'mailers',
+    nodesNeeded: 6,
+  });
+  expect(resourcesOf({}).map(({ nodesNeeded }) => nodesNeeded)).not.toContain(null);
+  expect(resourcesOf({ maxUnacked: 4 }).map(({ nodesNeeded }) => nodesNeeded)).toContain(null);
 });
 
 test('the connection slots of a load balancer count towards the servers that are needed', () => {
   const api = { model: 'traffic/load-balancer', params: { upstream: 'web', maxConnections: 1 } };
-  expect(of({ api, web: service(['wait 398ms'], 2) }).text).toMatch(
-    /web +6 \(has 2\) for api connection slots/,
-  );
+  expect(of({ api, web: service(['wait 398ms'], 2) }).resources[0]).toMatchObject({
+    group: 'api',
+    resource: 'connection slots',
+    nodesOf: 'web',
+    nodesNeeded: 6,
+  });
 });
 
 test('a loop that the parser cannot decide is named, and has no numbers', () => {

@@ -231,9 +231,11 @@ describe('logs', () => {
   });
 
   test('no number of consumers helps if one partition exceeds the target', () => {
-    expect(textOf(streamOf(6, { partitions: 3 }))).toMatch(
-      /readers +no number of nodes is enough for handlers, now at 80 %/,
-    );
+    expect(handlersOf(streamOf(6, { partitions: 3 }))).toMatchObject({
+      utilisation: near(0.8),
+      nodesOf: 'readers',
+      nodesNeeded: null,
+    });
   });
 
   test.each([

@@ -20,7 +20,9 @@ describe('a backlog that grows', () => {
     );
     expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
-    expect(reasonText(reasons[0]!)).toMatch(/ so far, but the backlog of server grows without bound$/);
+    expect(reasons[0]).toMatchObject({
+      expectation: { reason: { kind: 'backlog', backlog: { group: 'server', isAtPeak: false } } },
+    });
   });
 
   test('control: other bounds still pass, and a busy but stable queue satisfies the upper bound', () => {

@@ -1,7 +1,6 @@
 /** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
 
 import { describe, expect, test } from 'vitest';
-import { stepText } from '../../reports/charts/step-text.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
@@ -63,7 +62,9 @@ describe('a value whose backlog grows', () => {
       missing: 'growing',
     });
     expect(found.nextCheaper!.load).toBeGreaterThan(1.05);
-    expect(stepText(found.nextCheaper!)).toMatch(/^the backlog of server grows/);
+    expect(found.nextCheaper!.reasons[0]).toMatchObject({
+      expectation: { reason: { kind: 'backlog', backlog: { group: 'server' } } },
+    });
   });
 
   test('is detected in two runs under heavy and under slight overload', async () => {

@@ -37,9 +37,12 @@ describe('a run', () => {
 
   test('that is too short reports rates but no latencies, and its rows give the reason', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
-    expect(result.steadiness).toMatchObject({ kind: 'too short', needs_s: 240 });
+    expect(result.steadiness).toMatchObject({
+      kind: 'too short',
+      needs_s: 240,
+      slowest: { group: 'server', resource: 'servers' },
+    });
     expect(steadinessText(result.steadiness)).toContain('--set duration=240s');
-    expect(steadinessText(result.steadiness)).toContain('the busiest queue (servers of server)');
     for (const quantile of [0.5, 0.99])
       expect(rowIn(result.rows, 'latency', 'users', { quantile })).toMatchObject({
         value: null,
@@ -204,9 +207,10 @@ describe('a scenario that changes by design', () => {
       parsed(queueText({ ...SHORT, clients: ', until: 9s', arrivals: 'poisson(900/s)' })),
       1,
     );
-    expect(steadinessText(result.steadiness)).toBe(
-      'The metrics describe this run, not a steady state, because the clients users stop early.',
-    );
+    expect(result.steadiness).toMatchObject({
+      kind: 'changing',
+      change: { kind: 'early stop', group: 'users' },
+    });
     expect(rowIn(result.rows, 'latency', 'users', { quantile: 0.5 })).toMatchObject({ ciLow: null });
     expect(rowIn(result.rows, 'latency', 'users', { quantile: 0.5 })!.value).not.toBeNull();
   });

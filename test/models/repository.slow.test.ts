@@ -37,8 +37,8 @@ describe('the unmodified template', () => {
   });
 
   test('its hunt replays past failures, and finds nothing', () => {
-    const { status, stdout } = hunt('--runs', `${effort(40, 200)}`);
-    expect(stdout).toContain('Replayed 1 past failure; all passed');
+    const { status, stdout } = hunt('--runs', `${effort(40, 200)}`, '--json');
+    expect(JSON.parse(stdout).regressions).toMatchObject([{ verdict: 'pass' }]);
     expect(status).toBe(0);
   });
 });

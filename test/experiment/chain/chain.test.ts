@@ -121,9 +121,11 @@ expect:
 `;
 
   test('names the message loss that it needs', async () => {
-    expect((await explained(lossy('availability(app) > 90%'))).result.cause?.text).toMatch(
-      /^Cause: a network with 30% message loss\. On a reliable network without faults, /,
-    );
+    expect((await explained(lossy('availability(app) > 90%'))).result.cause).toMatchObject({
+      faults: [],
+      network: ['30% message loss'],
+      text: expect.stringContaining('30% message loss'),
+    });
   });
 
   test('does not name message loss if a reliable network fails too', async () => {

@@ -1,5 +1,6 @@
 /** The chain of a scenario with programs follows operations through models, and its cause claims no more than is known. */
 import { expect, test } from 'vitest';
+import { indirectText } from '../../../src/analysis/results/cause.js';
 import { programFolder } from '../../support/programs.js';
 import { explainedRun } from './explained.js';
 
@@ -78,7 +79,13 @@ test('the marked steps name the process that the checker names', async () => {
 
 test('a fault that ended before the failing operations began is a qualified cause', async () => {
   const early = await explain('front: { code: ./restarted.ts }', '{ at: 10ms, for: 10ms, crash: front }');
-  expect(early.result.cause!.text).toMatch(/^Cause: crash .* may only have changed their timing/);
+  const faults = [expect.stringMatching(/^crash /)];
+  expect(early.result.cause).toMatchObject({
+    faults,
+    indirect: true,
+    text: expect.stringContaining(indirectText(1)),
+  });
   const between = await explain('front: { code: ./counter.ts }', '{ at: 300ms, for: 10ms, crash: front }');
-  expect(between.result.cause!.text).toMatch(/^Cause: crash .* \(seed 1\)\.$/);
+  expect(between.result.cause).toMatchObject({ faults, text: expect.not.stringContaining(indirectText(1)) });
+  expect(between.result.cause!.indirect).toBeUndefined();
 });

@@ -1,6 +1,5 @@
 /** A search does not credit a value that had no effect, or blame a queue that is behind only because of a crash. */
 import { expect, test } from 'vitest';
-import { sizingFinding } from '../../../reports/charts/sizing.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
 import { resourcesOf } from '../../../src/experiment/explain/utilisation.js';
 import { designs } from '../../support/designs.js';
@@ -24,14 +23,14 @@ expect: [ mean(users) < 100ms ]`;
 test.each(['1..5', '1..30'])('a minimum in %s that the group never reaches has no effect', (range) => {
   const result = minimum(3, range);
   expect(result.status).toBe(2);
-  expect(sizingFinding(result)).toMatch(/^The varied value had no effect: .* = 1 and with 2 are identical/);
+  expect(result).toMatchObject({ answer: { number: 1 }, identicalTo: 2 });
   expect(result.notes).toContainEqual(expect.stringMatching(/^api starts with 3 nodes .* count to 1$/));
 });
 
 test('a minimum at which the group starts has an effect', () => {
   const result = minimum(1, '1..30');
   expect(result.status).toBe(0);
-  expect(sizingFinding(result)).toMatch(/^The smallest value that meets .* = 1:/);
+  expect([result.goal, result.answer?.number, result.identicalTo]).toEqual(['smallest', 1, undefined]);
 });
 
 const crashed = (rate: number) =>

@@ -1,6 +1,6 @@
 /** An interrupted search reports its best answer with the bracket, and a search starts no runs that it does not need. */
 import { expect, test } from 'vitest';
-import { nextCheaperText, sizingFinding } from '../../../reports/charts/sizing.js';
+import { sizingFinding } from '../../../reports/charts/sizing.js';
 import type { Progress } from '../../../src/experiment/run/runs.js';
 import { runSizing } from '../../../src/experiment/search/size/run.js';
 import { createValueRuns } from '../../../src/experiment/search/size/value-runs.js';
@@ -44,8 +44,12 @@ async function size(vary: string, { atOnce = 1, stopAt = '' }) {
 
 test('an interrupted search reports the best value so far and the nearest failure', async () => {
   const result = await size('nodes.api.params.threads=1..16', { stopAt: '4' });
-  expect(sizingFinding(result)).toMatch(/^The smallest value so far that meets .* = 16:/);
-  expect(nextCheaperText(result)).toMatch(/^1, the next cheaper value tested, fails/);
+  expect(result).toMatchObject({
+    interrupted: true,
+    answer: { number: 16 },
+    nextCheaper: { number: 1, verdict: 'fail' },
+  });
+  expect(sizingFinding(result)).toContain('so far');
 });
 
 test('a search that is stopped without an answer says so first', async () => {

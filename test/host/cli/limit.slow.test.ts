@@ -75,7 +75,7 @@ test('a closed loop sustains (R + Z) / S clients', () => {
     '--slo',
     'mean(users) < 55ms',
   );
-  expect(found.output).toContain('sustains 15 clients');
+  expect(found.load).toMatchObject({ unit: 'count', held: 15 });
   expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
     [18, 8, 'recovers'],
     [30, 20, 'recovers'],
@@ -88,7 +88,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
     '--precision',
     '20%',
   );
-  expect(found.output).toContain('The file states no SLO');
+  expect(found.notes).toContainEqual(expect.stringContaining('no SLO'));
   expectJustBelow(found.answer?.number, 100, 0.2);
   expect(found.overloads[1]).toMatchObject({
     after: 'collapses',
@@ -97,7 +97,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
 });
 
 test('resources are ranked by the utilisation law', () => {
-  const { resources, output } = limit(
+  const { resources, bottleneck, unevaluated } = limit(
     `
 duration: 5s
 warmUp: 1s
@@ -117,9 +117,8 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(output).toContain('Busiest: cores of db');
-  expect(output).not.toContain('Bottleneck');
-  expect(output).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
+  expect([resources[0]!.group, bottleneck]).toEqual(['db', undefined]);
+  expect(unevaluated).toEqual([expect.stringMatching(/^throughput\(users\) > 19\/s: .*load/)]);
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
@@ -174,7 +173,7 @@ test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
-  expect(found.output).toContain('No load from');
+  expect(new Set(found.steps.map(({ verdict }) => verdict))).toEqual(new Set(['fail']));
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 

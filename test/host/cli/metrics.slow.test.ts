@@ -40,6 +40,10 @@ ${rest}
 const FEW = ['--runs', '5', '--confidence', '80%'];
 const WORKERS = ['--vary', 'nodes.worker.count=1..8', ...FEW];
 
+/** Matches the reason of a verdict for an expectation that fails. */
+const failing = (text: string) =>
+  expect.objectContaining({ expectation: expect.objectContaining({ text, verdict: 'fail' }) });
+
 function size(text: string, ...args: string[]) {
   const { json, ...done } = runCommand('size', text, ...args);
   return { ...sizingResult.parse(json), ...done };
@@ -164,12 +168,15 @@ function compareWith(other: string) {
 
 test('compare checks both designs against a bound on a measure that only one states', () => {
   const slower = queue(15, 'p50(users) < 1s').replace('compute 100ms', 'compute 400ms');
-  const { output, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
-  expect(output).toMatch(
-    /Answer - p90\(jobs.done\) < 300ms passes in A and fails in B\. B, .* has the higher/,
+  const { output, a, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
+  const bound = 'p90(jobs.done) < 300ms';
+  const verdicts = [a, b].map(
+    ({ expectations }) => expectations!.find(({ text }) => text === bound)?.verdict,
   );
-  expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
-  expect(output).toContain('p90(jobs.done) < 300ms is not among the expectations of B');
+  expect([verdicts, b.borrowed]).toEqual([['pass', 'fail'], [bound]]);
+  const row = rows.find(({ metric }) => metric === 'p90(jobs.done)')!;
+  expect([row.verdict, row.pairs.length]).toEqual(['higher', 3]);
+  expect(output).toContain('not among the expectations');
   expect(output).not.toContain('Not evaluated');
   expect([b.verdict, status]).toEqual(['pass', 0]);
 });
@@ -191,7 +198,7 @@ test('size: a candidate that violates a correctness expectation fails', () => {
   expect(size(replicas(''), ...args).answer?.number).toBe(3);
   const found = size(replicas('expect: [ read-your-writes(users) ]'), ...args);
   expect(found.answer?.number).toBe(1);
-  expect(found.output).toContain('2, the next larger value, fails: read-your-writes(users): ');
+  expect(found.nextCheaper).toMatchObject({ number: 2, reasons: [failing('read-your-writes(users)')] });
 });
 
 test('size: the answer lists the expectations that were not evaluated', () => {
@@ -224,9 +231,9 @@ test('limit: two workers sustain 20 jobs a second, and recover when the backlog 
 
 test('limit keeps the history for a correctness expectation', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
-  const { output, status } = runCommand('limit', text, ...FEW);
+  const { json, status } = runCommand('limit', text, ...FEW);
   expect(status).toBe(1);
-  expect(output).toContain('fails: read-your-writes(users): ');
+  expect(limitResult.parse(json).steps.at(-1)!.reasons).toContainEqual(failing('read-your-writes(users)'));
 });
 
 test.each([

@@ -95,13 +95,15 @@ test('spare capacity keeps a margin, and has its price', async () => {
 
 test('compare varies a shared input in both designs, and any other input only in the design that has it', () => {
   const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
-  const { json, output } = runCommand('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
+  const { json } = runCommand('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
   expect(metrics(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
     ['faults.0.by', 60, 140],
     ['nodes.api.params.operations.0', 80, 120],
     ['clients.users.arrivals', 100, 100],
   ]);
-  expect(output).toContain('+100 ms, B is higher');
+  expect(comparisonResult.parse(json).rows).toContainEqual(
+    expect.objectContaining({ unit: 'ms', difference: expect.closeTo(100, 0), verdict: 'higher' }),
+  );
 });
 
 test('size repeats its search for each input, and the thread counts follow Little’s law', () => {

@@ -1,6 +1,7 @@
 /** The commands on the webhook scenario at a tenth of its size, checked with Little's law. */
 import { expect, test } from 'vitest';
 import { limitResult } from '../../../src/analysis/results/limit.js';
+import { result } from '../../../src/analysis/results/result.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
 import { designs } from '../../support/designs.js';
 import { load, pointOf, textOf } from '../../support/small-scenario.js';
@@ -29,10 +30,14 @@ const verdicts = (expected: string[], settings = {}) => {
 };
 
 test('the backlog of another class is a warning, and not the bottleneck', () => {
-  const { status, output } = command('run', {});
-  expect(status).toBe(0);
-  expect(output).toContain('The backlog of events (queue of class down) grows by');
+  const { json, output } = command('run', {});
+  const { verdict, steadiness } = result.parse(json);
+  expect(verdict).toBe('pass');
   expect(output).not.toContain('A backlog builds up');
+  expect(steadiness.kind).not.toBe('growing');
+  expect(steadiness.exempt).toMatchObject([
+    { backlog: { group: 'events', resource: 'queue of class down' } },
+  ]);
 });
 
 test('a shared queue delays the healthy class', () => {
@@ -74,9 +79,8 @@ test('a bound on the worst key finds the customers that a percentile of all mess
     'nodes.senders.calls.customers.timeout': '1s',
   };
   expect(verdicts(bounds, settings)).toEqual(['fail', 'pass', 'fail', 'pass']);
-  expect(command('run', { expect: '[lag(events.healthy.worst-key) < 5s]' }).output).toMatch(
-    /longest lag .* for key \d+/,
-  );
+  const { json } = command('run', { expect: '[lag(events.healthy.worst-key) < 5s]' });
+  expect(result.parse(json).expectations[0]!.observed).toMatch(/longest lag .* for key \d+/);
 });
 
 test('size needs more slots than the 17.7 that are busy on average', () => {

@@ -5,6 +5,7 @@ import { rolloutData, usersPanels } from '../../../models/releases/plugin/rollou
 import { faultLabels } from '../../../reports/charts/fault-bands.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { summary } from '../../../reports/pages/run-page.js';
+import { warningsIn } from '../../../src/analysis/results/notes.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -30,6 +31,8 @@ async function reportOf(
     report,
     result,
     text: summary(report, { width: 80, color: false }).replace(/\s+/g, ' '),
+    notes: (result.notes ?? []).map(({ text }) => text).join(' '),
+    warnings: warningsIn(result.notes),
     charts: chooseCharts(report, undefined).drawn.map(({ name }) => name),
   };
 }
@@ -63,13 +66,13 @@ describe('the first chart', () => {
 
 describe('the measures', () => {
   test('the probability that a gate stops a version has the exact binomial interval', async () => {
-    const { result, text } = await reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
+    const { result, notes } = await reportOf(canaryOf({ errors: '50%' }), 'mean(deploy.rolled-back) > 50%', {
       runs: 6,
     });
     expect(result.rows.find(({ measured }) => measured === 'rolled-back')!.ciLow).toBeCloseTo(
       0.025 ** (1 / 6),
     );
-    expect(text).toContain(
+    expect(notes).toContain(
       'The gate stopped it in 6 of 6 runs (95 % interval: 54.1 % to 100 %), after 61 s.',
     );
   });
@@ -81,14 +84,18 @@ describe('the measures', () => {
   });
 
   test('a release that passes has no time to detect', async () => {
-    const { text } = await reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
-    expect(text).toContain('max(deploy.time-to-detect) < 2min fails: the release was not stopped.');
-    expect(text).toContain('The gate passed it at 71 s (errors 0 %');
+    const { result, notes } = await reportOf(canaryOf({}), 'max(deploy.time-to-detect) < 2min');
+    expect(result.expectations).toMatchObject([
+      { verdict: 'fail', observed: expect.stringContaining('not stopped'), metric: { value: null } },
+    ]);
+    expect(notes).toContain('The gate passed it at 71 s (errors 0 %');
   });
 
   test('a step that is rounded by more than a tenth gets a warning', async () => {
-    expect((await reportOf(canaryOf({}, '40%'), AVAILABLE)).text).toContain('40 % becomes 1 node, or 25 %');
-    expect((await reportOf(canaryOf({}, '27%'), AVAILABLE)).text).not.toContain('Warning');
+    expect((await reportOf(canaryOf({}, '40%'), AVAILABLE)).warnings).toEqual([
+      expect.stringContaining('40 % becomes 1 node, or 25 %'),
+    ]);
+    expect((await reportOf(canaryOf({}, '27%'), AVAILABLE)).warnings).toEqual([]);
   });
 });
 
@@ -133,12 +140,12 @@ describe('the damage', () => {
 
   test('is compared with the errors before the release', async () => {
     const api = apiOf(4, { v1: { errors: '10%' }, v2: { errors: '10%' } });
-    const { text } = await reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
+    const { notes } = await reportOf({ api, deploy: rolloutOf({ at: '50s' }) }, AVAILABLE);
     const [, percent, expected] = /release, (\S+) % of the requests failed; at that rate, (\d+) would/.exec(
-      text,
+      notes,
     )!;
     expect(Math.abs(Number(expected) - 5 * Number(percent))).toBeLessThan(4);
-    expect(text).not.toContain(LASTING);
+    expect(notes).not.toContain(LASTING);
   });
 
   test('has a reason, if few requests fail', async () => {
@@ -165,11 +172,11 @@ test.each([
     monitoring: 'prom',
     gate: 'p99 < 1s',
   });
-  const { text } = await reportOf(
+  const { notes } = await reportOf(
     { api: apiOf(4, { v2: {} }, {}, `wait ${time}`), prom: monitoringOf(), deploy },
     AVAILABLE,
   );
-  expect(text.includes('interpolated within the bucket from 250 ms to 500 ms')).toBe(isMentioned);
+  expect(notes.includes('interpolated within the bucket from 250 ms to 500 ms')).toBe(isMentioned);
 });
 
 test('with few requests, the chart shows a lower percentile, and no errors before the release', async () => {
@@ -230,6 +237,6 @@ describe('an outage of all targets', () => {
   });
 
   test('gets a warning if it begins before the window has filled', async () => {
-    expect((await outage('30s')).text).toContain('window of the alert failing has filled');
+    expect((await outage('30s')).warnings).toEqual([expect.stringMatching(/window .* failing .*filled/)]);
   });
 });

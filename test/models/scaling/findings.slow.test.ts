@@ -1,7 +1,7 @@
 /** What the report shows about a group that changes size. */
 import { describe, expect, test } from 'vitest';
 import { autoscaling, comparedAutoscaling } from '../../../reports/charts/autoscaling.js';
-import { summary } from '../../../reports/pages/run-page.js';
+import { warningsIn } from '../../../src/analysis/results/notes.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
@@ -81,7 +81,6 @@ describe('a step in load', () => {
 });
 
 describe('the report', () => {
-  const WIDE = { width: 400, color: false };
   const ONE_SERVER = service({ threads: 1, operations: 'wait 400ms' });
   const QUEUED: Scaled = {
     api: ONE_SERVER,
@@ -92,8 +91,7 @@ describe('the report', () => {
   };
 
   test('warns of a metric that is always zero', async () => {
-    const text = summary(await reportOf(QUEUED), WIDE).replace(/\s+/g, ' ');
-    expect(text).toMatch(/read zero for queue\(api\)/);
+    expect(warningsIn((await reportOf(QUEUED)).result.notes).join()).toMatch(/read zero for queue\(api\)/);
     const { notes, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
       .result;
     expect({ notes, verdict }).toEqual({ notes: undefined, verdict: 'pass' });

@@ -47,7 +47,13 @@ test('the observer reports the current size of an adaptive limit', () => {
   expect(pool).toMatchObject({ name: 'adaptive limit', size: 8, queueMax: 0 });
   // Only 200 of 800 requests per second are admitted, so by PASTA the limit is saturated 75 % of the time.
   expect(pool!.saturation).toBeCloseTo(0.75, 1);
-  expect(timeline.map(({ text }) => text).join()).toMatch(/The adaptive limit of web → api is reached/);
+  expect(timeline).toContainEqual(
+    expect.objectContaining({
+      kind: 'full',
+      at: 'web → api',
+      text: expect.stringContaining('adaptive limit'),
+    }),
+  );
 });
 
 test.each([2, 1.5])(

@@ -44,8 +44,10 @@ test('limit tries each region too', () => {
 test('the cheapest design survives the loss of every zone', () => {
   const cheapest = (lost: string) =>
     runCommand('size', ZONES, ...COUNT, '--vary', 'nodes.api.params.cores=1,2', '--surviving', lost);
-  const { json, output } = cheapest('zone');
-  expect(json).toMatchObject({ answer: { values: ['2', '2'] } });
-  expect(output).toContain('despite the loss of any zone (worst case: us-');
+  const { json } = cheapest('zone');
+  expect(json).toMatchObject({
+    answer: { values: ['2', '2'] },
+    worstPlace: expect.stringMatching(/^us-[ab]$/),
+  });
   expect(cheapest('zone(us-a)').json).toMatchObject({ answer: { values: ['1', '2'] } });
 });

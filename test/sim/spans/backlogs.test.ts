@@ -58,7 +58,9 @@ const PAUSE = [{ at: '5s', for: '5s', pause: 'b' }];
 
 test('the system has not recovered if a backlog remains after the fault', () => {
   const { timeline, backlogs } = timelineOf('98ms', PAUSE);
-  expect(backlogs).toMatchObject([{ at: 'a', text: expect.stringMatching(/spool of a.* at the end/) }]);
+  expect(backlogs.map(({ at, resource, until_s }) => [at, resource, until_s])).toEqual([
+    ['a', 'spool', undefined],
+  ]);
   expect(timeline.at(-1)!.kind).toBe('not recovered');
 });
 
