@@ -117,7 +117,7 @@ clients:
 faults: [ { at: 1s, pause: api, for: 1ms } ]
 expect: [ ${bound} ]
 `;
-const ADVICE = /Answer - [^-]* - 5 runs have too few operations to decide [^-]* use --runs (\d+)/;
+const ADVICE = /Next: 5 runs have too few operations to decide [^-]* use --runs (\d+)/;
 
 test.each(['availability(users) > 99.9%', 'p99.9(users) < 1s'])(
   'size with a timed fault says how many runs %s needs',
@@ -238,8 +238,8 @@ test('limit keeps the history for a correctness expectation', () => {
 });
 
 test.each([
-  ['1s', /Answer - lag\(worker\) < 1s passes in A and fails in B\. .* B fails: lag\(worker\) < 1s: /],
-  ['1min', /Answer - .*B, worker count 1, has the higher lag\(worker\)/],
+  ['1s', /Answer: lag\(worker\) < 1s passes in A and fails in B\. .* B fails: lag\(worker\) < 1s: /],
+  ['1min', /Answer: .*B, worker count 1, has the higher lag\(worker\)/],
 ])('compare leads with the bound that differs (%s)', (bound, headline) => {
   const text = queue(15, 'p50(users) < 1s', `lag(worker) < ${bound}`);
   const { output, json } = runCommand('compare', text, '--set', 'nodes.worker.count=1', '--runs', '3');
@@ -252,7 +252,7 @@ test.each([
 test('compare leads with a correctness expectation that differs', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
   const { output } = runCommand('compare', text, '--set', 'nodes.db.count=1', '--runs', '2');
-  expect(output).toContain('Answer - read-your-writes(users) fails in A and passes in B');
+  expect(output).toContain('Answer: read-your-writes(users) fails in A and passes in B');
 });
 
 test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),poisson(1/s),constant(2/s)'])(
@@ -261,7 +261,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
     const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 1s');
     const { output, json } = runCommand('sweep', text, '--set', swept, '--runs', '2');
     expect(output).toMatch(
-      /Answer - lag\(worker\) < 1s fails (at|with) [\w ]+ = (1|30 per s|constant\(30\/s\)) /,
+      /lag\(worker\) < 1s fails (at|with) [\w ]+ = (1|30 per s|constant\(30\/s\)) /,
     );
     const sweep = sweepResult.parse(json);
     expect(chooseSweepCharts(sweep, undefined, []).drawn[0]!.name).toBe('expectation');
