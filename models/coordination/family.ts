@@ -3,9 +3,7 @@
 import { defineFamily } from '../../src/plugin.js';
 import { heartbeats } from './heartbeats.js';
 import { locks } from './locks.js';
-import { detectorsChart } from './plugin/detectors-chart.js';
 import { electionNotes } from './plugin/elections.js';
-import { failovers } from './plugin/failovers.js';
 import { holdersChart } from './plugin/holders-chart.js';
 import { ifLeader } from './plugin/if-leader.js';
 import { leadership } from './plugin/leadership.js';
@@ -14,6 +12,7 @@ import { lockTimes } from './plugin/lock-times.js';
 import { products } from './plugin/products.js';
 import { fenced, mutualExclusion } from './plugin/safety.js';
 import { shortLeaseNotes } from './plugin/short-lease.js';
+import { detectorsChart, failovers } from './plugin/sweep-charts.js';
 import { unfencedNotes } from './plugin/unfenced.js';
 import { withLock } from './plugin/with-lock.js';
 import { swim } from './swim.js';

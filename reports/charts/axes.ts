@@ -48,17 +48,19 @@ export function sweptAxis(
   const ticks = values.length <= TICKS_MAX ? { values: [...values] } : { tickCount: 10 };
   // Padding keeps the outermost points away from the frame.
   const room = low === high ? Math.abs(low) * 0.5 || 1 : (high - low) * 0.025;
-  const domain = log ? [low / 1.12, high * 1.12] : [low - room, high + room];
+  // A logarithmic axis cannot show 0, so such a scale is linear up to the second value.
+  const symlog = !even && low === 0 && isLogAxis(values.slice(1)) && { type: 'symlog', constant: values[1]! };
+  const domain = log || symlog ? [low / 1.12, high * 1.12] : [low - room, high + room];
   const encoding = {
     field: 'x',
     type: 'quantitative',
     scale: {
-      ...(log ? { type: 'log' } : { zero: false }),
+      ...(symlog || (log ? { type: 'log' } : { zero: false })),
       domain: domain.map((end) => tidy(end)),
       nice: false,
     },
     axis: {
-      title: log && title !== null ? `${title}, log scale` : title,
+      title: (log || symlog) && title !== null ? `${title}, log scale` : title,
       grid: false,
       format: unit === 'ratio' ? '~%' : ',.12~g',
       labelOverlap: 'greedy',

@@ -5,9 +5,8 @@
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { highest } from './axes.js';
-import { frame, type Remarks } from './frame.js';
 import { atPixels, textsAt } from './pixels.js';
-import { type Source, short, wrap } from './text.js';
+import { short, wrap } from './text.js';
 import { CHART_WIDTH, INK, LABEL_SIZE, OKABE_ITO, PADDING, textWidth, widestOf } from './theme.js';
 
 export interface BarCell {
@@ -157,15 +156,4 @@ export function barMarks(columns: readonly BarColumn[]): string | false {
     cells.some(({ theory }) => theory != null) && 'Diamonds show what theory predicts.',
   ].filter((text) => text !== false);
   return marks.length > 0 && marks.join(' ');
-}
-
-/** A whole chart that consists of one table, with a row for each variant. */
-export function barChart(
-  from: Source,
-  { title, notes }: { readonly title: string; readonly notes: Remarks },
-  variants: readonly { readonly name: string }[],
-  columns: readonly BarColumn[],
-): Spec {
-  const names = variants.map(({ name }) => name);
-  return frame(from, { title, subtitle: [barMarks(columns)], notes }, barTable(names, columns));
 }

@@ -7,32 +7,34 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { causeClause, isBottleneck } from '../advice-text.js';
-import { aborts } from './aborts.js';
 import { autoscaling, comparedAutoscaling, isDrawnIn } from './autoscaling.js';
 import { expectation } from './bounds.js';
 import { cheapest } from './cheapest.js';
 import { comparison } from './comparison.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
-import { expectationByValue } from './expectation-by-value.js';
 import { withSubtitle } from './frame.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
-import { latencyAgainstLoad } from './latency-against-load.js';
-import { latencyByVariant } from './latency-by-variant.js';
 import { latencyDistribution } from './latency-distribution.js';
 import { latencyOverTime } from './latency-over-time.js';
 import { latencyPercentiles } from './latency-percentiles.js';
 import { leadership } from './leadership.js';
 import { limit } from './limit.js';
 import { measures } from './measures.js';
-import { measuresByValue } from './measures-by-value.js';
 import { operations } from './operations.js';
 import { scalability } from './scalability.js';
 import { sensitivity } from './sensitivity.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
 import { stationsOverTime } from './stations-over-time.js';
+import {
+  aborts,
+  expectationByValue,
+  latencyAgainstLoad,
+  latencyByVariant,
+  measuresByValue,
+} from './sweep-charts.js';
 import { comparedExpectations, hasVariantsOnly } from './sweep-outcomes.js';
 import { subjectsOf } from './sweep-times.js';
 import { throughput } from './throughput.js';

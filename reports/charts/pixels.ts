@@ -1,6 +1,6 @@
 /** Draws marks at positions in pixels, for layouts that Vega-Lite cannot compute, such as labels that must not overlap. */
 
-import type { Spec } from '../../src/analysis/results/chart.js';
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { log } from '../../src/kernel/math.js';
 import { LABEL_SIZE, textWidth } from './theme.js';
 
@@ -29,8 +29,9 @@ export const outlinedTextsAt = (rows: readonly Spec[], mark: Spec = {}): Spec[] 
 
 /** The distance of a value from the start of an axis that is `length` pixels long. The axis needs an explicit domain. */
 export function pixelOn(axis: Spec, value: number, length: number): number {
-  const { type, domain } = axis.scale as unknown as { type?: string; domain: [number, number] };
-  const place = (each: number) => (type === 'log' ? log(Math.max(each, domain[0])) : each);
+  const { type, domain, constant = 0 } = axis.scale as { type?: string; domain: Span; constant?: number };
+  const isLog = type === 'log' || type === 'symlog';
+  const place = (each: number) => (isLog ? log(constant + Math.max(each, domain[0])) : each);
   return Math.round(
     (length * (place(value) - place(domain[0]))) / (place(domain[1]) - place(domain[0]) || 1),
   );

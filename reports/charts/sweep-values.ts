@@ -7,7 +7,7 @@ import { tidy } from './axes.js';
 import type { BarCell } from './bar-table.js';
 import type { Variant } from './sweep-variants.js';
 import type { Limit, SweptRow } from './swept-panel.js';
-import { brief, counted, listed, quantity, short } from './text.js';
+import { brief, counted, quantity, short } from './text.js';
 import { unmeasuredText } from './unmeasured.js';
 
 /** Finds the row of one metric at a point. */
@@ -72,10 +72,6 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
   };
 }
 
-/** One cell for each variant, from its first point. */
-export const cellsOf = (variants: readonly Variant[], rowAt: RowAt): BarCell[] =>
-  variants.map(({ points: [first] }) => cellOf(rowAt(first!.point), first!.point.expectations));
-
 const shown = ({ unit }: Row, value: number): number => (unit === 'ratio' ? 100 * value : value);
 
 /** The curve of a variant. Shares are converted to percent. */
@@ -136,23 +132,4 @@ export function extremesText(values: readonly Named[], unit: string): string {
 export function rangeText(values: readonly Named[], unit: string): string {
   const text = extremesText(values, unit);
   return `${text.startsWith('from ') ? 'ranges' : 'is'} ${text}`;
-}
-
-/** Says for which variants the bound on a metric fails. Returns `undefined` if it fails for none. */
-export function failureText(variants: readonly Variant[], rowAt: RowAt): string | undefined {
-  const all = variants.map(({ fullName, points: [first] }) => ({
-    fullName,
-    ...boundOn(rowAt(first!.point), first!.point.expectations),
-  }));
-  const [failing, passing] = [
-    all.filter((each) => each.verdict === 'fail'),
-    all.filter((each) => each.verdict === 'pass'),
-  ];
-  const text = failing[0]?.text;
-  if (text === undefined) return undefined;
-  const names = (some: typeof all) => listed(some.map(({ fullName }) => fullName));
-  if (failing.length === all.length) return `${text} fails in all ${all.length} variants`;
-  if (passing.length === 1 && passing.length + failing.length === all.length)
-    return `${text} holds only with ${names(passing)}`;
-  return `${text} fails ${failing.length <= 2 ? `with ${names(failing)}` : `in ${failing.length} of ${all.length} variants`}`;
 }

@@ -118,7 +118,8 @@ export function variantTitle(result: SweepResult, axis: Axis | undefined): strin
   return others.length === 1 ? result.parameters[others[0]!]!.label : null;
 }
 
-const othersOf = (result: SweepResult, axis: Axis | undefined): readonly number[] =>
+/** Indices of the parameters that distinguish the variants. */
+export const othersOf = (result: SweepResult, axis: Axis | undefined): readonly number[] =>
   varyingParameters(result).filter((i) => i !== axis?.index);
 
 type Named = Pick<SweepParameter, 'label' | 'unit'>;

@@ -43,9 +43,12 @@ export const brief = (value: number | null, unit: string): string =>
     ? `${number(value / 1000)} s`
     : quantity(value, unit);
 
+/** A unit as it is written on an axis. */
+export const unitText = (unit: string): string => (unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit);
+
 /** The title of an axis on which ratios are drawn in percent: `lag(worker) (ms)`. */
 export const withUnit = (name: string, unit: string): string =>
-  unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
+  unit === 'count' ? name : `${name} (${unitText(unit)})`;
 
 /** Whether the name of a row's metric contains its group, as `lag(worker)` does. */
 export const namesGroup = ({ metric, of }: { readonly metric: string; readonly of: string }): boolean =>

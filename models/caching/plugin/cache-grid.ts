@@ -35,7 +35,7 @@ export type CacheVariant = CacheOverTime & {
 type Window = CacheOverTime['windows'][number];
 
 /** Returns the time windows after the warm-up, or the last window if the warm-up covers all windows. */
-export const measuredOf = ({ windows, warmUp_s }: CacheVariant): readonly Window[] =>
+export const measuredOf = ({ windows, warmUp_s }: CacheOverTime): readonly Window[] =>
   windows.filter(({ time_s }, i) => time_s >= warmUp_s || i === windows.length - 1);
 
 export const isFailing = ({ succeeded }: Window): boolean => succeeded !== null && succeeded < 0.99;

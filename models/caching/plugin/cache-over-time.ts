@@ -8,9 +8,7 @@ import {
   notDrawn,
   number,
   quantity,
-  settingsInSentence,
-  settingsText,
-  varyingParameters,
+  variantsOf,
   windowStep,
 } from '../../../reports/charts/toolkit.js';
 import type { FamilyChart, SweepResult } from '../../../src/plugin.js';
@@ -54,17 +52,15 @@ export const cacheByVariant: FamilyChart<SweepResult> = {
   },
 };
 
-export function cachesOf(result: SweepResult): readonly CacheVariant[] {
-  const varying = varyingParameters(result);
-  const labelled = varying.length > 1 || varying.some((i) => result.parameters[i]!.path.includes('.'));
-  return result.points.flatMap((point) => {
-    const cache = cacheData.in(point);
-    const { at, expectations = [] } = point;
-    const names = {
-      name: settingsText(result, varying, at, labelled),
-      fullName: settingsInSentence(result, varying, at),
-    };
-    return cache === undefined ? [] : [{ ...cache, ...names, expectations }];
+function cachesOf(result: SweepResult): readonly CacheVariant[] {
+  // The name of an alternative speaks for itself, but the value of a parameter needs its label.
+  const isLabelled = result.parameters.some(({ path, values }) => values.length > 1 && path.includes('.'));
+  return variantsOf(result, undefined).flatMap(({ name, fullName, points: [first] }) => {
+    const cache = cacheData.in(first!.point);
+    const { expectations = [] } = first!.point;
+    return cache === undefined
+      ? []
+      : { ...cache, name: isLabelled ? fullName : name, fullName, expectations };
   });
 }
 

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { heatMap } from '../../../reports/charts/heat-map.js';
 import type { Chart } from '../../../reports/charts/index.js';
-import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { failingTimes, latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
+import { latencyAgainstLoad } from '../../../reports/charts/sweep-charts.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { sizing } from '../pages/fixture-decisions.js';

@@ -1,8 +1,8 @@
 /** The chart of latency against load: what its title says, what is drawn, and where the knee is. */
 import { expect, test } from 'vitest';
 import { kneeOf } from '../../../reports/charts/knee.js';
-import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { dodged } from '../../../reports/charts/pixels.js';
+import { latencyAgainstLoad } from '../../../reports/charts/sweep-charts.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { GROWING } from '../../support/reasons.js';
 import {
@@ -102,16 +102,7 @@ test('omitted data is mentioned', () => {
   const few = latencyAgainstLoad.spec(
     hockeyStick({ loads: [50, 80], upTo: (load) => (load < 60 ? 0.9 : 1) }),
   );
-  expect(subtitleOf(few)).toContain('The p99 cannot be measured where there are too few operations.');
   expect(texts(few)).toContain('too few samples');
-  const none = curve([
-    [1, 0],
-    [2, 1],
-    [3, 100],
-  ]);
-  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(
-    expect.stringContaining('zero drawn at the edge'),
-  );
   const calm = subtitleOf(
     latencyAgainstLoad.spec(
       curve([
@@ -121,6 +112,20 @@ test('omitted data is mentioned', () => {
     ),
   );
   expect(calm).toBe('A curve · seeds 1–3 (3 runs) · foretell 0.2.0');
+});
+
+test('widely spread latencies get a logarithmic scale, unless one of them is 0', () => {
+  const isLog = (first: number) =>
+    texts(
+      latencyAgainstLoad.spec(
+        curve([
+          [1, first],
+          [2, 1],
+          [3, 100],
+        ]),
+      ),
+    ).includes('log');
+  expect([isLog(0.5), isLog(0)]).toEqual([true, false]);
 });
 
 test('a line never connects across points without a value', () => {
@@ -156,21 +161,50 @@ test('the knee is where a metric has doubled from its minimum, regardless of oth
   expect(at([10, 20, 15, 40])).toMatchObject({ x: 1 });
 });
 
-test('the limit of an expectation is drawn, and the title says where it is exceeded', () => {
+/** Adds a bound on the p99 latency to each point. */
+function bounded(sweep: SweepResult, bound: number): SweepResult {
+  const points = sweep.points.map((each) => {
+    const p99 = each.rows.find(({ metric, quantile }) => metric === 'latency' && quantile === 0.99)!;
+    const metric = {
+      ...p99,
+      name: 'p99(users)',
+      better: 'lower',
+      bound,
+      maximum: false,
+      population: 1,
+      row: p99,
+    } as const;
+    const verdict = (p99.value ?? Infinity) < bound ? 'pass' : 'fail';
+    const text = `p99(users) < ${bound}ms`;
+    return {
+      ...each,
+      expectations: [{ text, verdict, observed: '', checked: 1, seeds: [], metric } as const],
+    };
+  });
+  return { ...sweep, points };
+}
+
+test('the bound of an expectation is drawn, and the title says where it fails', () => {
   const rising = curve([
     [10, 80],
     [20, 90],
     [30, 155],
   ]);
-  const limits = [{ client: 'users', limit_ms: 150 }];
-  const spec = latencyAgainstLoad.spec({ ...rising, limits });
-  expect(titleOf(spec)).toBe('The p99 latency of users exceeds its bound of 150 ms at arrivals = 30 per s');
-  expect(texts(spec)).toContain('bound on p99: 150 ms');
-  expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('bound on p99: 150 ms');
+  const spec = latencyAgainstLoad.spec(bounded(rising, 150));
+  expect(titleOf(spec)).toBe('p99(users) < 150ms fails at arrivals = 30 per s');
+  expect(texts(spec)).toContain('p99(users) < 150ms');
+  expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('p99(users) < 150ms');
+  expect(title(bounded(rising, 85))).toBe('p99(users) < 85ms fails at arrivals ≥ 20 per s');
   // A bound far above the data is drawn too.
-  const far = latencyAgainstLoad.spec({ ...rising, limits: [{ client: 'users', limit_ms: 10_000 }] });
-  expect(titleOf(far)).not.toContain('exceeds');
-  expect(texts(far)).toContain('bound on p99: 10,000 ms');
+  const far = latencyAgainstLoad.spec(bounded(rising, 10_000));
+  expect(titleOf(far)).not.toContain('fails');
+  expect(texts(far)).toContain('p99(users) < 10000ms');
+});
+
+test('with several variants, the title compares the loads up to which the bound holds', () => {
+  expect(title(bounded(grid([40, 80, 120], [1, 2]), 150))).toMatch(
+    /holds up to users arrivals = 120 per s with desk servers = 2, but only up to 40 per s with desk servers = 1$/,
+  );
 });
 
 test('points whose runs are too short may hide a knee', () => {
@@ -190,8 +224,8 @@ test('points whose runs are too short may hide a knee', () => {
 
 test('stations that queue are drawn, and resources without a limit are not', () => {
   const at = (load: number, i: number) => {
-    const stations = ['front', 'front cores', 'cache', 'names', 'shards', 'shards waits'];
-    const limited = ['front', 'cache', 'names', 'shards'];
+    const stations = ['front', 'front cores', 'cache', 'names', 'locks', 'shards', 'shards waits'];
+    const limited = ['front', 'cache', 'names', 'locks', 'shards'];
     return point(
       [i],
       stations.flatMap((of) => [
@@ -206,7 +240,7 @@ test('stations that queue are drawn, and resources without a limit are not', () 
   const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
   const labels = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('Response time '));
   expect(new Set(labels)).toEqual(
-    new Set(['Response time of front', 'Response time of cache', 'Response time of shards']),
+    new Set(['front', 'cache', 'names', 'shards'].map((name) => `Response time of ${name}`)),
   );
 });
 

@@ -1,8 +1,10 @@
 /** The chart of variants that differ only in a non-numeric value, and its title. */
 import { expect, test } from 'vitest';
-import { expectationByValue } from '../../../reports/charts/expectation-by-value.js';
-import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
-import { latencyByVariant } from '../../../reports/charts/latency-by-variant.js';
+import {
+  expectationByValue,
+  latencyAgainstLoad,
+  latencyByVariant,
+} from '../../../reports/charts/sweep-charts.js';
 import type { MetricResult } from '../../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
 import { point, pooling, row, sweepOf, variability, words } from '../pages/fixture-sweeps.js';

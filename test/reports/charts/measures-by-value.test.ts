@@ -1,6 +1,6 @@
 /** The chart of model measures over a sweep: its panels, its text, and what it omits. */
 import { expect, test } from 'vitest';
-import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
+import { measuresByValue } from '../../../reports/charts/sweep-charts.js';
 import { placement } from '../pages/fixture-placement.js';
 import { hockeyStick } from '../pages/fixture-sweeps.js';
 import { subtitleOf, titleOf } from './contract.js';
@@ -13,7 +13,6 @@ test('each measure that varies has a panel with its theory, and the title descri
   );
   expect((spec.vconcat as unknown[]).length).toBe(2);
   expect(subtitleOf(spec)).toContain('dashed curves show what theory');
-  expect(subtitleOf(spec)).toContain('Not shown: 1 more metric');
   expect(measuresByValue.howToRead(result)).toContain('The x axis shows points');
 });
 

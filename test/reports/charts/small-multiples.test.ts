@@ -1,9 +1,9 @@
 /** Tests that many variants get a small panel each, that constant variants get a mark, and that noisy metrics are omitted. */
 import { expect, test } from 'vitest';
-import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
+import { measuresByValue } from '../../../reports/charts/sweep-charts.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { placement } from '../pages/fixture-placement.js';
-import { subtitleOf, texts } from './contract.js';
+import { texts } from './contract.js';
 
 type Panel = Record<string, unknown> & {
   readonly title?: string | { readonly text: string };
@@ -43,7 +43,7 @@ test('more curves than there are colours get a panel each, with their own name, 
 test('negative control: curves share one panel if there are enough colours', () => {
   const result = sloping(MANY.slice(0, 7));
   expect(panelsOf(result).every(({ concat }) => concat === undefined)).toBe(true);
-  expect(measuresByValue.howToRead(result)).toContain('each line one variant');
+  expect(measuresByValue.howToRead(result)).toContain('Each line is one variant');
 });
 
 test('among many variants, those that are constant along the axis are bars below the curves', () => {
@@ -73,8 +73,11 @@ test('a metric that varies by less than its intervals is not drawn', () => {
       })),
     };
   };
-  expect(subtitleOf(measuresByValue.spec(noise(0.5)))).toContain('Not shown: 2 more metrics');
-  expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not shown: 1 more metric.');
+  const isDrawn = (width: number) =>
+    texts(measuresByValue.spec(noise(width)))
+      .join()
+      .includes('fullest member');
+  expect([isDrawn(0.5), isDrawn(0.001)]).toEqual([false, true]);
 });
 
 test('a variant without values for a metric has no bar in its column', () => {

@@ -3,12 +3,10 @@
 import { expect, test } from 'vitest';
 import { moves } from '../../../models/partitioning/plugin/moves.js';
 import { tVisibility } from '../../../models/replication/plugin/t-visibility.js';
-import { settingsOf } from '../../../models/replication/plugin/visibility.js';
 import { guarantees } from '../../../reports/charts/guarantees.js';
 import { heatMap } from '../../../reports/charts/heat-map.js';
-import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
-import { latencyByVariant } from '../../../reports/charts/latency-by-variant.js';
 import { scalability } from '../../../reports/charts/scalability.js';
+import { latencyAgainstLoad, latencyByVariant } from '../../../reports/charts/sweep-charts.js';
 import type { Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { sweepCharts } from '../../support/charts.js';
@@ -326,19 +324,16 @@ test('the quorum chart states how many writes are visible immediately, and the c
   expect(titleOf(tVisibility.spec(quorums({ times: [3, 400] })))).toMatch(/see a write after 3 ms with/);
 });
 
-test('the rows of the quorum chart have times in ms, fractions with intervals, and theory', () => {
-  const [first, , , last] = settingsOf(quorums({ times: [0, 5] }));
-  expect(first).toMatchObject({ name: 'R = 1, W = 1', always: false });
-  expect(first!.seen.map(({ after_ms, theory }) => [after_ms, theory])).toEqual([
-    [0, 0.5],
-    [5, 0.81606],
+test('the curves of the quorum chart have times in ms, shares with intervals, and theory', () => {
+  const [panel] = tVisibility.spec(quorums({ times: [0, 5] })).vconcat as unknown as {
+    layer: { data: { values: Record<string, number | string>[] } }[];
+  }[];
+  const rows = panel!.layer[0]!.data.values.filter(({ series }) => series === 'R = 1, W = 1');
+  expect(rows).toMatchObject([
+    { x: 0, theory: 50 },
+    { x: 5, theory: expect.closeTo(81.606) },
   ]);
-  for (const { share, low, high } of first!.seen) expect(low! < share && share < high!).toBe(true);
-  expect(first!.costs.map(({ operation, theory }) => [operation, theory])).toEqual([
-    ['read', 0.6],
-    ['write', 10],
-  ]);
-  expect(last).toMatchObject({ name: 'R = 2, W = 2', always: true });
+  for (const { value, low, high } of rows) expect(low! < value! && value! < high!).toBe(true);
   // A single time does not make a curve, and latencies alone belong to another chart.
   expect(tVisibility.applies(quorums({ times: [0] }))).toBe(false);
   expect(tVisibility.applies(variability())).toBe(false);
