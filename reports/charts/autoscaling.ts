@@ -122,12 +122,7 @@ function gapLayers(
   ]);
 }
 
-export const lineOf = (
-  name: string,
-  color: string,
-  step: number,
-  values: readonly (number | null)[],
-): Line => ({
+const lineOf = (name: string, color: string, step: number, values: readonly (number | null)[]): Line => ({
   name,
   color,
   step,

@@ -52,7 +52,8 @@ export function frame(from: Source, { title, subtitle, notes = [] }: FrameOption
     background: 'white',
     padding: PADDING,
     config: CONFIG,
-    ...body,
+    // The heading of a single panel must not replace the title.
+    ...('title' in body ? { vconcat: [body] } : body),
   };
 }
 

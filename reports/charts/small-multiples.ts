@@ -4,7 +4,6 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { highest, metricsUpTo, sweptAxis, valueScale, withReadableTimes } from './axes.js';
 import { curves, group, metricsIn } from './marks.js';
 import type { SweptPanel } from './swept-panel.js';
-import { capital } from './text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const COLUMNS = 4;
@@ -52,7 +51,7 @@ export function smallMultiples(panel: SweptPanel): Spec {
     };
   };
   return {
-    title: { text: heading === undefined ? capital(`${unit}`) : `${heading} (${unit})`, offset: 10 },
+    title: { text: heading === undefined ? `${unit}` : `${heading} (${unit})`, offset: 10 },
     columns: COLUMNS,
     // Ignores the size of axis labels, so that panels are aligned.
     bounds: 'flush',

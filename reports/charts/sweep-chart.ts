@@ -123,12 +123,14 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
     xUnit: axis.parameter.unit,
   };
   return contents.map((content, i) => {
+    const [isErrors, isLast] = [panels[i]![0] === errors, i === panels.length - 1];
     const panel: SweptPanel = {
       ...shared,
       ...content,
-      height: panels[i]![0] === errors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
-      xTitle: i === panels.length - 1 ? parameterTitle(axis.parameter) : null,
-      isUnlabelled: i > 0 && variants.length > 1,
+      height: isErrors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
+      xTitle: isLast ? parameterTitle(axis.parameter) : null,
+      // One legend serves all panels, and the error rate has no room for labels.
+      isUnlabelled: variants.length > 1 && (shared.width === WIDTH ? !isLast : isErrors),
     };
     if (main.curvesBy !== undefined) return facetGrid(view, panels[i]!, panel);
     return variants.length > SERIES.length ? smallMultiples(panel) : curvePanel(panel);
@@ -157,7 +159,10 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
   return {
     ...(panels.filter(([metric]) => !metric!.isBar).length === 1
       ? { title: withUnit(latency ?? first.name, unit) }
-      : { title: unitText(unit), heading: latency ? capital(latency) : headingOf(first) }),
+      : {
+          title: unit === 'count' ? 'value' : unitText(unit),
+          heading: latency ? capital(latency) : headingOf(first),
+        }),
     rows: curves.flatMap(({ rows }) => rows),
     names: curves.map(({ name }) => name),
     colors: curves.map(({ color }) => color),
@@ -208,16 +213,8 @@ function curveMarks({ panels, main }: SweepView, curves: readonly Variant[]): Re
   ];
 }
 
-function notesOf({
-  result,
-  axis,
-  variants,
-  variantsLeft,
-  panels,
-  panelsLeft,
-  main,
-  facets,
-}: SweepView): Remarks {
+function notesOf(view: SweepView): Remarks {
+  const { result, axis, variants, variantsLeft, panels, panelsLeft, main, facets } = view;
   const saturated = variants.filter((variant) => axis === undefined && pointsOf([variant]).some(isSaturated));
   const lost = result.points.reduce((sum, point) => sum + point.lost.length, 0);
   const undone = result.pointsAll - pointsDone(result);

@@ -7,7 +7,7 @@ import { isSaturated } from './sweep-times.js';
 import { measuredText, rangeText, valuesAt } from './sweep-values.js';
 import { type Axis, about, isWhole, setting, type Variant } from './sweep-variants.js';
 import { checkAt, isLogScale, type Metric, pointsOf, type SweepView, unitOf } from './sweep-view.js';
-import { counted, listed, quantity, range } from './text.js';
+import { brief, counted, listed, quantity, range } from './text.js';
 import { isFailure, isUnbounded } from './unmeasured.js';
 
 /** The metric at each point of a variant. */
@@ -75,7 +75,7 @@ function rangesText(
   ] as const) {
     const ends = curves.flatMap((curve, i) => {
       const places = sign > 0 ? curve : curve.toReversed();
-      const last = places.findLastIndex(passes);
+      const last = places.findLastIndex((place) => passes(place) && place.row?.value != null);
       const isSplit = last >= 0 && !places.slice(0, last).some(fails);
       return isSplit ? [{ name: variants[i]!.fullName, x: places[last]!.x }] : [];
     });
@@ -138,7 +138,9 @@ function endsText({ variants, main, panels }: SweepView, { parameter }: Axis): s
   const titled = panels.flat().filter((metric) => metric === main || metric.isInTitle);
   const clauses = titled.map((metric) => {
     const unit = unitOf(metric, pointsOf(variants));
-    const values = courseOf(metric, variants[0]!).map(({ y }) => measuredText(y, unit));
+    const values = courseOf(metric, variants[0]!).map(({ y }) =>
+      (unit === 'ms' ? brief : measuredText)(y, unit),
+    );
     const [first = 'not measured', last = first] = [values[0], values.at(-1)];
     return `the ${metric.name} ${first === last ? `is ${first}` : `goes from ${first} to ${last}`}`;
   });

@@ -34,7 +34,10 @@ const isMeasureOf = ({ measured, maximum, row: { of } }: MetricResult, row: RowK
   of === row.of &&
   row.quantile === (maximum ? 1 : undefined);
 
-/** The expectation that bounds a row, preferring one that fails. A bound on availability also bounds the error rate. */
+/**
+ * The expectation that bounds a row, preferring one that fails, and then an upper bound. A bound on availability also
+ * bounds the error rate.
+ */
 export function boundOn(
   row: RowKey | undefined,
   expectations: readonly ExpectationResult[] = [],
@@ -46,7 +49,11 @@ export function boundOn(
     const isComplement = row.metric === 'errors' && isRowOf(metric, { ...row, metric: 'availability' });
     return isComplement ? [{ ...each, bound: tidy(1 - metric.bound) }] : [];
   });
-  return all.find(({ verdict }) => verdict === 'fail') ?? all[0];
+  return (
+    all.find(({ verdict }) => verdict === 'fail') ??
+    all.find(({ metric }) => metric!.better === 'lower') ??
+    all[0]
+  );
 }
 
 /** A value with its unit. Shares below 90 % get three digits, because more would be noise. */

@@ -9,7 +9,6 @@ import {
   notDrawn,
   runFrame,
   SERIES,
-  stacked,
   timeAxis,
   timePanel,
 } from '../../../reports/charts/toolkit.js';
@@ -70,9 +69,5 @@ function spec(data: ReportData): Spec {
     `Each line runs from a delivery to the consumer’s response${flagged > 0 ? '; a cross marks a redelivery' : ''}.`,
     notDrawn(count - rows.length, 'later attempt'),
   ];
-  return runFrame(
-    data,
-    { title, subtitle, span, oneRun: true },
-    stacked([timePanel(data, span, 270, true, layers)], 'shared'),
-  );
+  return runFrame(data, { title, subtitle, span, oneRun: true }, timePanel(data, span, 270, true, layers));
 }

@@ -1,16 +1,12 @@
 /** Charts what a dashboard would show beside what users experienced, with the periods in which alerts fire, for one run. */
 import {
   boundsOf,
-  FAILING,
-  group,
   type Line,
-  lineOf,
   loadPanel,
   notDrawn,
   OKABE_ITO,
   type Panel,
   runFrame,
-  timeScale,
   verdictTitle,
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
@@ -83,34 +79,23 @@ export const dashboardChart: FamilyChart = {
       to_s: Math.min(span[1], to / SECOND),
       label: `${alert} fires`,
     }));
-    const firing = group(periods, { x: timeScale(span, 'from_s'), x2: { field: 'to_s' } }, [
-      { mark: { type: 'rect', color: FAILING, opacity: 0.1, stroke: null } },
-    ]);
-    const ofUsers = [loadPanel([level]), ...usersPanels(level, course.releases, 0)];
+    const shaded = { ...level, missed: periods };
+    const load = loadPanel([shaded]);
+    const ofUsers = [load, ...usersPanels(shaded, course.releases, 0)];
     const panel = (title: string, unit: keyof Data['targets'][number], height: number): Panel => {
       const own = ofUsers.find((each) => each.unit === unit);
       // If no request failed, the service level has no error panel, so use a line of zeros instead.
-      const none = lineOf(
-        '',
-        '',
-        level.step_s,
-        level.load.map((load) => (load && unit === 'ratio' ? 0 : null)),
+      const line = (own ?? load).lines[0]!;
+      const points = line.points.map((point) =>
+        own ? point : { ...point, value: point.value && unit === 'ratio' ? 0 : null },
       );
       // If there are few requests, the users' line shows a lower percentile than the dashboard, so name that
       // percentile.
       const [percentile = title] = (unit === 'ms' && own?.lines[0]?.name.split('(')) || [];
       const name = percentile === title ? 'users' : `${percentile} of users`;
-      const users = { ...(own?.lines[0] ?? none), name, color: OKABE_ITO.orange, isFilled: false };
-      return {
-        title,
-        unit,
-        height,
-        lines: [
-          ...targets.slice(0, COLORS.length).map((each, i) => ({ ...each[unit], color: COLORS[i]! })),
-          users,
-        ],
-        behind: (width) => [...firing, ...(own?.behind?.(width) ?? [])],
-      };
+      const users = { ...line, points, name, color: OKABE_ITO.orange, isFilled: false };
+      const shown = targets.slice(0, COLORS.length).map((each, i) => ({ ...each[unit], color: COLORS[i]! }));
+      return { title, unit, height, lines: [...shown, users], behind: (own ?? load).behind! };
     };
     const [first] = course.pages;
     const paged = first ? `The alert ${first.alert} fired at ${timeText(first.from)}` : 'No alert fired';

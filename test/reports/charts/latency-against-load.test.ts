@@ -201,9 +201,28 @@ test('the bound of an expectation is drawn, and the title says where it fails', 
   expect(texts(far)).toContain('p99(users) < 10000ms');
 });
 
+test('if a percentile has a lower and an upper bound, the upper one is drawn', () => {
+  const sweep = bounded(
+    curve([
+      [10, 80],
+      [20, 90],
+    ]),
+    150,
+  );
+  const points = sweep.points.map((each) => {
+    const [upper] = each.expectations!;
+    const metric = { ...upper!.metric!, better: 'higher', bound: 5 } as const;
+    return { ...each, expectations: [{ ...upper!, text: 'p99(users) > 5ms', metric }, upper!] };
+  });
+  const labels = texts(latencyAgainstLoad.spec({ ...sweep, points })).filter((text) =>
+    text.startsWith('p99('),
+  );
+  expect(new Set(labels)).toEqual(new Set(['p99(users) < 150ms']));
+});
+
 test('with several variants, the title compares the loads up to which the bound holds', () => {
   expect(title(bounded(grid([40, 80, 120], [1, 2]), 150))).toMatch(
-    /holds up to users arrivals = 120 per s with desk servers = 2, but only up to 40 per s with desk servers = 1$/,
+    /holds up to users arrivals = 80 per s with desk servers = 2, but only up to 40 per s with desk servers = 1$/,
   );
 });
 

@@ -69,6 +69,16 @@ function withAborts(sweep: SweepResult): SweepResult {
   return { ...sweep, points };
 }
 
+function timedOut(sweep: SweepResult): SweepResult {
+  const points = sweep.points.map((point) => ({
+    ...point,
+    rows: point.rows.map(
+      (row): Row => (row.unit === 'ms' ? { ...row, value: null, missing: 'timeout' } : row),
+    ),
+  }));
+  return { ...sweep, points };
+}
+
 function leases(): SweepResult {
   const seconds = [2, 5, 10];
   const points = seconds.map((lease, i) => {
@@ -140,6 +150,7 @@ keepsContract({
     ['one run without intervals', hockeyStick({ runs: 1, theory: false })],
     ['two hundred points', hockeyStick({ loads: range(0.5, 0.49, 200) })],
     ['sixty variants with long names', manyVariants()],
+    ['sixty variants whose requests all fail', timedOut(manyVariants())],
     ['variants alone', variability()],
     ['many variants alone, one run', variability({ runs: 1, count: 60 })],
     ['outcomes over time', overTime()],
