@@ -4,11 +4,13 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { highest, metricsUpTo, sweptAxis, valueScale, withReadableTimes } from './axes.js';
 import { curves, group, metricsIn } from './marks.js';
 import type { SweptPanel } from './swept-panel.js';
+import { shortNames } from './text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const COLUMNS = 4;
 const GAP = 14;
 const TICKS_MAX = 3;
+const NAME_LENGTH = 23;
 
 /**
  * One small panel per curve, with all others in grey behind it on the same scales: E. Tufte, "The Visual Display of
@@ -23,6 +25,7 @@ export function smallMultiples(panel: SweptPanel): Spec {
   const { title: unit } = y.axis as Spec;
   // A series without a value has no panel.
   const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));
+  const labels = shortNames(drawn, NAME_LENGTH);
   // Ticks that fit into a small panel, including the last.
   const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));
   const values = xs.filter((_, i) => (xs.length - 1 - i) % step === 0);
@@ -38,7 +41,7 @@ export function smallMultiples(panel: SweptPanel): Spec {
     const [own, others] = [true, false].map((is) => rows.filter(({ series }) => (series === name) === is));
     const grey = { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.35 };
     return {
-      title: { text: name, fontWeight: 'normal', offset: 3, limit: WIDTH / COLUMNS - 4 },
+      title: { text: labels[place]!, fontWeight: 'normal', offset: 3, limit: WIDTH / COLUMNS - 4 },
       width: Math.floor((WIDTH - (COLUMNS - 1) * GAP) / COLUMNS),
       height: 64,
       layer: [

@@ -146,8 +146,7 @@ function measuresAt(points: readonly SweepPoint[]): SweptMetric[] {
   const isMeasure = ({ measured, after_ms, quantile = 1 }: Row) =>
     measured !== undefined && after_ms === undefined && quantile === 1;
   const rows = points.flatMap((point) => point.rows).filter((row) => isMeasure(row) && row.value !== null);
-  const hasOneGroup = rows.every(({ of }) => of === rows[0]!.of);
-  const all = [...groupedBy(rows, ({ of, metric }) => `${of} ${metric}`).values()].map((own) => {
+  const all = [...groupedBy(rows, ({ of, metric }) => `${of} ${metric}`).values()].flatMap((own) => {
     const { metric, of, quantile } = own.find((row) => row.quantile === 1) ?? own[0]!;
     const at: RowAt = (point) =>
       point.rows.find(
@@ -157,11 +156,12 @@ function measuresAt(points: readonly SweepPoint[]): SweptMetric[] {
     const isBounded = limitsOf(points, at).length > 0;
     // The title reports the first metric, so metrics with a bound come first, and metrics that are always 0 come last.
     const rank = 2 * Number(!isBounded) + Number(points.every((point) => !at(point)?.value));
-    return { name, heading: capital(hasOneGroup ? name : `${name} (${of})`), at, isBounded, rank };
+    return isBounded || differs(points.map(at)) ? { name, at, of, rank } : [];
   });
+  const hasOneGroup = all.every(({ of }) => of === all[0]!.of);
   return all
-    .filter(({ at, isBounded }) => isBounded || differs(points.map(at)))
-    .sort((a, b) => a.rank - b.rank);
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ name, at, of }) => ({ name, at, heading: capital(hasOneGroup ? name : `${name} (${of})`) }));
 }
 
 /** Whether a metric differs between points. Values with overlapping confidence intervals count as equal. */

@@ -75,7 +75,7 @@ function rangesText(
   ] as const) {
     const ends = curves.flatMap((curve, i) => {
       const places = sign > 0 ? curve : curve.toReversed();
-      const last = places.findLastIndex((place) => passes(place) && place.row?.value != null);
+      const last = places.findLastIndex(passes);
       const isSplit = last >= 0 && !places.slice(0, last).some(fails);
       return isSplit ? [{ name: variants[i]!.fullName, x: places[last]!.x }] : [];
     });
