@@ -95,9 +95,9 @@ function specOf(view: SweepView, title: string): Spec {
   return frame(result, { title, subtitle, notes: notesOf(view) }, stacked(body));
 }
 
-/** A percentile such as p99 keeps its small letter. */
+/** Names that scenarios use, such as `p99` and `lag(workers)`, keep their small letter. */
 const headingOf = ({ heading, name }: Metric): string =>
-  heading ?? (/^p\d/.test(name) ? name : capital(name));
+  heading ?? (/^p\d|\(/.test(name) ? name : capital(name));
 
 function barOf({ at, expectation }: Metric, { points }: Variant): BarCell {
   const { point } = points[0]!;

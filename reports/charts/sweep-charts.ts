@@ -58,8 +58,7 @@ function metricOf(expectation: ExpectationResult, { points }: SweepResult) {
     const own = counterpart(expectation, expectations)?.metric;
     return own && { ...own, ...own.row, runs: 0 };
   };
-  const name = metric?.name ?? text;
-  return { name, heading: name, at, expectation, note: metric?.maximum === true && MAXIMUM_REPORTED };
+  return { name: metric?.name ?? text, at, expectation, note: metric?.maximum === true && MAXIMUM_REPORTED };
 }
 
 export const latencyAgainstLoad = defineSweepChart({
