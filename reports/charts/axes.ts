@@ -6,13 +6,48 @@ const TICKS_MAX = 20;
 /** Numbers that span more than this factor get a logarithmic axis. */
 const LOG_FROM = 30;
 
-/** The axis of virtual time over `span`. All layers of a panel use the same axis. */
-export const timeAxis = (span: Span, field: string, title: string | null = 'time (s)'): Spec => ({
-  field,
-  type: 'quantitative',
-  scale: { domain: [...span], nice: false, zero: false },
-  axis: { title, tickCount: 8, grid: false, labelFlush: false },
-});
+/** The units of an axis of durations. Each is used if the axis covers `from` milliseconds. */
+const TIME_UNITS = [
+  { name: 'days', ms: 86_400_000, from: 4 * 86_400_000, steps: [] },
+  { name: 'h', ms: 3_600_000, from: 3 * 3_600_000, steps: [0.5, 1, 2, 3, 6, 12, 24] },
+  { name: 'min', ms: 60_000, from: 600_000, steps: [1, 2, 5, 10, 15, 30, 60] },
+  { name: 's', ms: 1000, from: 3000, steps: [] },
+];
+type TimeUnit = (typeof TIME_UNITS)[number];
+
+/** The unit in which to label an axis that covers so many milliseconds, or `undefined` for milliseconds. */
+export const timeUnitOf = (length_ms: number): TimeUnit | undefined =>
+  TIME_UNITS.find(({ from }) => length_ms >= from);
+
+/** About `count` round ticks in a range of milliseconds. Minutes and hours are not divided decimally. */
+export function timeTicks([low, high]: Span, { ms, steps }: TimeUnit, count: number): number[] {
+  const wanted = (high - low) / ms / count;
+  const step = ms * (steps.find((each) => each >= 0.8 * wanted) ?? roundStep(wanted));
+  const first = Math.ceil(low / step);
+  return Array.from({ length: Math.floor(high / step) - first + 1 }, (_, i) => (first + i) * step);
+}
+
+/** The axis of virtual time over `span`, in seconds or a larger unit. All layers of a panel use the same axis. */
+export function timeAxis(span: Span, field: string, title: string | null = 'time', tickCount = 8): Spec {
+  const unit = timeUnitOf(1000 * (span[1] - span[0]));
+  const ticks = unit &&
+    unit.ms > 1000 && {
+      values: timeTicks([1000 * span[0], 1000 * span[1]], unit, tickCount).map((ms) => ms / 1000),
+      labelExpr: `format(datum.value / ${unit.ms / 1000}, ',.6~r')`,
+    };
+  return {
+    field,
+    type: 'quantitative',
+    scale: { domain: [...span], nice: false, zero: false },
+    axis: {
+      title: title && `${title} (${unit?.name ?? 's'})`,
+      tickCount,
+      grid: false,
+      labelFlush: false,
+      ...ticks,
+    },
+  };
+}
 
 /** The time scale for a layer that draws no axis, because another layer of its panel draws it. */
 export const timeScale = (span: Span, field: string): Spec => {
@@ -69,12 +104,6 @@ export function sweptAxis(
   return unit === 'ms' ? inTimeUnit(encoding) : encoding;
 }
 
-/** The units of an axis of durations. Each is used if the axis reaches `from` milliseconds. */
-const TIME_UNITS = [
-  { name: 'h', ms: 3_600_000, from: 3 * 3_600_000 },
-  { name: 'min', ms: 60_000, from: 600_000 },
-  { name: 's', ms: 1000, from: 3000 },
-];
 /** The unit in the title of an axis: `lag (ms), log scale`, or `ms` alone. */
 const MILLISECONDS = /(?<=\()ms(?=\))|^ms\b/;
 
@@ -88,8 +117,7 @@ export function inTimeUnit(encoding: Spec): Spec {
     ({ ms, from }) => domain[1] >= from && fits(ms) && (type !== 'log' || ms === 1000),
   );
   if (unit === undefined) return encoding;
-  const step = roundStep(domain[1] / unit.ms / (axis.tickCount ?? 5)) * unit.ms;
-  const values = axis.values ?? Array.from({ length: Math.floor(domain[1] / step) + 1 }, (_, i) => i * step);
+  const values = axis.values ?? timeTicks(domain, unit, axis.tickCount ?? 5);
   const title = axis.title?.replace(MILLISECONDS, unit.name) ?? null;
   return {
     ...encoding,
@@ -142,23 +170,28 @@ export const metricsUpTo = (highest: number, title: string | null, room = 1.04):
   axis: { title, tickCount: 5 },
 });
 
-/** A linear axis over `domain` whose title has the unit. Long durations are labelled in seconds, and ratios in percent. */
+/** A linear axis over `domain` whose title has the unit. Long durations are labelled in larger units, and ratios in percent. */
 export function unitAxis(domain: Span, name: string | null, unit: string, pixels: number): Spec {
-  const inSeconds = unit === 'ms' && domain[1] >= 3000;
-  const suffix = inSeconds ? ' (s)' : unit === 'ms' ? ' (ms)' : '';
-  const labels =
-    unit === 'ratio'
-      ? { format: '.4~%' }
-      : { labelExpr: `format(datum.value${inSeconds ? ' / 1000' : ''}, ',.6~r')` };
-  return {
+  const encoding = {
     type: 'quantitative',
     scale: { domain: [...domain], nice: false, zero: false },
     axis: {
-      title: name && `${name}${suffix}`,
+      title: name && `${name}${unit === 'ms' ? ' (ms)' : ''}`,
       tickCount: Math.min(5, Math.max(2, Math.round(pixels / 40))),
-      ...labels,
+      ...(unit === 'ratio' ? { format: '.4~%' } : { labelExpr: "format(datum.value, ',.6~r')" }),
     },
   };
+  return unit === 'ms' ? inTimeUnit(encoding) : encoding;
+}
+
+/** Like {@link unitAxis}, but the unit follows each label, because the axis has no title. */
+export function labelledAxis(domain: Span, unit: string, pixels: number): Spec {
+  const encoding = unitAxis(domain, null, unit, pixels);
+  const axis = encoding.axis as Spec;
+  const suffix = unit === 'ms' ? ` ${timeUnitOf(domain[1])?.name ?? 'ms'}` : unit === '1/s' ? '/s' : '';
+  return suffix === ''
+    ? encoding
+    : { ...encoding, axis: { ...axis, labelExpr: `${axis.labelExpr} + '${suffix}'` } };
 }
 
 /** An axis for shares from 0 to 1. */

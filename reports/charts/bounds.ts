@@ -2,7 +2,7 @@
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { MetricResult, ReportData } from '../../src/analysis/results/result.js';
-import { highest, tidy, unitAxis } from './axes.js';
+import { highest, labelledAxis, tidy } from './axes.js';
 import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
 import { brief, MAXIMUM_REPORTED, short } from './text.js';
@@ -54,11 +54,8 @@ function domainOf({ value, ciLow, ciHigh, bound, unit }: MetricResult): Span {
 function row({ text, verdict, observed, metric }: Bounded): Spec {
   const { value, ciLow, ciHigh, bound, unit, better } = metric;
   const [low, high] = domainOf(metric);
-  const scale = unitAxis([low, high], null, unit, WIDTH);
-  const axis = scale.axis as Spec;
-  const suffix = unit === 'ms' ? (high >= 3000 ? ' s' : ' ms') : unit === '1/s' ? '/s' : '';
-  const labels = suffix === '' ? {} : { labelExpr: `${axis.labelExpr} + '${suffix}'` };
-  const x = { ...scale, field: 'value', axis: { ...axis, ...labels, grid: false } };
+  const scale = labelledAxis([low, high], unit, WIDTH);
+  const x = { ...scale, field: 'value', axis: { ...(scale.axis as Spec), grid: false } };
   const color = COLORS[verdict];
   const shown = brief(value, unit);
   const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / WIDTH);

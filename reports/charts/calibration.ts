@@ -8,7 +8,7 @@ import {
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import { normalQuantile } from '../../src/kernel/math.js';
 import { listed } from '../../src/kernel/text.js';
-import { tidy, valueScale } from './axes.js';
+import { inTimeUnit, tidy, valueScale } from './axes.js';
 import { byName, frame } from './frame.js';
 import { curves, group } from './marks.js';
 import { SERIES, WIDTH } from './theme.js';
@@ -75,10 +75,12 @@ function spec(result: CalibrationResult): Spec {
   };
   const encoding = {
     x: { field: 'place', type: 'quantitative', scale: { domain, nice: false, zero: false }, axis },
-    y: valueScale(
-      rows.flatMap(({ measured, value }) => [measured, value ?? measured]),
-      'latency (ms)',
-      true,
+    y: inTimeUnit(
+      valueScale(
+        rows.flatMap(({ measured, value }) => [measured, value ?? measured]),
+        'latency (ms)',
+        true,
+      ),
     ),
     color: byName('series', names, 'load'),
   };

@@ -71,13 +71,7 @@ function panel(result: CheapestResult): Spec {
   const measured = designs.filter(isOnScale).map(rowOf);
   const values = [...metricsIn(measured), bound];
   const hasOthers = measured.length < designs.length;
-  const isNearAll = unit === 'ratio' && bound >= 90;
-  const y = verticalAxis(
-    values,
-    withUnit(metricName(result), unit),
-    isNearAll,
-    hasOthers ? HEIGHT / 1.4 : HEIGHT,
-  );
+  const y = verticalAxis(values, metricName(result), result, hasOthers ? HEIGHT / 1.4 : HEIGHT);
   // Designs that are off the scale or have no value are drawn on a line at the top of the panel.
   const [floor, ceiling] = (y.scale as unknown as { domain: [number, number] }).domain;
   const edge = ceiling - ((ceiling - floor) * RING) / HEIGHT;

@@ -2,7 +2,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { highest, logTicks, metricsUpTo, shareAxis, spreadsWidely, tidy } from './axes.js';
+import { highest, inTimeUnit, logTicks, metricsUpTo, shareAxis, spreadsWidely, tidy } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
 import { latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
@@ -91,14 +91,14 @@ function latencyAxis(values: readonly number[]): Spec {
   const high = highest(latencies);
   if (!spreadsWidely(latencies)) {
     const { axis, ...scale } = metricsUpTo(high, 'latency (ms)');
-    return { ...scale, axis: { ...(axis as Spec), tickCount: 8 } };
+    return inTimeUnit({ ...scale, axis: { ...(axis as Spec), tickCount: 8 } });
   }
   const low = latencies.reduce((a, b) => Math.min(a, b));
   const domain = [tidy(low / 1.1), tidy(high * 1.1)] as const;
   const ticks = logTicks(low, high).filter((tick) => tick >= domain[0] && tick <= domain[1]);
-  return {
+  return inTimeUnit({
     type: 'quantitative',
     scale: { type: 'log', domain: [...domain], nice: false, clamp: true },
     axis: { title: 'latency (ms), log scale', values: ticks, format: ',.12~g', labelOverlap: 'greedy' },
-  };
+  });
 }

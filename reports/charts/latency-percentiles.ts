@@ -3,7 +3,7 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { log } from '../../src/kernel/math.js';
-import { highest, spreadsWidely, tidy, unitAxis, valueScale } from './axes.js';
+import { highest, inTimeUnit, spreadsWidely, tidy, unitAxis, valueScale } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
 import { type Curve, latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
@@ -52,7 +52,7 @@ function spec(data: ReportData): Spec {
   const values = [...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => 1.15 * metric.bound)];
   const isLog = spreadsWidely(values);
   const y = isLog
-    ? valueScale(values, 'latency (ms)')
+    ? inTimeUnit(valueScale(values, 'latency (ms)'))
     : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], 'latency', 'ms', HEIGHT);
   const [low, high] = ((y.scale as Spec).domain as unknown as Span).map((end) => (isLog ? log(end) : end));
   const top = (value: number) =>

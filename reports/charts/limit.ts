@@ -2,13 +2,14 @@
 
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
-import type { LimitResult } from '../../src/analysis/results/limit.js';
+import type { LimitResult, Resource } from '../../src/analysis/results/limit.js';
+import { isBottleneck } from '../advice-text.js';
 import { highest, metricsUpTo, timeAxis } from './axes.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { afterText, busiestText, detailTexts, limitFinding, resourceName } from './limit-text.js';
 import { group } from './marks.js';
 import { atPixels, textsAt } from './pixels.js';
-import { searchPanel } from './search-panel.js';
+import { searchPanels } from './search-panel.js';
 import {
   bottleneckTexts,
   lastSteps,
@@ -32,7 +33,7 @@ export const limit: Chart<LimitResult> = {
     sentences(
       sizing.howToRead(result),
       result.overloads.length > 0 &&
-        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound.',
+        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,
@@ -43,7 +44,7 @@ export const limit: Chart<LimitResult> = {
 function spec(result: LimitResult): Spec {
   const bottleneck = bottleneckTexts(result)[0] ?? busiestText(result);
   const below = [...overloadPanels(result), ...resourcePanel(result)];
-  const search = searchPanel(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
+  const search = searchPanels(result, lastSteps(result), metricName(result), below.length > 0 ? 150 : 280);
   return frame(
     result,
     {
@@ -51,12 +52,20 @@ function spec(result: LimitResult): Spec {
       subtitle: [bottleneck !== undefined && `${bottleneck}.`],
       notes: detailTexts(result).flatMap((text) => (text === bottleneck ? [] : [`${text}.`])),
     },
-    stacked([search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
+    stacked([...search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
   );
 }
 
-function resourcePanel({ resources, overloads }: LimitResult): Spec[] {
-  const rows = resources.slice(0, RESOURCES_MAX);
+/** The confirmed bottleneck comes first, because it need not be the busiest resource. */
+function resourcePanel({ resources, overloads, bottleneck = [] }: LimitResult): Spec[] {
+  const confirmed = (isBottleneck(bottleneck) ? bottleneck : []).flatMap(
+    (factor) =>
+      resources.find(
+        ({ group, resource }) => group === factor.group && resource === (factor.resource ?? resource),
+      ) ?? [],
+  );
+  const rows = [...new Set([...confirmed, ...resources])].slice(0, RESOURCES_MAX);
+  const colorOf = (row: Resource) => (confirmed.includes(row) ? OKABE_ITO.vermillion : OKABE_ITO.blue);
   if (rows.length === 0) return [];
   const width = overloads.length > 0 ? RESOURCES_WIDTH : WIDTH;
   const bar = (i: number, share: number) => ({
@@ -71,8 +80,8 @@ function resourcePanel({ resources, overloads }: LimitResult): Spec[] {
       { type: 'rect', color: INK.grid },
     ),
     ...atPixels(
-      rows.map(({ utilisation }, i) => bar(i, utilisation)),
-      { type: 'rect', color: OKABE_ITO.blue },
+      rows.map((row, i) => ({ ...bar(i, row.utilisation), color: colorOf(row) })),
+      { type: 'rect' },
     ),
     ...textsAt(
       rows.map((each, i) => ({ text: resourceName(each), x: 0, y: i * ROW + 7 })),
@@ -83,7 +92,11 @@ function resourcePanel({ resources, overloads }: LimitResult): Spec[] {
       { align: 'right' },
     ),
   ];
-  const title = { text: 'Utilisation', subtitle: 'at the limit', subtitlePadding: 3 };
+  const title = {
+    text: 'Utilisation',
+    subtitle: confirmed.length > 0 ? 'at the limit; bottleneck in red' : 'at the limit',
+    subtitlePadding: 3,
+  };
   return [
     {
       title,
@@ -100,11 +113,11 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
   const room = WIDTH - (resources.length > 0 ? RESOURCES_WIDTH + GAP : 0);
   const width = Math.floor((room + GAP) / overloads.length) - GAP;
   const top = highest(overloads.flatMap(({ windows }) => windows.map((each) => each.offered_per_s)));
+  const hasFailures = overloads.some(({ windows }) => windows.some((each) => each.failed_per_s > 0));
   return overloads.map((overload, i) => {
     const { windows, factor } = overload;
-    const x = timeAxis([0, windows.at(-1)?.time_s || 1], 'time_s');
     const encoding = {
-      x: { ...x, axis: { title: 'time (s)', tickCount: 4, grid: false } },
+      x: timeAxis([0, windows.at(-1)?.time_s || 1], 'time_s', 'time', 4),
       y: {
         ...metricsUpTo(top, null),
         axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 },
@@ -114,12 +127,17 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
     const key = [
       { text: 'offered', x: width - 4, y: 9, color: INK.text },
       { text: 'goodput', x: width - 4, y: 23, color: OKABE_ITO.blue },
+      ...(hasFailures ? [{ text: 'failed', x: width - 4, y: 37, color: OKABE_ITO.vermillion }] : []),
     ];
     const layer = [
       ...group(windows, encoding, [
         {
           mark: { type: 'area', ...step, color: OKABE_ITO.blue, opacity: 0.5 },
           encoding: { y: { field: 'good_per_s' } },
+        },
+        hasFailures && {
+          mark: { type: 'line', ...step, color: OKABE_ITO.vermillion, strokeWidth: 1.5 },
+          encoding: { y: { field: 'failed_per_s' } },
         },
         {
           mark: { type: 'line', ...step, color: INK.text, strokeDash: [3, 2], strokeWidth: 1.2 },

@@ -3,7 +3,7 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy } from '../../src/kernel/collect.js';
-import { highest, logTicks, shareAxis, spreadsWidely, tidy, unitAxis } from './axes.js';
+import { highest, inTimeUnit, logTicks, shareAxis, spreadsWidely, tidy, unitAxis } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { byName, notDrawn, runFrame } from './frame.js';
 import { group, metricsIn } from './marks.js';
@@ -143,7 +143,7 @@ function finding(rows: Rows): string {
 function logAxis(values: readonly number[], measure: string, unit: string): Spec {
   const positive = values.filter((value) => value > 0);
   const [low, high] = [tidy(Math.min(...positive) / 1.1, 3), tidy(highest(positive) * 1.1, 3)];
-  return {
+  const encoding = {
     type: 'quantitative',
     scale: { type: 'log', domain: [low, high], nice: false, clamp: true },
     axis: {
@@ -152,4 +152,5 @@ function logAxis(values: readonly number[], measure: string, unit: string): Spec
       format: ',.12~g',
     },
   };
+  return unit === 'ms' ? inTimeUnit(encoding) : encoding;
 }

@@ -2,14 +2,15 @@
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { highest, inTimeUnit, metricsUpTo, sweptAxis, tidy } from './axes.js';
+import { highest, inTimeUnit, metricsUpTo, sweptAxis, tidy, unitAxis } from './axes.js';
 import { byName } from './frame.js';
 import { type Box, freePlace } from './free-place.js';
 import { dots, group, metricsIn } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
+import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import type { Plot } from './swept-panel.js';
-import { quantity, short, withUnit } from './text.js';
+import { brief, quantity, short, withUnit } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes, unmeasuredBands } from './unmeasured.js';
 
@@ -20,14 +21,17 @@ export const VERDICTS = {
 };
 /** Values above this multiple of the bound are off the scale, because they would flatten the values near the bound. */
 export const SCALE_MAX = 5;
+/** Failed operations get a panel if their share reaches this value. */
+const FAILED_MIN = 0.001;
+const FAILURES_HEIGHT = 60;
 
 /** `steps` are the tested values in ascending order, and `metric` is the name of the SLO's metric. */
-export function searchPanel(
+export function searchPanels(
   result: Search,
   steps: readonly SizingStep[],
   metric: string,
   height: number,
-): Spec {
+): Spec[] {
   const { parameter, unit } = result;
   // Ratios are drawn in percent.
   const by = unit === 'ratio' ? 100 : 1;
@@ -45,15 +49,9 @@ export function searchPanel(
   const rows = all.filter(({ value }) => value !== null && value < top);
   const xs = all.map((row) => row.x);
   const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
-  const upwards = verticalAxis(
-    [...metricsIn(rows), bound],
-    withUnit(metric, unit),
-    unit === 'ratio' && bound >= 90,
-    height,
-  );
-  const y = unit === 'ms' ? inTimeUnit(upwards) : upwards;
+  const y = verticalAxis([...metricsIn(rows), bound], metric, result, height);
   const plot = { x, y, width: WIDTH, height };
-  const kinds = Object.values(VERDICTS).filter(({ label }) => rows.some(({ verdict }) => verdict === label));
+  const kinds = Object.values(VERDICTS).filter(({ label }) => all.some(({ verdict }) => verdict === label));
   const byVerdict = (channel: 'color' | 'shape') =>
     byName(
       'verdict',
@@ -66,15 +64,16 @@ export function searchPanel(
     missing:
       step.value === null ? step.missing : all[i]!.value === top ? ('off the scale' as const) : undefined,
   }));
+  // A value without a metric on the scale keeps its mark, in the band that gives the reason.
+  const unplaced = all
+    .filter((row) => !rows.includes(row))
+    .map((row) => ({ x: row.x, verdict: row.verdict }));
+  const verdicts = { color: byVerdict('color'), shape: byVerdict('shape') };
   const at = { x, y: { ...y, field: 'value' } };
   const layer = [
     ...unmeasuredBands(places, x, WIDTH, height),
     ...group(rows, at, [{ mark: { type: 'line', strokeWidth: 1, color: INK.line } }]),
-    ...dots(
-      rows,
-      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
-      { along: 'y', mark: { size: 90 } },
-    ),
+    ...dots(rows, { x, y, ...verdicts }, { along: 'y', mark: { size: 90 } }),
     ...group(
       rows.filter((row) => row.x === result.answer?.number),
       at,
@@ -82,21 +81,39 @@ export function searchPanel(
     ),
     ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
     ...labels(result, rows, plot, bound, bandLabelBoxes(places, x, WIDTH, height)),
-    // The horizontal axis must exist even if all values are off the scale.
-    ...group(rows.length === 0 ? all : [], { x }, [{ mark: { type: 'point', opacity: 0 } }]),
+    ...group(unplaced, { x, y: { value: RING }, ...verdicts }, [{ mark: { type: 'point', size: 90 } }]),
   ];
-  return { width: WIDTH, height, layer };
+  return [{ width: WIDTH, height, layer }, ...failurePanel(steps, x)];
+}
+
+/** The share of failed operations at each value. The metric may hide them, for example if it covers other clients. */
+function failurePanel(steps: readonly SizingStep[], x: Spec): Spec[] {
+  const rows = steps.map(({ number, failed = 0 }) => ({ x: number, failed }));
+  const most = highest(rows.map(({ failed }) => failed));
+  if (most < FAILED_MIN) return [];
+  const y = {
+    ...unitAxis([0, Math.min(1, tidy(1.15 * most, 2))], 'failed', 'ratio', FAILURES_HEIGHT),
+    field: 'failed',
+  };
+  const { color } = VERDICTS.fail;
+  const layer = group(rows, { x, y }, [
+    { mark: { type: 'line', strokeWidth: 1, color } },
+    { mark: { type: 'point', size: 30, color } },
+  ]);
+  return [{ title: { text: 'Failed operations' }, width: WIDTH, height: FAILURES_HEIGHT, layer }];
 }
 
 /** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
 export function verticalAxis(
   values: readonly number[],
-  title: string,
-  isNearAll: boolean,
+  metric: string,
+  { unit, bound }: Pick<Search, 'unit' | 'bound'>,
   height: number,
 ): Spec {
+  const title = withUnit(metric, unit);
   const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
-  if (!isNearAll) return axis;
+  if (unit === 'ms') return inTimeUnit(axis);
+  if (unit !== 'ratio' || bound < 0.9) return axis;
   const gap = highest(values.map((value) => 100 - value)) || 1;
   const scale = {
     domain: [tidy(Math.max(0, 100 - 1.25 * gap)), tidy(100 + (40 / height) * gap)],
@@ -111,12 +128,13 @@ const [MARK, RING, TEXT] = [6, 12, 7];
 
 /** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
 function labels(
-  { answer, nextCheaper, parameter, unit, deciding, slo }: Search,
+  result: Search,
   rows: readonly ({ readonly x: number } & Readonly<Record<'value' | 'low' | 'high', number | null>>)[],
   { x, y, width, height }: Plot,
   bound: number,
   reserved: readonly Box[],
 ): Spec[] {
+  const { answer, nextCheaper, parameter, unit, deciding, slo } = result;
   const levelOf = (value: number) => height - pixelOn(y, value, height);
   const around = (left: number, level: number, dx: number, dy = dx): Box => ({
     x: left - dx,
@@ -148,7 +166,7 @@ function labels(
     const at = points.find(({ row }) => row.x === step?.number);
     if (step === null || at === undefined) return [];
     const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${quantity(step.value, unit)}`;
+    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? brief(step.value, unit), 44)}`;
     const distance = (box: Box) =>
       Math.max(0, box.x - at.x, at.x - box.x2) +
       Math.abs(box.y + TEXT - at.y) +

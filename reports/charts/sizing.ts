@@ -5,8 +5,8 @@ import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
-import { frame, sentences } from './frame.js';
-import { searchPanel } from './search-panel.js';
+import { frame, sentences, stacked } from './frame.js';
+import { searchPanels } from './search-panel.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
 import { setting } from './sweep-variants.js';
 import { brief, counted, joinedRange, listed, MAXIMUM_REPORTED, quantity, short } from './text.js';
@@ -23,7 +23,7 @@ export const sizing: Chart<Search> = {
       `A value passes or fails only with ${requiredConfidence(result)}.`,
     ),
   needs: 'values that were tried and measured',
-  applies: (result) => lastSteps(result).some(({ value }) => value !== null),
+  applies: ({ steps }) => steps.some(({ value, verdict }) => value !== null || verdict === 'fail'),
   finding: sizingFinding,
   spec,
 };
@@ -189,6 +189,6 @@ function spec(result: Search): Spec {
       ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],
     },
-    searchPanel(result, lastSteps(result), metricName(result), 270),
+    stacked(searchPanels(result, lastSteps(result), metricName(result), 270)),
   );
 }

@@ -1,17 +1,19 @@
 /** Charts the utilisation and queue length of the busiest resources over time. */
 
-import type { Chart, Spec } from '../../src/analysis/results/chart.js';
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { isBottleneck } from '../advice-text.js';
-import { highest } from './axes.js';
+import { highest, timeScale } from './axes.js';
+import { extremesOf, focusOf, type Subject, subjectText, windowsDuring } from './focus.js';
 import { notDrawn, runFrame } from './frame.js';
-import { counted, number, quantity, seconds, short, shortNames } from './text.js';
+import { group } from './marks.js';
+import { capital, counted, number, quantity, seconds, short, shortNames } from './text.js';
 import { SERIES } from './theme.js';
 import { boundsOn, verdictTitle } from './verdicts.js';
 import { atTime, type Line, type Panel, spanOf, windowPanels, windowStep } from './windows.js';
 
-type Window = ReportData['stationsOverTime'][number];
+type Window = Pick<ReportData['stationsOverTime'][number], 'station' | 'time_s' | 'utilisation' | 'waiting'>;
 
 const LINES_MAX = 5;
 const NAME_LENGTH = 28;
@@ -25,7 +27,7 @@ export const stationsOverTime: Chart = {
   title: 'Utilisation and queue length over time',
   question: 'When were the servers busy, and when did a queue build up?',
   howToRead: () =>
-    'At a utilisation of 100 %, the queue of a resource grows. Values cover all nodes of a group, are averaged over the runs and include the warm-up.',
+    'At a utilisation of 100 %, the queue of a resource grows. The line of a group covers all of its nodes, and is averaged over the runs. The resource that the finding is about is drawn from one run, node by node if the nodes differ. Values include the warm-up.',
   needs: 'resources that were busy or had a queue',
   applies: (data) => stationsOf(data).length > 0,
   finding,
@@ -48,18 +50,61 @@ const meanUtilisation = (rows: readonly Window[]): number =>
 const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= WAITING_MIN;
 
 /**
- * The windows of each resource worth drawing. Bounded resources and bottlenecks come first, then the others by queue length and by
- * utilisation.
+ * The windows of each resource worth drawing. Bounded resources, the focus and bottlenecks come first, then the others by
+ * queue length and by utilisation.
  */
 function stationsOf(data: ReportData): (readonly Window[])[] {
-  const bounded = [...boundsOfStations(data).map(({ series }) => series.of), ...bottlenecksOf(data)];
-  const rank = (rows: readonly Window[]) => (bounded.indexOf(rows[0]!.station) + 1 || bounded.length + 1) - 1;
+  const bounded = boundsOfStations(data).map(({ series }) => series.of);
+  const { rows: focused = [], replaces } = focusRows(data) ?? {};
+  const first = [...new Set([...bounded, ...focused.map(({ station }) => station), ...bottlenecksOf(data)])];
+  const rank = (rows: readonly Window[]) => (first.indexOf(rows[0]!.station) + 1 || first.length + 1) - 1;
   const queue = (rows: readonly Window[]) => (hasQueue(rows) ? peak(rows, 'waiting') : 0);
-  return [...groupedBy(data.stationsOverTime, ({ station }) => station).values()]
+  const others = data.stationsOverTime.filter(({ station }) => station !== replaces);
+  return [...groupedBy([...focused, ...others], ({ station }) => station).values()]
     .filter(
-      (rows) => rank(rows) < bounded.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN,
+      (rows) => rank(rows) < first.length || hasQueue(rows) || peak(rows, 'utilisation') >= UTILISATION_MIN,
     )
     .sort((a, b) => rank(a) - rank(b) || queue(b) - queue(a) || meanUtilisation(b) - meanUtilisation(a));
+}
+
+/** The windows of the resource in focus, in the run that the finding describes. They replace the mean of its group. */
+function focusRows(data: ReportData) {
+  const { subject, period } = focusOf(data) ?? {};
+  const { diagram } = data;
+  const resource = diagram?.groups
+    .find(({ name }) => name === subject?.group)
+    ?.resources.find(({ name }) => name === subject?.resource);
+  // A bound applies to the mean of a group, so that mean must be drawn.
+  if (!diagram || !subject || !period || !resource || boundsOfStations(data).length > 0) return undefined;
+  const named = resource.members?.find(({ node }) => node === subject.node);
+  const least = named && extremesOf(resource, windowsDuring(diagram, period))?.least;
+  const lines = named
+    ? [named, ...(least && least.node !== named.node ? [least] : [])]
+    : [{ ...resource, node: subject.group }];
+  const rows = lines.flatMap(({ node, utilisations, queues }) =>
+    queues.map(
+      (waiting, i): Window => ({
+        station: `${node} ${resource.name}`,
+        time_s: i * diagram.step_s,
+        utilisation: resource.utilisation === null ? null : utilisations[i]!,
+        waiting,
+      }),
+    ),
+  );
+  return { rows, replaces: stationOf(data, subject), period, finding: capital(subjectText(subject, period)) };
+}
+
+/** The name of a resource among the stations. The first station of a group has the group's name. */
+function stationOf(
+  { result, stationsOverTime: rows }: ReportData,
+  { group, resource }: Subject,
+): string | undefined {
+  const isStation = result.resources?.some(
+    (each) => each.group === group && each.resource === resource && each.isStation,
+  );
+  return [`${group} ${resource}`, group].find(
+    (name) => isStation && rows.some(({ station }) => station === name),
+  );
 }
 
 /** The stations that a change has confirmed as the bottleneck. The first station of a group has the group's name. */
@@ -75,8 +120,10 @@ function bottlenecksOf({ result, stationsOverTime: rows }: ReportData): string[]
   });
 }
 
-/** Describes the bottleneck, or else the resource with the longest queue, or the busiest one if no queue builds up. */
+/** Describes the focus or the bottleneck, or else the resource with the longest queue, or the busiest one if no queue builds up. */
 function finding(data: ReportData): string {
+  const focus = focusRows(data);
+  if (focus !== undefined) return focus.finding;
   const confirmed = stationsOf(data).filter((rows) => bottlenecksOf(data).includes(rows[0]!.station));
   const stations = confirmed.length > 0 ? confirmed : stationsOf(data);
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
@@ -106,13 +153,20 @@ function finding(data: ReportData): string {
 const share = (value: number): string =>
   quantity(Number(value.toFixed(value < 0.1 || value > 0.99 ? 3 : 2)), 'ratio');
 
+const focusBand = ([from_s, to_s]: Span, span: Span): Spec[] =>
+  group([{ from_s, to_s }], { x: timeScale(span, 'from_s'), x2: { field: 'to_s' } }, [
+    { mark: { type: 'rect', color: '#f0e442', opacity: 0.2, stroke: null } },
+  ]);
+
 function spec(data: ReportData): Spec {
   const stations = stationsOf(data).slice(0, LINES_MAX);
   const names = shortNames(
     stations.map((rows) => rows[0]!.station),
     NAME_LENGTH,
   );
-  const step = windowStep(data.stationsOverTime);
+  const rows = stations.flat();
+  const step = windowStep(rows);
+  const focus = focusRows(data);
   const bounds = boundsOfStations(data);
   const panelOf = (kind: 'utilisation' | 'queue', shows: (rows: readonly Window[]) => boolean) => {
     const own = bounds.filter(
@@ -144,16 +198,23 @@ function spec(data: ReportData): Spec {
     },
     { title: 'queue length', unit: 'count', ...panelOf('queue', hasQueue) },
   ].filter(({ lines }) => lines.length > 0);
-  const panels = both.map((panel): Panel => ({ ...panel, height: both.length > 1 ? 135 : 230 }));
-  const left = new Set(data.stationsOverTime.map(({ station }) => station)).size - stations.length;
-  const span = spanOf(data, data.stationsOverTime);
+  const span = spanOf(data, rows);
+  const behind = () => (focus ? focusBand(focus.period, span) : []);
+  const panels = both.map((panel): Panel => ({ ...panel, height: both.length > 1 ? 135 : 230, behind }));
+  const drawn = [focus?.replaces, ...stations.map(([first]) => first!.station)];
+  const left = new Set(
+    data.stationsOverTime.flatMap(({ station }) => (drawn.includes(station) ? [] : station)),
+  ).size;
+  const runs = counted(data.result.seeds.length, 'run');
   return runFrame(
     data,
     {
       title: bounds[0] === undefined ? finding(data) : verdictTitle(bounds[0]),
       subtitle: [
         bounds.length > 0 && `${finding(data)}.`,
-        `Each point is the mean over ${seconds(step)} of ${counted(data.result.seeds.length, 'run')}.`,
+        focus
+          ? `That period is shaded in yellow. Each point is the mean over ${seconds(step)}, of seed ${data.detail.seed} for that resource and of ${runs} for others.`
+          : `Each point is the mean over ${seconds(step)} of ${runs}.`,
       ],
       notes: [notDrawn(left, 'less busy resource')],
       span,

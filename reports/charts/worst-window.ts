@@ -142,8 +142,8 @@ function clockAxis(span: Span, { day_s, start_h }: NonNullable<WindowSeries['clo
     (_, i) => (first + i) * step,
   );
   const clock = `(datum.value * ${speed} + ${start_h * 3600 + 0.5}) * 1000`;
-  const axis = timeAxis(span, 'time_s', 'time of day');
+  const axis = timeAxis(span, 'time_s');
   const values = ticks.map((tick) => tidy((tick - start_h * 3600) / speed, 12));
   const labelExpr = `utcFormat(${clock}, '${step < 60 ? '%H:%M:%S' : step >= 43_200 ? 'day %-d, %H:%M' : '%H:%M'}')`;
-  return { ...axis, axis: { ...(axis.axis as Spec), values, labelExpr } };
+  return { ...axis, axis: { ...(axis.axis as Spec), title: 'time of day', values, labelExpr } };
 }

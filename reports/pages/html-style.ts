@@ -71,7 +71,8 @@ body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 figure { max-width: 46rem; }
 .picture { background: #fff; padding: 2px; }
 .diagram figure { max-width: none; }
-.overview .picture svg, .charts .picture svg, .diagram .picture svg { max-height: 50rem; }
+.diagram .picture { width: fit-content; max-width: 100%; }
+.overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }

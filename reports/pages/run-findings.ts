@@ -1,13 +1,13 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery. */
 
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
-import type { Factor } from '../../src/analysis/results/advice.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { isBottleneck, placeOfFactor } from '../advice-text.js';
+import { isBottleneck } from '../advice-text.js';
 import { sizeText } from '../charts/autoscaling.js';
 import { isViolation } from '../charts/expectation.js';
+import { impactOf, saturationsOf } from '../charts/focus.js';
 import { seconds } from '../charts/text.js';
 import { causeRemarks } from './advice.js';
 import { costRemarks } from './cost.js';
@@ -27,9 +27,9 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const { verdict, cause, faults, yearly } = result;
   const timeline = result.system?.timeline ?? [];
   const firstOf = (kind: TimelineEvent['kind']) => timeline.find((event) => event.kind === kind);
-  const saturations = timeline.filter(({ kind }) => kind === 'full' || kind === 'backlog');
+  const saturations = saturationsOf(result);
   const [confirmed] = result.diagnosis?.causes ?? [];
-  const impact = firstOf('failed') ?? firstOf('degraded') ?? firstOf('delayed');
+  const impact = impactOf(result);
   const recovery = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
   const isFailed = verdict === 'fail';
 
@@ -55,11 +55,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
   // Other busy resources would compete with a confirmed cause.
   const showsUsage = isOfLoad && confirmed === undefined;
-  const awaited = awaitedAmong(saturations, result);
-  // Slow work may matter because clients wait for a resource that it occupies.
-  const isOfWork = isOfLoad && confirmed?.every(({ role }) => role === 'work');
-  const episode =
-    confirmed && isBottleneck(confirmed) ? saturations.find((each) => isAt(each, confirmed)) : undefined;
+  const episode = confirmed && isBottleneck(confirmed) ? saturations[0] : undefined;
   const causes = [
     // If the cause is known, omit the remark that no fault caused the failure.
     ...(cause && (confirmed === undefined || cause.faults.length + cause.network.length > 0)
@@ -78,10 +74,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
     ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
-    [
-      'Saturated',
-      (showsUsage || isOfWork) && ofOneRun(saturatedText([...awaited, ...(showsUsage ? saturations : [])])),
-    ],
+    ['Saturated', isOfLoad && episode === undefined && ofOneRun(saturatedText(saturations))],
     ['Recovery', isMinor && recovered],
     ['Impact', isOfLoad && impact && ofOneRun(since(impact, impact.until_s))],
 
@@ -111,26 +104,6 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       : []),
     ...costRemarks(result.rows),
   );
-}
-
-const isAt = ({ at, resource }: TimelineEvent, cause: readonly Factor[]): boolean =>
-  cause.some((factor) => placeOfFactor(factor) === at && (factor.resource ?? resource) === resource);
-
-/** A place delays the slowest operations if they spend this share of their time there. */
-const AWAITED_MIN = 0.1;
-
-/** The saturations that delay the clients, unless only a bound on something else has failed. */
-function awaitedAmong(
-  saturations: readonly TimelineEvent[],
-  { system, expectations }: Result,
-): readonly TimelineEvent[] {
-  const failed = expectations.filter(({ verdict }) => verdict === 'fail').map(({ metric }) => metric?.row.of);
-  const places = (system?.paths ?? [])
-    .filter(({ among, client }) => among !== 'all' && (failed.length === 0 || failed.includes(client)))
-    .flatMap(({ hops, mean_ms }) =>
-      hops.filter((hop) => hop.mean_ms >= AWAITED_MIN * mean_ms).map(({ at }) => at),
-    );
-  return saturations.filter(({ at }) => places.includes(at));
 }
 
 /** Describes the first saturation, and lists the other places. It does not say which of them matters. */

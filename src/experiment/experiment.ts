@@ -189,6 +189,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       expectations: result.expectations,
       system,
       loads: again.loads,
+      nodeLoads: again.nodeLoads,
       causes: result.cause?.faults,
       isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
     });

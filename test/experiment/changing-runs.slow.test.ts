@@ -72,6 +72,7 @@ test('the parameters that shrinking changed are listed with both values', () => 
 test('the time for which a node is down does not count as time with spare capacity', () => {
   const scenario = scenarioOf('outages/canva-2024', {});
   const { timeline } = followed(scenario).system!;
-  const { text } = timeline.find((event) => event.text.includes('cores of gateway'))!;
-  expect(Number(/(\d+) % of the time that the node is up/.exec(text)?.[1])).toBeGreaterThan(50);
+  const { text, usage } = timeline.find(({ at, resource }) => at === 'gateway' && resource === 'cores')!;
+  expect(text).toContain('while the node is up');
+  expect(usage!.utilisation).toBeGreaterThan(0.5);
 });

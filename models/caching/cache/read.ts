@@ -42,8 +42,11 @@ export function* readThrough(
   // The miss counts at once, because the fetch that it joins may never end.
   ctx.measure('hit', false);
   let fetches = false;
+  const mayJoin = ctx.params.stampede === 'single-flight';
+  if (mayJoin) ctx.waiting(request.id, 'a shared fetch');
   const work = () => {
     fetches = true;
+    if (mayJoin) ctx.waiting(request.id);
     ctx.measure('fetch', true);
     return fetch(state, spec, name, ctx);
   };
@@ -99,7 +102,9 @@ export function* lookUp(
   let waited = 0;
   while (entry === undefined) {
     if (stampede !== 'lock' || tryLock(state, name, ctx) || waited >= lockTimeout) return undefined;
+    ctx.waiting(request.id, 'a lock');
     yield* ctx.sleep(lockRetry);
+    ctx.waiting(request.id);
     waited += lockRetry;
     entry = state.entries.peek(name);
   }

@@ -1,11 +1,12 @@
 /** Draws the scene of the system diagram as a Vega-Lite chart. */
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import type { Diagram } from '../../../src/analysis/results/diagram.js';
 import { groupedBy } from '../../../src/kernel/collect.js';
+import { periodText } from '../focus.js';
 import { frame } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
 import { FAILING, INK } from '../theme.js';
+import type { ShownDiagram } from './focused.js';
 import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
 import { PAGE_WIDTH } from './layout.js';
@@ -25,7 +26,7 @@ const PAINT = {
 };
 
 /** @param name the name of the variant, or an empty string for a single run */
-export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
+export function graphSpec(source: Source, diagram: ShownDiagram, name: string): Spec {
   const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram);
   const margin = Math.max(0, Math.floor((PAGE_WIDTH - width) / 2));
   const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
@@ -73,7 +74,9 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
     {
       title: name === '' ? title : `${name}: ${title}`,
       subtitle: [
-        `Values are from ${run}.${isSteady ? '' : ' Rates and utilisation are means over the whole run.'}`,
+        diagram.focus
+          ? `Values are means ${periodText(diagram.focus.averaged)} of ${run}. Latencies cover the whole run.`
+          : `Values are from ${run}.${isSteady ? '' : ' Rates and utilisation are means over the whole run.'}`,
       ],
     },
     // A narrow diagram is centred under the title.

@@ -3,7 +3,7 @@
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, Part, SpanRow } from '../../../src/analysis/results/system.js';
 import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
-import { highest, metricsUpTo } from '../axes.js';
+import { highest, labelledAxis, tidy } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { atMost, listed, percent, type Source, seconds, short, wrap } from '../text.js';
@@ -16,6 +16,7 @@ const [ROW_HEIGHT, INDENT, DEPTH_MAX] = [18, 7, 10];
 const SPENT: Readonly<Record<Part, string>> = {
   work: 'being worked on',
   queue: 'in a queue',
+  blocked: 'waiting for a lock, a commit or another event',
   pool: 'waiting for a connection',
   backoff: 'in backoff',
   network: 'in the network',
@@ -44,7 +45,7 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
     {
       title: finding(traces),
       subtitle: [
-        'Milliseconds since the start of each operation. The critical path is in colour.',
+        'Time since the start of each operation. The critical path is in colour.',
         notDrawn(all.length - traces.length, 'more operation'),
       ],
     },
@@ -103,11 +104,7 @@ function panel(trace: OperationTrace, color: Spec, names: number, width: number)
   const y = { field: 'row', type: 'ordinal', axis: null };
   const between = {
     y,
-    x: {
-      ...metricsUpTo(end, null, 1),
-      field: 'from_ms',
-      axis: { title: null, tickCount: 4, labelFlush: false },
-    },
+    x: { ...labelledAxis([0, tidy(end) || 1], 'ms', 160), field: 'from_ms' },
     x2: { field: 'to_ms' },
   };
   const path = rows.flatMap(({ critical }, i) =>

@@ -11,6 +11,7 @@ import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { isBottleneck, placeOfFactor } from '../../advice-text.js';
 import { number, percent, seconds } from '../text.js';
 import { textWidth } from '../theme.js';
+import type { ShownGroup } from './focused.js';
 
 /** `fault` marks injected faults and errors. `cause` marks what made an expectation fail. */
 export type Tone = 'ink' | 'soft' | 'fault' | 'cause';
@@ -45,23 +46,30 @@ export function edgeLines(edge: DiagramEdge, window: Window): readonly { text: s
   ].filter((line) => line !== false);
 }
 
-/** Returns the group's busiest resource with a limited capacity, if any, and the total length of the group's queues. */
-export function loadOf({ resources }: DiagramGroup, window: Window) {
-  const limited = resources.flatMap(({ name, utilisation, utilisations }) =>
-    utilisation === null ? [] : { name, utilisation: valueIn(window, utilisation, utilisations) },
-  );
-  return {
-    busiest: greatest(limited, ({ utilisation }) => utilisation),
-    queue: sumOf(resources, ({ queue, queues }) => valueIn(window, queue, queues)),
-  };
+/** The bar of a group: the resource that the finding is about, or else the busiest one with a limited capacity. */
+export function barOf({ resources, subject }: ShownGroup, window: Window) {
+  const bars = resources.flatMap(({ name, node, members, ...load }) => {
+    if (load.utilisation === null) return [];
+    const isSubject = window === undefined && subject?.resource === name;
+    // If the nodes are loaded unevenly, a moment shows the node that is busiest then.
+    const busiest =
+      node && window !== undefined && greatest(members ?? [], (each) => each.utilisations[window] ?? 0);
+    const utilisation = valueIn(window, load.utilisation, (busiest || load).utilisations);
+    const shownNode = busiest ? busiest.node : window === undefined && node;
+    const label = shownNode ? `${name} of ${shownNode}` : name;
+    return { name, label, utilisation, isSubject };
+  });
+  return bars.find(({ isSubject }) => isSubject) ?? greatest(bars, ({ utilisation }) => utilisation);
 }
 
 /** The line under a group's name, such as `service × 4` or `× 4 · 120 queued`. */
-export function groupLine(group: DiagramGroup, window: Window): string {
-  const { queue } = loadOf(group, window);
+export function groupLine(group: ShownGroup, window: Window): string {
+  const queue = sumOf(group.resources, (each) => valueIn(window, each.queue, each.queues));
+  const longest = window === undefined && group.subject?.queueMax;
   const { count, countMin = count } = group;
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
+  if (longest) return `${replicas && `${replicas} · `}up to ${compact(longest)} queued`;
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
   return group.kind === 'client'
     ? 'clients'

@@ -4,18 +4,15 @@
  */
 
 import { edgeName } from '../../../src/analysis/format.js';
-import type {
-  Diagram,
-  DiagramEdge,
-  DiagramFault,
-  DiagramGroup,
-} from '../../../src/analysis/results/diagram.js';
+import type { Diagram, DiagramEdge, DiagramFault } from '../../../src/analysis/results/diagram.js';
 import { put } from '../../../src/kernel/collect.js';
 import { isBottleneck } from '../../advice-text.js';
 import { textWidth } from '../theme.js';
+import type { ShownDiagram, ShownGroup } from './focused.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
 import { KINDS, type Kind } from './kinds.js';
 import {
+  barOf,
   causeLine,
   edgeLines,
   factorAt,
@@ -23,7 +20,6 @@ import {
   faultsOf,
   fitted,
   groupLine,
-  loadOf,
   type Tone,
   type Window,
   wholePercent,
@@ -100,7 +96,7 @@ export interface Scene extends Size {
 }
 
 export interface View {
-  /** The moment whose load and faults are shown. The default is the whole run. It does not affect any position. */
+  /** The moment whose load and faults are shown. The default is the focus, or the whole run. It does not affect any position. */
   readonly at_s?: number | undefined;
   /** The width of the available area divided by its height. The default is a page that is 700 pixels wide. */
   readonly aspect?: number | undefined;
@@ -117,7 +113,7 @@ const [HEAD, BAR, FAULT, STACKED] = [44, 26, 16, 3];
 /** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
 const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
 
-export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
+export function sceneOf(diagram: ShownDiagram, { at_s, aspect }: View = {}): Scene {
   const { groups, edges, step_s } = diagram;
   const known = layouts.get(diagram) ?? new Map<number | undefined, Layout>();
   layouts.set(diagram, known);
@@ -166,14 +162,14 @@ function graphOf(diagram: Diagram) {
   const indexOf = (name: string) => groups.findIndex((group) => group.name === name);
   return {
     nodes: groups.map((group) => {
-      const { busiest } = loadOf(group, undefined);
+      const busiest = barOf(group, undefined);
       const faults = faultsOf(diagram, group).map((fault) => faultLine(group, fault));
       const cause = causeLine(diagram, group);
       const needed = Math.max(
         TEXT_LEFT + textWidth(group.name, NAME_SIZE, 'bold'),
         TEXT_LEFT + widest(windows.map((window) => groupLine(group, window))),
         PADDING + widest([...faults, cause ?? '']),
-        PADDING + textWidth(`${busiest?.name ?? ''}  100 %`, TEXT_SIZE) + 6,
+        PADDING + textWidth(`${busiest?.label ?? ''}  100 %`, TEXT_SIZE) + 6,
         ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
@@ -222,10 +218,10 @@ const textAt = (
   ...more,
 });
 
-function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window, at_s?: number): SceneNode {
+function nodeOf(diagram: Diagram, group: ShownGroup, box: Box, window: Window, at_s?: number): SceneNode {
   const { name, kind, count } = group;
   const { x, y, width, height } = box;
-  const { busiest } = loadOf(group, window);
+  const busiest = barOf(group, window);
   const active = activeAt(diagram, faultsOf(diagram, group), at_s);
   const tags = tagsOf(diagram, group, TAGS_WIDTH, active);
   const zones = tags.map(({ text, isHit, ...tag }) => ({
@@ -251,7 +247,7 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
       textAt(
         left,
         below + 8,
-        fitted(busiest.name, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
+        fitted(busiest.label, room - textWidth(share, TEXT_SIZE, 'bold') - 6, TEXT_SIZE),
         'soft',
       ),
     busiest && textAt(right, below + 8, share, 'ink', { anchor: 'end' }),

@@ -15,6 +15,7 @@ export interface Variant {
 export const PARTS: Readonly<Record<Part, { readonly label: string; readonly color: string }>> = {
   work: { label: 'working', color: OKABE_ITO.blue },
   queue: { label: 'waiting in a queue', color: OKABE_ITO.orange },
+  blocked: { label: 'waiting for a lock, commit or event', color: OKABE_ITO.vermillion },
   pool: { label: 'waiting for a connection', color: OKABE_ITO.sky },
   backoff: { label: 'backoff', color: OKABE_ITO.green },
   network: { label: 'network', color: INK.soft },

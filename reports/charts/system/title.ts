@@ -4,24 +4,28 @@ import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagra
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { causeClause } from '../../advice-text.js';
 import { faultText } from '../fault-text.js';
-import { counted, listed, number, percent, seconds } from '../text.js';
-import { loadOf, time, wholePercent } from './labels.js';
+import { type Focus, periodText, subjectText } from '../focus.js';
+import { capital, counted, listed, number, percent, seconds } from '../text.js';
+import type { ShownDiagram } from './focused.js';
+import { barOf, time, wholePercent } from './labels.js';
 
 /** A shorter queue is not mentioned. */
 const QUEUE_MIN = 100;
 
-/** Names what made an expectation fail, or else the effect of the faults, or else the busiest resource. */
-export function titleOf(diagram: Diagram): string {
-  const { failure, groups, edges, faults } = diagram;
+/** Names what made an expectation fail, or else the focus, or else the effect of the faults, or else the busiest resource. */
+export function titleOf(diagram: ShownDiagram): string {
+  const { failure, groups, edges, faults, focus } = diagram;
+  const finding = focus && focusText(focus);
   if (failure !== undefined) {
     const causes = faults.filter(({ isCause }) => isCause);
     const reasons = [
       causes.length > 0 && happened(causes),
-      failure.cause && causeClause(failure.cause),
+      failure.cause ? causeClause(failure.cause) : finding,
     ].filter(Boolean);
     const what = failure.expectation ? `${failure.expectation} fails` : 'The system is overloaded';
     return reasons.length > 0 ? `${what}: ${reasons.join(', and ')}` : what;
   }
+  if (finding) return faults.length > 0 ? `${happened(faults)}, and ${finding}` : capital(finding);
   const entries = edges.filter(({ from }) =>
     groups.some(({ name, kind }) => name === from && kind === 'client'),
   );
@@ -31,7 +35,7 @@ export function titleOf(diagram: Diagram): string {
   if (faults.length > 0 && rate > 0) return `${happened(faults)}, and ${effectOf(diagram, failed)}`;
   const most = greatest(
     groups.flatMap((group) => {
-      const { busiest } = loadOf(group, undefined);
+      const busiest = barOf(group, undefined);
       return busiest === undefined || (diagram.busiest ?? group.name) !== group.name
         ? []
         : { group, ...busiest };
@@ -45,6 +49,11 @@ export function titleOf(diagram: Diagram): string {
   if (others.length > 0 || only!.p99_ms === null)
     return `Clients send ${load}, and ${failed > 0 ? `${percent(failed)} of them fail` : 'none of them fails'}`;
   return `${only!.to} serves ${load} with a p99 latency of ${time(only!.p99_ms)}`;
+}
+
+function focusText({ subject, impact, period }: Focus): string | undefined {
+  if (subject !== undefined) return subjectText(subject, period);
+  return impact && `${periodText(period)}, ${impact.replace(/^The /, 'the ').replace(/\.$/, '')}`;
 }
 
 function happened(faults: readonly DiagramFault[]): string {

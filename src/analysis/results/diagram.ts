@@ -16,12 +16,22 @@ import {
 
 const windows = (what: string) => list(`${what} in each time window.`, number('A value.'));
 
+const member = record('A resource of one node.', {
+  node: text('Name of the node.'),
+  utilisations: windows('Utilisation'),
+  queues: windows('Mean queue length'),
+});
+
 const resource = record('A resource that queues or rejects work.', {
   name: text('Name of the resource.'),
   utilisation: numberOrNull('Utilisation, from 0 to 1. Null for a queue without servers.'),
   queue: number('Mean queue length, summed over the nodes.'),
   utilisations: windows('Utilisation'),
   queues: windows('Mean queue length'),
+  members: list(
+    'The busiest nodes and the least busy node, if the run has time windows.',
+    member,
+  ).exactOptional(),
 });
 
 const place = record('The nodes of a group in one zone, or in a region but in none of its zones.', {
@@ -102,5 +112,7 @@ export const diagram = record('The data of the system diagram.', {
 
 export type Diagram = TypeOf<typeof diagram>;
 export type DiagramGroup = TypeOf<typeof group>;
+export type DiagramResource = TypeOf<typeof resource>;
+export type DiagramMember = TypeOf<typeof member>;
 export type DiagramEdge = TypeOf<typeof edge>;
 export type DiagramFault = TypeOf<typeof fault>;

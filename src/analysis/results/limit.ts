@@ -58,6 +58,7 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
       good_per_s: number(
         'Rate of operations that succeeded within the latency bound of the SLO, if it has one.',
       ),
+      failed_per_s: number('Rate of operations that did not succeed.'),
     }),
   ),
 });

@@ -219,6 +219,7 @@ export const sizingStep = record('A value that was tried.', {
     'Offered load of the busiest resource divided by its capacity. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
+  failed: number('Share of the operations that did not succeed, if there are any.').exactOptional(),
   runs: count('Number of runs.'),
 
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),

@@ -3,8 +3,8 @@ import { count, flag, list, number, numberOrNull, oneOf, record, type TypeOf, te
 import { diagram } from './diagram.js';
 
 const part = oneOf(
-  'Where the time is spent. "queue" is waiting at a node, "pool" is waiting for a connection, and "backoff" is the pause before a retry. "silence" is waiting for a response that no node is working on.',
-  ['work', 'queue', 'pool', 'backoff', 'network', 'silence'],
+  'Where the time is spent. "queue" is waiting for a resource of a node, "blocked" is waiting for a lock, a commit or another event, "pool" is waiting for a connection, and "backoff" is the pause before a retry. "silence" is waiting for a response that no node is working on.',
+  ['work', 'queue', 'blocked', 'pool', 'backoff', 'network', 'silence'],
 );
 
 const percentile = (name: string) =>
@@ -34,7 +34,7 @@ const metrics = {
     'Mean duration regardless of outcome. It is the sum of waiting_ms, working_ms, calling_ms and network_ms.',
   ),
   waiting_ms: number(
-    'Mean time in the node’s queues. For an edge, this includes connection waits and retry backoff.',
+    'Mean time in the node’s queues, or waiting for a lock or a commit. For an edge, this includes connection waits and retry backoff.',
   ),
   working_ms: number('Mean processing time at the node, excluding queues and calls.'),
   calling_ms: number('Mean time in the node’s own calls and fallbacks.'),
@@ -172,6 +172,11 @@ const event = record('An event.', {
   resource: text(
     'For "full" and "backlog", the name of the resource, as in the result’s resources.',
   ).exactOptional(),
+  usage: record('For "full" and "backlog", the use of the resource during the event.', {
+    node: text('The most saturated node, if there are several. The values are of this node.').exactOptional(),
+    utilisation: number('Mean utilisation, from 0 to 1, rounded to whole percent.').exactOptional(),
+    queueMax: count('The longest queue.').exactOptional(),
+  }).exactOptional(),
 });
 
 export const system = record(

@@ -20,7 +20,7 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Load } from '../../sim/spans/loads.js';
+import type { Load, NodeLoad } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../run/simulate.js';
@@ -38,6 +38,7 @@ interface Run {
   readonly isOverloaded?: boolean;
   /** The load on each edge of `system`. If it is `undefined`, the edges of `system` have no time windows. */
   readonly loads?: readonly Load[] | undefined;
+  readonly nodeLoads?: readonly NodeLoad[] | undefined;
   /** The faults that reruns have shown to be the cause. */
   readonly causes?: readonly string[] | undefined;
 }
@@ -45,7 +46,7 @@ interface Run {
 const NO_LOAD: Load = { rates_per_s: [], retryRates_per_s: [], failures: [] };
 
 export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram {
-  const { record, metrics, system, loads, causes = [] } = run;
+  const { record, metrics, system, loads, nodeLoads = [], causes = [] } = run;
   const hasWindows = system === undefined || loads !== undefined;
   const used = resourcesIn(metrics).filter(
     ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
@@ -61,7 +62,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   const resources = (name: string) =>
     used
       .filter(({ group }) => group === name)
-      .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics));
+      .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics, nodeLoads));
   const failure = failureOf(scenario, run);
   const busiest = busiestOf(scenario, used);
   const faults = record.faults
@@ -128,8 +129,15 @@ const rounded = (values: readonly number[]) => values.map((value) => Number(valu
 
 const lengthOf = ({ step, duration }: Metrics, window: number) => Math.min(step, duration - window * step);
 
-function resourceOf(resource: ResourceMetrics, metrics: Metrics) {
-  const { name, time, waiting, windows } = resource;
+function resourceOf(resource: ResourceMetrics, metrics: Metrics, nodeLoads: readonly NodeLoad[]) {
+  const { group, name, time, waiting, windows } = resource;
+  const members = nodeLoads
+    .filter((each) => each.group === group && each.resource === name)
+    .map(({ node, utilisations, queues }) => ({
+      node,
+      utilisations: rounded(utilisations),
+      queues: rounded(queues),
+    }));
   const utilisation = utilisationOf(resource) ?? null;
   // The unit of busy time differs between resources, so scale it to match the utilisation after the warm-up.
   const measured = (i: number) =>
@@ -144,6 +152,7 @@ function resourceOf(resource: ResourceMetrics, metrics: Metrics) {
       windows.map((each, i) => Math.min(1, ratio(scale * each.busy, lengthOf(metrics, i)))),
     ),
     queues: rounded(windows.map((each, i) => ratio(each.waiting, lengthOf(metrics, i)))),
+    ...(members.length > 0 && { members }),
   };
 }
 

@@ -55,6 +55,8 @@ export interface Outline {
   readonly faults: readonly ParameterGroup[];
   /** The values that the load slider scales: all arrival rates or, if there are none, the numbers of clients. */
   readonly load: readonly Setting[];
+  /** With daily traffic, the combined rate at the daily peak divided by its mean. */
+  readonly peakFactor?: number;
 }
 
 export interface Part {

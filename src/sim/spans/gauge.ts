@@ -3,7 +3,9 @@
 import type { ResourceMetrics } from '../../analysis/results/system.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { addValue, createSeries, type Period, ratio, type Series, windowAt } from './series.js';
+import { addValue, createSeries, type Period, ratio, type Series, WINDOWS, windowAt } from './series.js';
+
+const NOT_USED = new Float64Array(0);
 
 export class Gauge {
   busy = 0;
@@ -24,6 +26,9 @@ export class Gauge {
   blocks = false;
   /** The periods in which the node was down. */
   readonly downtimes: { readonly from: Instant; to: Instant }[] = [];
+  /** The time integrals of the utilisation and of the queue length in each window of `full`. Empty until first use. */
+  used = NOT_USED;
+  queued = NOT_USED;
   private sizeTime = 0;
   private changedAt: Instant = 0;
   private fullSince: Instant | undefined = undefined;
@@ -76,14 +81,22 @@ export class Gauge {
     this.waitingTime += measured * waiting;
     if (measured > 0) this.waitingMax = Math.max(this.waitingMax, waiting);
     this.fullSince = busy < size || busy + waiting === 0 ? undefined : (this.fullSince ?? from);
-    if (this.fullSince === undefined) return;
-    this.fullTime += measured;
+    if (busy + waiting === 0) return;
+    if (this.fullSince !== undefined) this.fullTime += measured;
+    if (this.used === NOT_USED)
+      [this.used, this.queued] = [new Float64Array(WINDOWS), new Float64Array(WINDOWS)];
+    const utilisation = ratio(Math.min(busy, size), size);
     for (let at = from; at < to; ) {
-      const next = Math.min(to, (Math.floor(at / full.width) + 1) * full.width);
-      const window = windowAt(full, at)!;
-      window.sum += next - at;
-      window.peak = Math.max(window.peak, waiting);
-      window.onset ??= this.fullSince;
+      const index = Math.floor(at / full.width);
+      const next = Math.min(to, (index + 1) * full.width);
+      this.used[index]! += (next - at) * utilisation;
+      this.queued[index]! += (next - at) * waiting;
+      if (this.fullSince !== undefined) {
+        const window = windowAt(full, at)!;
+        window.sum += next - at;
+        window.peak = Math.max(window.peak, waiting);
+        window.onset ??= this.fullSince;
+      }
       at = next;
     }
   }

@@ -19,7 +19,7 @@ import { CallSpans } from './calls.js';
 import { Gauge } from './gauge.js';
 import { Jobs } from './jobs.js';
 import { Ledger } from './ledger.js';
-import { type Load, loadOf } from './loads.js';
+import { type Load, loadOf, type NodeLoad, nodeLoadsOf } from './loads.js';
 import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
@@ -35,6 +35,7 @@ export interface Followed {
   readonly system: System;
   /** The load over time on each edge of `system`. */
   readonly loads: readonly Load[];
+  readonly nodeLoads: readonly NodeLoad[];
   /**
    * The traces to export, in `spans` mode only. The example operations of the report come first, followed by an evenly
    * spaced sample of all operations. `sampling` is the share of all operations that are in the sample.
@@ -139,7 +140,10 @@ export class Spans implements Observer {
     const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
-    const loads = edges.map((edge) => loadOf(edge, { duration: scenario.duration, step: records.step }));
-    return { system: { seed, timeline, ...seen }, loads, traces };
+    const windowed = { duration: scenario.duration, step: records.step };
+    const loads = edges.map((edge) => loadOf(edge, windowed));
+    const named = new Set(timeline.flatMap(({ usage }) => usage?.node ?? []));
+    const nodeLoads = groups.flatMap(({ name, resources }) => nodeLoadsOf(name, resources, named, windowed));
+    return { system: { seed, timeline, ...seen }, loads, nodeLoads, traces };
   }
 }

@@ -23,6 +23,12 @@ export interface NodeRecord {
   readonly hop: Hop;
 }
 
+const waitFor = (what: string, at: string): Hop => ({
+  hop: `wait for ${what} at ${at}`,
+  at,
+  part: 'blocked',
+});
+
 export class Ledger {
   /** The records of all edges, in the order in which the edges were first used. */
   readonly edges: EdgeRecord[] = [];
@@ -49,11 +55,7 @@ export class Ledger {
   private addNode(node: Node): NodeRecord {
     const group = this.group(node);
     const member = node.group.members.length === 1 ? undefined : put(group.members, node, new SpanCounts());
-    const record = {
-      group,
-      member,
-      hop: enqueues.of(node.group.model) === true ? group.confirm : group.work,
-    };
+    const record = { group, member, hop: remainderAt(node, group) };
     while (this.nodes.length < node.id) this.nodes.push(undefined);
     this.nodes[node.id] = record;
     return record;
@@ -65,6 +67,18 @@ export class Ledger {
     const hop = isOwnQueue ? `${resource} at ${at}` : `queue for ${resource} at ${at}`;
     return queues.get(resource) ?? put(queues, resource, { hop, at, part: 'queue' });
   }
+
+  /** Returns the hop for a wait that a model reports. `what` is a text such as `a lock`. */
+  wait(node: Node, what: string): Hop {
+    const { name, waits } = this.group(node);
+    return waits.get(what) ?? put(waits, what, waitFor(what, name));
+  }
+}
+
+/** A store with resources does its work in their jobs, so a request spends the rest of its time there waiting. */
+function remainderAt({ group: { model } }: Node, group: GroupRecord): Hop {
+  if (enqueues.of(model) === true) return group.confirm;
+  return model?.kind === 'store' && model.resources !== undefined ? group.commit : group.work;
 }
 
 function edgeRecord(from: string, to: string, period: Period) {
@@ -98,12 +112,13 @@ function edgeRecord(from: string, to: string, period: Period) {
 function groupRecord(name: string, period: Period) {
   return {
     name,
-    /** Time at a node outside its queues and calls, which includes protocols such as replication. */
     work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
-    /** Used instead of `work` at a message broker, where a publisher waits for the disk, replicas or free space. */
-    confirm: { hop: `wait for a confirm at ${name}`, at: name, part: 'queue' } satisfies Hop,
+    /** At a message broker, a publisher waits for the disk, replicas or free space. */
+    confirm: waitFor('a confirm', name),
+    commit: waitFor('a commit or replicas', name),
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
+    waits: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),
     visits: new SpanCounts(),
     sampler: new Sampler(period),

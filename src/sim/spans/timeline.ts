@@ -71,7 +71,7 @@ export function timelineOf(
   const events: Symptom[] = [...triggers, ...symptoms, ...unnoticed, ...last];
   return events
     .sort((a, b) => a.from - b.from)
-    .map(({ kind, at, text, from, to, nodes, resource }) => ({
+    .map(({ kind, at, text, from, to, nodes, resource, usage }) => ({
       time_s: Math.max(from, start) / SECOND,
       ...(to < end && { until_s: to / SECOND }),
       kind,
@@ -79,6 +79,7 @@ export function timelineOf(
       text,
       ...(nodes !== undefined && nodes > 1 && { nodes }),
       ...(resource !== undefined && { resource }),
+      ...(usage && { usage }),
     }));
 }
 
@@ -111,8 +112,8 @@ function meterSymptoms(
   const symptomOf = (
     kind: Symptom['kind'],
     meter: ResourceMetrics,
-    { text, from, to }: Backlog,
-  ): Symptom => ({ kind, at: meter.group, resource: meter.name, text, from, to });
+    { text, from, to, usage }: Backlog,
+  ): Symptom => ({ kind, at: meter.group, resource: meter.name, text, from, to, ...(usage && { usage }) });
   const others = meters.filter((meter) => !meter.isOnCredit && !isFullPool(meter));
   const backlogs = others.flatMap((meter) => backlogsOf(meter, step, period, triggers)).filter(isMeasured);
   const full = others

@@ -112,7 +112,7 @@ export class Visits implements RequestObserver {
     this.endWait(id);
     const visit = this.find(node, id);
     if (visit === undefined || what === undefined) return;
-    const hop = this.ledger.queue(node, `wait for ${what}`, true);
+    const hop = this.ledger.wait(node, what);
     this.waits.set(id, { node, steps: [stepOf(visit, hop, this.world.kernel.now)] });
   }
 

@@ -170,7 +170,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       expect.stringContaining('crashed'),
       expect.stringContaining('100 % fail'),
     ]);
-    await named('Whole run').click();
+    await named('Summary').click();
     expect(await page.textContent('[data-name="api → db"]')).toMatch(/\D\d\d(\.\d)? % fail/);
   });
 

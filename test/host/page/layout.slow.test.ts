@@ -39,7 +39,7 @@ const SCENARIOS = {
     'faults: [ { at: 1s, for: 2s, slow: backend-2-1, by: 500 } ]\nexpect: [ p90(users) < 100ms ]',
   ),
 };
-const FIRST_SCREEN = ['#question', '#verdict', '#graph svg', '#lead img', '#load input', '#time', '#panel'];
+const FIRST_SCREEN = ['#question', '#verdict', '#graph', '#lead img', '#load input', '#time', '#panel'];
 
 interface Box {
   readonly name: string;
@@ -92,6 +92,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     const screen = { left: 0, top: 0, right: width, bottom: isWide ? height : Infinity };
     const main = await Promise.all(FIRST_SCREEN.map(async (selector) => (await boxes(selector))[0]!));
     const [graph] = await boxes('#graph');
+    const [scrolled = graph] = await boxes('#graph.scrolls > svg');
     const texts = await boxes('#graph text');
     const overlapping = (all: readonly Box[]) =>
       all.flatMap((a, i) =>
@@ -102,7 +103,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
         (name) => `${name} is off the screen`,
       ),
       ...(await boxes('#graph .part'))
-        .filter((part) => !isInside(part, graph!))
+        .filter((part) => !isInside(part, scrolled!))
         .map(({ name }) => `${name} is outside the diagram`),
       ...(await boxes('#answer, #lead, #panel'))
         .filter((other) => isWide && areaOf(other) >= areaOf(graph!))
@@ -127,7 +128,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect(await problemsAt(1440, 900)).toEqual([]);
     // The browser reports positions in single precision.
     const heights = (await boxes('#graph text')).map(({ top, bottom }) => Number((bottom - top).toFixed(3)));
-    expect(Math.min(...heights)).toBeGreaterThanOrEqual(7);
+    expect(Math.min(...heights)).toBeGreaterThanOrEqual(10);
     expect(await page.isVisible('#editor')).toBe(false);
 
     await page.click('#fold');
@@ -141,7 +142,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   test.each([
     ['#answer { height: 900px }', /#time is off the screen/],
-    ['#graph > svg { scale: 2 }', /is outside the diagram/],
+    ['#graph .part { scale: 2 }', /is outside the diagram/],
     ['#graph text { font-size: 30px }', /overlaps/],
     ['#graph { max-height: 100px !important }', /lead is larger than the diagram/],
     ['#report { width: 2000px }', /too wide/],

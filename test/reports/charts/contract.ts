@@ -102,3 +102,11 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
     }
   }
 }
+
+/** The data rows of all layers of a specification that have this column. */
+export function rowsIn<Row>(spec: unknown, column: keyof Row & string): Row[] {
+  if (typeof spec !== 'object' || spec === null) return [];
+  const { values = [] } = (spec as { data?: { values?: object[] } }).data ?? {};
+  const own = values.filter((row) => column in row) as Row[];
+  return [...own, ...Object.values(spec).flatMap((inner) => rowsIn<Row>(inner, column))];
+}

@@ -1,6 +1,6 @@
 /** The order of passing expectations, and the unit of the vertical axis of a search. */
 import { expect, test } from 'vitest';
-import { searchPanel } from '../../../reports/charts/search-panel.js';
+import { searchPanels } from '../../../reports/charts/search-panel.js';
 import { CURRENCIES, costUnit } from '../../../src/analysis/cost.js';
 import type { ExpectationResult } from '../../../src/analysis/results/result.js';
 import { inReportOrder } from '../../../src/analysis/results/subject.js';
@@ -17,7 +17,15 @@ test.each([
   [200, 'lag (ms)'],
   [20_000, 'lag (s)'],
 ])('a search with a bound of %i ms has the axis "%s"', (bound, title) => {
-  const step = { number: 1, value: bound / 2, ciLow: null, ciHigh: null, verdict: 'pass' } as SizingStep;
+  const step = {
+    number: 1,
+    value: bound / 2,
+    ciLow: null,
+    ciHigh: null,
+    verdict: 'pass',
+    reasons: [],
+    expectations: [],
+  } as unknown as SizingStep;
   const search = {
     parameter: { label: 'n' },
     unit: 'ms',
@@ -26,5 +34,5 @@ test.each([
     answer: step,
     nextCheaper: null,
   };
-  expect(JSON.stringify(searchPanel(search as Search, [step], 'lag', 270))).toContain(title);
+  expect(JSON.stringify(searchPanels(search as Search, [step], 'lag', 270))).toContain(title);
 });

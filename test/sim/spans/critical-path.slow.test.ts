@@ -158,3 +158,23 @@ test.each([
   const meanMs = values.reduce((sum, ns) => sum + ns) / 12e6;
   expect(hopsOf(system)['wait for a lock at a']).toBeCloseTo(meanMs, 2);
 });
+
+test.each([
+  ['a write', { write: '100%' }, true],
+  ['a read', { read: '100%' }, false],
+])('only the service time of %s at a replicated database counts as work', (_, operations, waits) => {
+  const b = { model: 'database', count: 3, params: { service: '10ms', replication: 'sync' } };
+  const system = followed({ a: service(['call b']), b }, { operations }, { warmUp: '2s' });
+  expect(hopsOf(system)['work at b']).toBe(10);
+  const blocked = system.paths[0]!.hops.filter(({ part }) => part === 'blocked');
+  // A commit takes at least one round trip to the replicas.
+  expect(blocked.map(({ at, mean_ms }) => [at, mean_ms >= 2])).toEqual(waits ? [['b', true]] : []);
+});
+
+test.each(['lock', 'single-flight'])('waiting at a cache with %s does not count as work', (stampede) => {
+  const a = { model: 'caching/cache', params: { upstream: 'b', stampede } };
+  const arrivals = 'trace([1s, 1.01s, 1.02s])';
+  const system = followed({ a, b: station({ service: '100ms' }) }, { arrivals, keys: 'uniform(1)' });
+  const atCache = system.paths[0]!.hops.filter(({ at, mean_ms }) => at === 'a' && mean_ms > 1);
+  expect(atCache.map(({ part }) => part)).toEqual(['blocked']);
+});

@@ -121,10 +121,11 @@ function metricsOf(metrics: Metrics, slo: readonly Expectation[]) {
     runs,
     succeeded: totalOf(peak, 'offered') === 0 ? null : totalOf(peak, 'succeeded') / totalOf(peak, 'offered'),
     p99: { value: p99.kind === 'measured' ? p99.value / 1e6 : null, ...qualifiersOf(p99) },
-    windows: windows.map(({ offered, good }, i) => ({
+    windows: windows.map(({ offered, succeeded, good }, i) => ({
       time_s: i * stepS,
       offered_per_s: offered / runs / stepS,
       good_per_s: good / runs / stepS,
+      failed_per_s: (offered - succeeded) / runs / stepS,
     })),
   };
 }

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../analysis/format.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
+import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { contradiction } from './bracket.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
 import { bestSoFar, type Found, type Goal } from './search.js';
@@ -139,6 +140,8 @@ export function step(
   describe: Describe,
 ): SizingStep {
   const { verdict, reasons, bounds, runs, load, busiest } = evaluation;
+  const goodput = goodputOf(evaluation.metrics, []);
+  const failed = 1 - totalOf(goodput, 'succeeded') / totalOf(goodput, 'offered');
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
   const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
     bounds[deciding]!,
@@ -158,6 +161,7 @@ export function step(
     observed: bounds[deciding]!.observed,
     load,
     ...(busiest[0] && { resource: `${busiest[0].group} ${busiest[0].name}` }),
+    ...(failed > 0 && { failed }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };

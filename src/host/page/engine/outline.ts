@@ -1,6 +1,7 @@
 /** Lists the parts of a scenario with their parameters, including the parameters that the file leaves at their defaults. */
 import { capital } from '../../../../reports/charts/text.js';
 import { edgeName } from '../../../analysis/format.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { printDistribution } from '../../../language/distributions/index.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
@@ -11,6 +12,7 @@ import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, valuesIn, withInherited } from '../../../scenario/settings.js';
 import type { Models } from '../../../scenario/source.js';
+import { dailyIn, rateRange } from '../../../scenario/time-of-day.js';
 import { numbersIn, scaled } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
 import { POLICY } from '../../../sim/calls/policy.js';
@@ -65,7 +67,17 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
     ],
     faults: [...faults].map((path, i) => ({ title: `Fault ${i + 1}`, parameters: below(written, path) })),
     load: rates.length > 0 ? rates : counts,
+    ...peakOf(scenario),
   };
+}
+
+/** Groups may peak at different times, so the peak of their sum can be lower than the sum of their peaks. */
+function peakOf({ clients }: Scenario): Pick<Outline, 'peakFactor'> {
+  const daily = dailyIn(clients);
+  if (daily.length === 0) return {};
+  const steady = sumOf(clients, ({ arrivals }) => ('rate' in arrivals ? arrivals.rate : 0));
+  const [, peak] = rateRange(daily, 0, Infinity);
+  return { peakFactor: (steady + peak) / (steady + sumOf(daily, ({ mean }) => mean)) };
 }
 
 function clientParts(group: ClientGroup, written: Written): readonly Part[] {

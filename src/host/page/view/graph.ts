@@ -1,5 +1,5 @@
 /**
- * Draws the system diagram so that it fills its area without scrolling. Each node and link is a button whose `data-name`
+ * Draws the system diagram so that it fills its area. Only a large system scrolls. Each node and link is a button whose `data-name`
  * attribute holds its name.
  */
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
@@ -16,6 +16,9 @@ import { byId, refill, svg } from '../dom.js';
 
 /** Room around the scene, for stacked replicas and the outline of the selection. */
 const MARGIN = 4;
+/** A system with more than `GROUPS_FITTED` groups scrolls instead of shrinking below this scale. */
+const SCALE_MIN = 0.9;
+const GROUPS_FITTED = 12;
 
 export function createGraph() {
   const area = byId('graph');
@@ -26,13 +29,20 @@ export function createGraph() {
   function draw(): void {
     if (diagram === undefined) return;
     // On a narrow screen, the area grows with the diagram up to a maximum height.
-    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.clientHeight || 1;
+    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.offsetHeight || 1;
     // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
-    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
-    const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { at_s, aspect });
+    const aspect = 2 ** (Math.round(2 * Math.log2(area.offsetWidth / room)) / 2);
+    const fitted = sceneOf(diagram, { at_s, aspect });
+    const scale = Math.min(area.offsetWidth / fitted.width, room / fitted.height);
+    const scrolls = diagram.groups.length > GROUPS_FITTED && scale < SCALE_MIN;
+    const { width, height, title, nodes, edges, links, frames } = scrolls
+      ? sceneOf(diagram, { at_s })
+      : fitted;
+    const { scrollLeft, scrollTop } = area;
+    area.classList.toggle('scrolls', scrolls);
     const attributes = {
       viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
-      style: `max-width: calc(var(--scale-max) * ${width}px)`,
+      style: `max-width: calc(var(--scale-max) * ${width}px); min-width: ${scrolls ? SCALE_MIN * width : 0}px`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
@@ -46,6 +56,7 @@ export function createGraph() {
         ...edges.map(link),
       ),
     ]);
+    area.scrollTo(scrollLeft, scrollTop);
     highlight(highlighted);
   }
 

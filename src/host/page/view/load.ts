@@ -1,26 +1,27 @@
 /** The load slider. It scales the arrival rates of all clients, or the number of clients in a closed loop. */
 import { number } from '../../../../reports/charts/text.js';
 import { parseQuantity } from '../../../language/quantity.js';
-import type { Setting } from '../../../scenario/settings.js';
 import { numbersIn, textOf } from '../../../scenario/vary.js';
 import { byId, html, refill } from '../dom.js';
+import type { Outline } from '../messages.js';
 import type { Change } from './controls.js';
 import { slider } from './slider.js';
 
 /** Returns a function that shows the slider for the given values. */
-export function createLoad(change: Change): (load: readonly Setting[]) => void {
+export function createLoad(change: Change): (outline: Pick<Outline, 'load' | 'peakFactor'>) => void {
   let shown = '';
-  return (load) => {
+  return ({ load, peakFactor }) => {
     // Replacing the slider after its own edit would end the drag.
     if (JSON.stringify(load) === shown) return;
     shown = JSON.stringify(load);
     const isRate = load.some(({ value }) => ratesIn(value).length > 0);
     const peaks = load.map(({ value }) => (isRate ? Math.max(0, ...ratesIn(value)) : Number(value)));
     const total = Number(peaks.reduce((sum, peak) => sum + peak, 0).toPrecision(6));
-    const isDaily = load.some(({ value }) => value.startsWith('daily('));
     const hasPeak = load.some(({ value }) => ratesIn(value).length > 1);
-    const label = isDaily ? 'Mean load' : hasPeak ? 'Peak load' : 'Load';
-    const text = (to: number) => `${number(to)}${isRate ? '/s' : to === 1 ? ' client' : ' clients'}`;
+    const label = peakFactor ? 'Mean load' : hasPeak ? 'Peak load' : 'Load';
+    const peak = (to: number) => (peakFactor ? `, peak ${number(to * peakFactor)}/s` : '');
+    const text = (to: number) =>
+      `${number(to)}${isRate ? '/s' : to === 1 ? ' client' : ' clients'}${peak(to)}`;
     const output = html('output', { 'aria-hidden': 'true' }, text(total));
     const moved = (to: number) => {
       const settings = load.map(({ path, value }) => ({

@@ -1,12 +1,13 @@
 /** The timeline: a slider that selects a moment of the run, drawn over a sketch of throughput and faults. */
-import { seconds } from '../../../../reports/charts/text.js';
+import { timeTicks, timeUnitOf } from '../../../../reports/charts/axes.js';
+import { number, seconds } from '../../../../reports/charts/text.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import { byId, html, refill, svg } from '../dom.js';
 
 /** Playback shows this many moments, one per `FRAME_MS`. */
 const FRAMES = 100;
 const FRAME_MS = 100;
-const TICKS_MAX = 6;
+const TICKS = 4;
 /** A fault without a duration is drawn with this share of the timeline's width. */
 const BAND_MIN = 0.005;
 
@@ -18,7 +19,7 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
 
   function select(time_s: number | undefined): void {
     input.valueAsNumber = time_s ?? Number(input.max) / 2;
-    input.ariaValueText = time_s === undefined ? 'whole run' : seconds(now());
+    input.ariaValueText = time_s === undefined ? 'summary' : seconds(now());
     byId('now').textContent = time_s === undefined ? 'Drag to a moment' : seconds(now());
     byId('fault-start').textContent = seconds(now());
     byId('whole').ariaPressed = String(time_s === undefined);
@@ -65,12 +66,15 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
 }
 
 function ticks(duration_s: number): readonly HTMLElement[] {
-  const decade = 10 ** Math.floor(Math.log10(duration_s / TICKS_MAX));
-  const step = [1, 2, 5, 10].map((digit) => digit * decade).find((each) => duration_s / each <= TICKS_MAX)!;
-  return Array.from({ length: Math.floor(duration_s / step) + 1 }, (_, i) => {
-    const share = (100 * i * step) / duration_s;
+  const unit = timeUnitOf(Math.max(3000, 1000 * duration_s))!;
+  return timeTicks([0, 1000 * duration_s], unit, TICKS).map((ms, i) => {
+    const share = ms / 10 / duration_s;
     const shift = i === 0 ? 0 : share > 95 ? 100 : 50;
-    return html('small', { style: `left: ${share}%; translate: -${shift}%` }, seconds(i * step, 6));
+    return html(
+      'small',
+      { style: `left: ${share}%; translate: -${shift}%` },
+      `${number(ms / unit.ms)} ${unit.name}`,
+    );
   });
 }
 

@@ -1,6 +1,7 @@
 /** Backlogs at the resources that models report with `ctx.meter`, such as the queue of a broker. */
 import { formatCount, formatInstant, formatRate } from '../../../analysis/format.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
+import type { TimelineEvent } from '../../../analysis/results/system.js';
 import { fallsBehind, LEVELS_MIN } from '../../../analysis/stats/growth.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
@@ -18,7 +19,7 @@ const QUIET = 2;
 /** A queue may still be growing at the end of the run if it has this share of its greatest length. */
 const NEAR_PEAK = 0.8;
 
-export interface Backlog {
+export interface Backlog extends Pick<TimelineEvent, 'usage'> {
   readonly text: string;
   readonly from: Instant;
   /** The end of the backlog, or `Infinity` if it lasts until the end of the run. */
@@ -75,6 +76,7 @@ export function backlogsOf(
     return {
       resource,
       peak,
+      usage: { queueMax: Math.round(peak) },
       from,
       to,
       text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}`,

@@ -49,13 +49,15 @@ export function contentionOf(resource: ResourceMetrics, step: Duration, period: 
   const lengths = windows.map(({ waiting }) => waiting / step);
   return rangesAbove(lengths, 1).flatMap(({ first, last }) => {
     const within = windows.slice(first, last + 1);
-    const busy = utilisation * ratio(meanOf(within, 'busy'), usual);
+    const busy = Math.min(1, utilisation * ratio(meanOf(within, 'busy'), usual));
     if (within.length < LASTING_MIN * windows.length || busy < UTILISATION_MIN) return [];
+    const usage = { utilisation: Number(busy.toFixed(2)) };
     const waiting = formatCount(Math.round(meanOf(within, 'waiting')));
     return {
       from: first * step,
       to: last === windows.length - 1 ? Infinity : (last + 1) * step,
-      text: `Requests queue for ${nameOf(resource)}, with ${waiting} waiting on average. Its utilisation over the run is ${formatRatio(utilisation, 2)}.`,
+      text: `Requests queue for ${nameOf(resource)}, with ${waiting} waiting on average. Its utilisation is ${formatRatio(usage.utilisation, 2)}.`,
+      usage,
     };
   });
 }

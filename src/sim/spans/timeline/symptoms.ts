@@ -2,7 +2,7 @@
 
 import { formatCount, formatDuration, formatNumber, formatRatio } from '../../../analysis/format.js';
 import type { TimelineEvent } from '../../../analysis/results/system.js';
-import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { greatest, groupedBy, sumOf } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
 import type { Gauge } from '../gauge.js';
 import type { EdgeRecord, GroupRecord } from '../ledger.js';
@@ -12,7 +12,7 @@ import type { Detector } from './detector.js';
 import { type Episode, summaryOf } from './episodes.js';
 
 export interface Symptom
-  extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'resource' | 'nodes'>,
+  extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'resource' | 'nodes' | 'usage'>,
     Pick<Episode, 'from' | 'to'> {}
 
 /** A resource that is full for less than this share of an episode is saturated only intermittently. */
@@ -110,50 +110,52 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector) {
   const each = gauges.map((gauge) => ({ gauge, episodes: detector.full(gauge) }));
   const fullIn = (episode: Episode) =>
     each.filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from));
-  const text = (episode: Episode) => {
-    const hit = fullIn(episode)
-      .map(({ gauge }) => ({ gauge, ...summaryOf(gauge.full, episode) }))
-      .sort((a, b) => b.mean - a.mean);
-    const { gauge, peak, mean: overall, weight } = hit[0]!;
-    const start = episode.first * gauge.full.width;
-    const down = gauge.downtime(start, start + weight);
-    const mean = down > 0 ? ratio(overall * weight, weight - down) : overall;
-    const where = gauges.length === 1 ? '' : nodesText(gauge.node, fullIn(episode), episode, gauges.length);
-    if (gauge.sizes !== undefined) {
-      const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
-      return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
-    }
-    // If the text mentions nodes, add "per node". Otherwise "one" and "both" would seem to count the nodes.
-    const all =
-      gauge.size === 1
-        ? `${where === '' ? 'there is only one' : 'there is one per node'}, and it is`
-        : gauge.size === 2
-          ? `${where === '' ? '' : 'there are two per node, and '}both are`
-          : `all ${formatCount(gauge.size)} are`;
-    const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
-    // An episode can join several periods of saturation, with spare capacity between them.
-    const often = mean < MOSTLY ? ' intermittently' : '';
-    const isPlural = /s( in |$)/.test(gauge.name);
-    const what =
-      gauge.size === 1 && !isPlural
-        ? `The ${gauge.name} of ${at} is saturated${often}${where}: it is busy`
-        : gauge.size === 0
-          ? `Requests queue at ${at}${where}`
-          : `The ${gauge.name} of ${at} ${isPlural ? 'are' : 'is'} exhausted${often}${where}: ${all} in use`;
-    return `${what} ${percent(mean)} of the time${down > 0 ? ' that the node is up' : ''}${queue}.`;
-  };
   return detector.merged(each.flatMap(({ episodes }) => episodes)).map((episode): Symptom => {
     const { from, to } = episode;
+    const hit = fullIn(episode);
+    const { gauge } = greatest(hit, (one) => summaryOf(one.gauge.full, episode).mean)!;
+    const where = gauges.length === 1 ? '' : nodesText(gauge.node, hit, episode, gauges.length);
+    const { resource } = gauge;
     return {
       kind: 'full',
       at,
       from,
       to,
-      text: text(episode),
-      nodes: fullIn(episode).length,
-      resource: gauges[0]!.resource,
+      nodes: hit.length,
+      resource,
+      ...saturationOf(gauge, episode, at, where),
     };
   });
+}
+
+/** Describes one node's resource during an episode. `where` names the saturated nodes, if the group has several. */
+function saturationOf(gauge: Gauge, episode: Episode, at: string, where: string) {
+  const { name, size, sizes, full } = gauge;
+  const { peak, mean: overall, weight } = summaryOf(full, episode);
+  const start = episode.first * full.width;
+  const up = weight - gauge.downtime(start, start + weight);
+  const mean = ratio(overall * weight, up);
+  const used = sumOf([...gauge.used.subarray(episode.first, episode.last + 1)], (time) => time);
+  const utilisation = Number(Math.min(1, ratio(used, up)).toFixed(2));
+  const usage = {
+    ...(where !== '' && { node: gauge.node }),
+    ...(size > 0 && { utilisation }),
+    queueMax: peak,
+  };
+  if (sizes !== undefined) {
+    const limit = formatNumber(summaryOf(sizes, episode).mean || size);
+    const text = `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${limit} on average.`;
+    return { text, usage };
+  }
+  const rest = `${up < weight ? ' while the node is up' : ''}${peak > 0 ? `, with up to ${formatCount(peak)} waiting` : ''}.`;
+  if (size === 0)
+    return { text: `Requests queue at ${at}${where} ${percent(mean)} of the time${rest}`, usage };
+  // An episode can join several periods of saturation, with spare capacity between them.
+  const often = mean < MOSTLY ? ' intermittently' : '';
+  const state = /s( in |$)/.test(name) ? 'are exhausted' : size === 1 ? 'is saturated' : 'is exhausted';
+  const capacity = `capacity: ${formatCount(size)}${where === '' ? '' : ' per node'}`;
+  const text = `The ${name} of ${at} ${state}${often}${where}: utilisation is ${percent(utilisation)} (${capacity})${rest}`;
+  return { text, usage };
 }
 
 /** Describes a failure rate in a sentence such as `12 % of the attempts on a → b fail: timeout.` */
