@@ -25,7 +25,8 @@ export interface Subject extends NonNullable<TimelineEvent['usage']> {
 }
 
 export interface Focus {
-  readonly period: Span;
+  /** Absent if the finding is about the whole run. */
+  readonly period?: Span;
   readonly subject?: Subject;
   /** What happens to the clients in the period, if the finding is not about a resource. */
   readonly impact?: string;
@@ -50,7 +51,10 @@ export function saturationsOf(result: Result): readonly TimelineEvent[] {
 export const impactOf = ({ system }: Result): TimelineEvent | undefined =>
   OF_CLIENTS.flatMap((kind) => system?.timeline.find((event) => event.kind === kind) ?? [])[0];
 
-/** The focus is the reported saturation, or else the effect on clients, or else the window that violates a bound. */
+/**
+ * The focus is the reported saturation, or else the effect on clients, or else the window that violates a bound, or else
+ * the busiest node of an unevenly loaded group.
+ */
 export function focusOf(data: ReportData): Focus | undefined {
   const { result, detail, diagram, windows = [] } = data;
   // Load does not explain a violation of correctness.
@@ -60,7 +64,7 @@ export function focusOf(data: ReportData): Focus | undefined {
     const failed = windows.find(
       ({ text, seed }) => text === detail.failure?.expectation && seed === detail.seed,
     );
-    return failed && { period: failed.worst };
+    return failed ? { period: failed.worst } : busiestNodeOf(result, diagram);
   }
   const { at, resource, usage, text, time_s, until_s = detail.duration_s } = event;
   // The timeline dates an event of the warm-up to the end of the warm-up, which may be later than its end.
@@ -70,6 +74,17 @@ export function focusOf(data: ReportData): Focus | undefined {
   const group = diagram.edges.find((edge) => edgeName(edge) === at)?.from ?? at;
   return { period, subject: { group, resource, ...usage } };
 }
+
+function busiestNodeOf({ resources: [busiest] = [] }: Result, diagram: Diagram): Focus | undefined {
+  if (busiest?.node === undefined) return undefined;
+  const { group, resource, node } = busiest;
+  // The busiest node may differ between runs, and a run that was not traced has no values for single nodes.
+  const isKnown = resourceIn(diagram, busiest)?.members?.some((member) => member.node === node);
+  return isKnown ? { subject: { group, resource, node } } : undefined;
+}
+
+export const resourceIn = ({ groups }: Diagram, { group, resource }: Pick<Subject, 'group' | 'resource'>) =>
+  groups.find(({ name }) => name === group)?.resources.find(({ name }) => name === resource);
 
 /** The saturations that delay the clients, unless only a bound on something else has failed. */
 function awaitedAmong(saturations: readonly TimelineEvent[], { system, expectations }: Result) {

@@ -5,7 +5,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { isBottleneck } from '../advice-text.js';
 import { highest, timeScale } from './axes.js';
-import { extremesOf, focusOf, type Subject, subjectText, windowsDuring } from './focus.js';
+import { extremesOf, focusOf, resourceIn, type Subject, subjectText, windowsDuring } from './focus.js';
 import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
 import { capital, counted, number, quantity, seconds, short, shortNames } from './text.js';
@@ -29,7 +29,7 @@ export const stationsOverTime: Chart = {
   howToRead: () =>
     'At a utilisation of 100 %, the queue of a resource grows. The line of a group covers all of its nodes, and is averaged over the runs. The resource that the finding is about is drawn from one run, node by node if the nodes differ. Values include the warm-up.',
   needs: 'resources that were busy or had a queue',
-  applies: (data) => stationsOf(data).length > 0,
+  applies: (data) => stationsOf(data).length > 0 || focusRows(data)?.finding !== undefined,
   finding,
   proves: (data) => boundsOfStations(data)[0]?.text,
   spec,
@@ -53,9 +53,9 @@ const hasQueue = (rows: readonly Window[]): boolean => peak(rows, 'waiting') >= 
  * The windows of each resource worth drawing. Bounded resources, the focus and bottlenecks come first, then the others by
  * queue length and by utilisation.
  */
-function stationsOf(data: ReportData): (readonly Window[])[] {
+function stationsOf(data: ReportData, focus?: ReturnType<typeof focusRows>): (readonly Window[])[] {
   const bounded = boundsOfStations(data).map(({ series }) => series.of);
-  const { rows: focused = [], replaces } = focusRows(data) ?? {};
+  const { rows: focused = [], replaces } = focus ?? {};
   const first = [...new Set([...bounded, ...focused.map(({ station }) => station), ...bottlenecksOf(data)])];
   const rank = (rows: readonly Window[]) => (first.indexOf(rows[0]!.station) + 1 || first.length + 1) - 1;
   const queue = (rows: readonly Window[]) => (hasQueue(rows) ? peak(rows, 'waiting') : 0);
@@ -71,13 +71,12 @@ function stationsOf(data: ReportData): (readonly Window[])[] {
 function focusRows(data: ReportData) {
   const { subject, period } = focusOf(data) ?? {};
   const { diagram } = data;
-  const resource = diagram?.groups
-    .find(({ name }) => name === subject?.group)
-    ?.resources.find(({ name }) => name === subject?.resource);
+  const resource = diagram && subject && resourceIn(diagram, subject);
   // A bound applies to the mean of a group, so that mean must be drawn.
-  if (!diagram || !subject || !period || !resource || boundsOfStations(data).length > 0) return undefined;
+  if (!diagram || !subject || !resource || boundsOfStations(data).length > 0) return undefined;
   const named = resource.members?.find(({ node }) => node === subject.node);
-  const least = named && extremesOf(resource, windowsDuring(diagram, period))?.least;
+  const least =
+    named && extremesOf(resource, windowsDuring(diagram, period ?? [0, data.detail.duration_s]))?.least;
   const lines = named
     ? [named, ...(least && least.node !== named.node ? [least] : [])]
     : [{ ...resource, node: subject.group }];
@@ -91,7 +90,12 @@ function focusRows(data: ReportData) {
       }),
     ),
   );
-  return { rows, replaces: stationOf(data, subject), period, finding: capital(subjectText(subject, period)) };
+  return {
+    rows,
+    replaces: stationOf(data, subject),
+    period,
+    finding: period && capital(subjectText(subject, period)),
+  };
 }
 
 /** The name of a resource among the stations. The first station of a group has the group's name. */
@@ -123,7 +127,7 @@ function bottlenecksOf({ result, stationsOverTime: rows }: ReportData): string[]
 /** Describes the focus or the bottleneck, or else the resource with the longest queue, or the busiest one if no queue builds up. */
 function finding(data: ReportData): string {
   const focus = focusRows(data);
-  if (focus !== undefined) return focus.finding;
+  if (focus?.finding !== undefined) return focus.finding;
   const confirmed = stationsOf(data).filter((rows) => bottlenecksOf(data).includes(rows[0]!.station));
   const stations = confirmed.length > 0 ? confirmed : stationsOf(data);
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
@@ -159,14 +163,14 @@ const focusBand = ([from_s, to_s]: Span, span: Span): Spec[] =>
   ]);
 
 function spec(data: ReportData): Spec {
-  const stations = stationsOf(data).slice(0, LINES_MAX);
+  const focus = focusRows(data);
+  const stations = stationsOf(data, focus).slice(0, LINES_MAX);
   const names = shortNames(
     stations.map((rows) => rows[0]!.station),
     NAME_LENGTH,
   );
   const rows = stations.flat();
   const step = windowStep(rows);
-  const focus = focusRows(data);
   const bounds = boundsOfStations(data);
   const panelOf = (kind: 'utilisation' | 'queue', shows: (rows: readonly Window[]) => boolean) => {
     const own = bounds.filter(
@@ -199,7 +203,7 @@ function spec(data: ReportData): Spec {
     { title: 'queue length', unit: 'count', ...panelOf('queue', hasQueue) },
   ].filter(({ lines }) => lines.length > 0);
   const span = spanOf(data, rows);
-  const behind = () => (focus ? focusBand(focus.period, span) : []);
+  const behind = () => (focus?.period ? focusBand(focus.period, span) : []);
   const panels = both.map((panel): Panel => ({ ...panel, height: both.length > 1 ? 135 : 230, behind }));
   const drawn = [focus?.replaces, ...stations.map(([first]) => first!.station)];
   const left = new Set(
@@ -212,8 +216,9 @@ function spec(data: ReportData): Spec {
       title: bounds[0] === undefined ? finding(data) : verdictTitle(bounds[0]),
       subtitle: [
         bounds.length > 0 && `${finding(data)}.`,
+        focus?.period !== undefined && 'That period is shaded in yellow.',
         focus
-          ? `That period is shaded in yellow. Each point is the mean over ${seconds(step)}, of seed ${data.detail.seed} for that resource and of ${runs} for others.`
+          ? `Each point is the mean over ${seconds(step)}, of seed ${data.detail.seed} for ${names[0]} and of ${runs} for others.`
           : `Each point is the mean over ${seconds(step)} of ${runs}.`,
       ],
       notes: [notDrawn(left, 'less busy resource')],

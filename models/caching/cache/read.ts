@@ -42,15 +42,15 @@ export function* readThrough(
   // The miss counts at once, because the fetch that it joins may never end.
   ctx.measure('hit', false);
   let fetches = false;
-  const mayJoin = ctx.params.stampede === 'single-flight';
-  if (mayJoin) ctx.waiting(request.id, 'a shared fetch');
+  const isShared = ctx.params.stampede === 'single-flight';
+  if (isShared) ctx.waiting(request.id, 'a shared fetch');
   const work = () => {
     fetches = true;
-    if (mayJoin) ctx.waiting(request.id);
     ctx.measure('fetch', true);
     return fetch(state, spec, name, ctx);
   };
   const { result, took } = yield* shared(state, name, work, ctx);
+  if (isShared) ctx.waiting(request.id);
   if (!fetches) {
     ctx.measure('fetch', false);
     if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: 0, took });

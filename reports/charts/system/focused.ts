@@ -19,10 +19,10 @@ export interface ShownGroup extends DiagramGroup {
   readonly subject?: Subject;
 }
 
-/** A diagram whose means cover `focus.averaged` instead of the whole run, if it has a focus. */
+/** A diagram whose means cover `focus.averaged` instead of the whole run, if the focus has a period. */
 export interface ShownDiagram extends Diagram {
   readonly groups: readonly ShownGroup[];
-  readonly focus?: Focus & { readonly averaged: Span };
+  readonly focus?: Focus & { readonly period: Span; readonly averaged: Span };
 }
 
 /** The diagram of a run, as reports and the page show it. */
@@ -31,10 +31,17 @@ export function shownDiagram(data: ReportData): ShownDiagram | undefined {
   const focus = focusOf(data);
   if (diagram === undefined || focus === undefined) return diagram;
   const { step_s, groups, edges } = diagram;
-  const windows = windowsDuring(diagram, focus.period);
+  const { period } = focus;
+  if (period === undefined)
+    return { ...diagram, groups: groups.map((group) => withNode(group, focus.subject)) };
+  const windows = windowsDuring(diagram, period);
   return {
     ...diagram,
-    focus: { ...focus, averaged: [windows[0] * step_s, Math.min(detail.duration_s, windows[1] * step_s)] },
+    focus: {
+      ...focus,
+      period,
+      averaged: [windows[0] * step_s, Math.min(detail.duration_s, windows[1] * step_s)],
+    },
     groups: groups.map((group) => {
       const subject = focus.subject?.group === group.name ? focus.subject : undefined;
       const resources = group.resources.map((each) => resourceDuring(each, windows, subject));
@@ -43,6 +50,14 @@ export function shownDiagram(data: ReportData): ShownDiagram | undefined {
     edges: edges.map((edge) => edgeDuring(edge, windows)),
   };
 }
+
+/** The utilisation of an unevenly loaded group over the whole run is already that of its busiest node. */
+const withNode = (group: DiagramGroup, subject: Subject | undefined): ShownGroup => ({
+  ...group,
+  resources: group.resources.map((each) =>
+    group.name === subject?.group && each.name === subject.resource ? { ...each, node: subject.node } : each,
+  ),
+});
 
 function resourceDuring(
   resource: DiagramResource,

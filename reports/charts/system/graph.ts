@@ -12,13 +12,16 @@ import { KINDS } from './kinds.js';
 import { PAGE_WIDTH } from './layout.js';
 import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
 
+/** A narrow diagram is enlarged to fill the page, by at most this factor and up to this height. */
+const [ZOOM_MAX, HEIGHT_MAX] = [1.35, 600];
+
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
 const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
 
 /** Encodings whose fields hold pixels, colours and paths, without scales. */
 const pixels = (field: string): Spec => ({ field, type: 'quantitative', scale: null, axis: null });
 const literal = (field: string): Spec => ({ field, type: 'nominal', scale: null });
-const AT = { x: { field: 'x' }, y: pixels('y') };
+const AT = { x: { field: 'x' }, y: { field: 'y' } };
 const PAINT = {
   fill: literal('fill'),
   stroke: literal('stroke'),
@@ -28,7 +31,9 @@ const PAINT = {
 /** @param name the name of the variant, or an empty string for a single run */
 export function graphSpec(source: Source, diagram: ShownDiagram, name: string): Spec {
   const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram);
-  const margin = Math.max(0, Math.floor((PAGE_WIDTH - width) / 2));
+  const zoom = Math.max(1, Math.min(ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
+  const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
+  const paths = pathsAt(zoom);
   const isSteady = diagram.faults.length === 0 && diagram.failure === undefined;
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
   const styles = groupedBy(
@@ -52,7 +57,7 @@ export function graphSpec(source: Source, diagram: ShownDiagram, name: string): 
     ]),
     ...[...styles.values()].flatMap((texts) => {
       const { size, isBold, anchor } = texts[0]!;
-      const font = { fontSize: size, fontWeight: isBold ? 'bold' : 'normal' };
+      const font = { fontSize: size * zoom, fontWeight: isBold ? 'bold' : 'normal' };
       return group(
         texts.map(({ x, y, text, tone }) => ({ x, y, text, color: TONES[tone] })),
         { ...AT, text: { field: 'text' }, color: literal('color') },
@@ -81,10 +86,11 @@ export function graphSpec(source: Source, diagram: ShownDiagram, name: string): 
     },
     // A narrow diagram is centred under the title.
     {
-      width: width + 2 * margin,
-      height,
+      width: Math.round(zoom * (width + 2 * margin)),
+      height: Math.round(zoom * height),
       encoding: {
         x: { ...pixels('x'), scale: { domain: [-margin, width + margin], nice: false, zero: false } },
+        y: { ...pixels('y'), scale: { domain: [height, 0], nice: false, zero: false } },
       },
       view: { stroke: null },
       layer,
@@ -93,10 +99,12 @@ export function graphSpec(source: Source, diagram: ShownDiagram, name: string): 
 }
 
 /** Vega draws a symbol of size 4 at the scale of its path. */
-const paths = (rows: readonly Row[], mark: Spec = {}) =>
-  group(rows, { ...AT, ...PAINT, shape: literal('path') }, [
-    { mark: { type: 'point', size: 4, strokeJoin: 'round', strokeCap: 'round', ...mark } },
-  ]);
+const pathsAt =
+  (zoom: number) =>
+  (rows: readonly Row[], mark: Spec = {}) =>
+    group(rows, { ...AT, ...PAINT, shape: literal('path') }, [
+      { mark: { type: 'point', size: 4 * zoom * zoom, strokeJoin: 'round', strokeCap: 'round', ...mark } },
+    ]);
 
 const boxes = (rows: readonly Row[], cornerRadius: number) =>
   group(rows, { ...AT, x2: { field: 'x2' }, y2: { field: 'y2' }, ...PAINT }, [

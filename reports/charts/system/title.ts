@@ -4,7 +4,8 @@ import type { Diagram, DiagramFault } from '../../../src/analysis/results/diagra
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { causeClause } from '../../advice-text.js';
 import { faultText } from '../fault-text.js';
-import { type Focus, periodText, subjectText } from '../focus.js';
+import { periodText, subjectText } from '../focus.js';
+import { fitTitle } from '../frame.js';
 import { capital, counted, listed, number, percent, seconds } from '../text.js';
 import type { ShownDiagram } from './focused.js';
 import { barOf, time, wholePercent } from './labels.js';
@@ -18,14 +19,13 @@ export function titleOf(diagram: ShownDiagram): string {
   const finding = focus && focusText(focus);
   if (failure !== undefined) {
     const causes = faults.filter(({ isCause }) => isCause);
-    const reasons = [
-      causes.length > 0 && happened(causes),
-      failure.cause ? causeClause(failure.cause) : finding,
-    ].filter(Boolean);
     const what = failure.expectation ? `${failure.expectation} fails` : 'The system is overloaded';
-    return reasons.length > 0 ? `${what}: ${reasons.join(', and ')}` : what;
+    const when = causes.length > 0 && happened(causes);
+    if (failure.cause) return `${what}: ${when ? `${when}, and ` : ''}${causeClause(failure.cause)}`;
+    if (when) return withFinding(`${what}: ${when}`, ', and ', finding);
+    return withFinding(what, ': ', finding);
   }
-  if (finding) return faults.length > 0 ? `${happened(faults)}, and ${finding}` : capital(finding);
+  if (finding) return faults.length > 0 ? withFinding(happened(faults), ', and ', finding) : capital(finding);
   const entries = edges.filter(({ from }) =>
     groups.some(({ name, kind }) => name === from && kind === 'client'),
   );
@@ -51,9 +51,16 @@ export function titleOf(diagram: ShownDiagram): string {
   return `${only!.to} serves ${load} with a p99 latency of ${time(only!.p99_ms)}`;
 }
 
-function focusText({ subject, impact, period }: Focus): string | undefined {
+/** A title that does not fit would displace the subtitle, which states the period. */
+function withFinding(head: string, separator: string, finding: string | undefined): string {
+  const whole = `${head}${separator}${finding}`;
+  return finding === undefined || fitTitle(whole).rest ? head : whole;
+}
+
+function focusText({ subject, impact, period }: NonNullable<ShownDiagram['focus']>): string | undefined {
   if (subject !== undefined) return subjectText(subject, period);
-  return impact && `${periodText(period)}, ${impact.replace(/^The /, 'the ').replace(/\.$/, '')}`;
+  const [firstClause] = impact?.split(/: | \(|\.$/) ?? [];
+  return firstClause && `${firstClause.replace(/^The /, 'the ')} ${periodText(period)}`;
 }
 
 function happened(faults: readonly DiagramFault[]): string {

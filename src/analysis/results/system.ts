@@ -172,11 +172,14 @@ const event = record('An event.', {
   resource: text(
     'For "full" and "backlog", the name of the resource, as in the result’s resources.',
   ).exactOptional(),
-  usage: record('For "full" and "backlog", the use of the resource during the event.', {
-    node: text('The most saturated node, if there are several. The values are of this node.').exactOptional(),
-    utilisation: number('Mean utilisation, from 0 to 1, rounded to whole percent.').exactOptional(),
-    queueMax: count('The longest queue.').exactOptional(),
-  }).exactOptional(),
+  usage: record(
+    'For "full" and "backlog", the use of the resource during the event, at the most saturated node.',
+    {
+      node: text('The most saturated node, unless all nodes are saturated.').exactOptional(),
+      utilisation: number('Mean utilisation, from 0 to 1, rounded to whole percent.').exactOptional(),
+      queueMax: count('The longest queue.').exactOptional(),
+    },
+  ).exactOptional(),
 });
 
 export const system = record(

@@ -13,7 +13,7 @@ import {
   sizingWithoutAnswer,
   tooFewCompared,
 } from '../pages/fixture-decisions.js';
-import { keepsContract, subtitleOf, texts, titleOf } from './contract.js';
+import { keepsContract, rowsIn, subtitleOf, texts, titleOf } from './contract.js';
 
 const title = (result: ComparisonResult) => titleOf(comparisonChart.spec(result));
 
@@ -238,11 +238,13 @@ describe('sizing', () => {
     );
   });
 
-  test('values whose backlog grows are shaded, and have no mark', () => {
+  test('values whose backlog grows are shaded, and their marks have no metric', () => {
     const spec = sizingChart.spec(growing());
     expect(texts(spec)).toContain('backlog grows');
-    expect(texts(spec)).not.toContain('fails');
-    expect(texts(sizingChart.spec(sizing()))).toContain('fails');
+    const failing = rowsIn<{ verdict: string; value?: number }>(spec, 'verdict').filter(
+      ({ verdict }) => verdict === 'fails',
+    );
+    expect(new Set(failing.map(({ value }) => value))).toEqual(new Set([undefined]));
   });
 
   test('if no value meets the SLO, the chart says so and chooses none', () => {

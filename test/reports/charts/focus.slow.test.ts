@@ -27,7 +27,7 @@ const boxOf = (data: ReportData, group: string) => sceneIn(data).nodes.find(({ n
 
 /** The mean of a line in the utilisation panel during the focus. */
 function charted(data: ReportData, series: string): number {
-  const [from, to] = focusOf(data)!.period;
+  const [from, to] = focusOf(data)!.period ?? [0, Infinity];
   const [panel] = stationsOverTime.spec(data).vconcat as unknown[];
   const values = rowsIn<{ series: string; time_s: number; value: number }>(panel, 'series')
     .filter((row) => row.series === series && row.time_s > from && row.time_s < to)
@@ -52,7 +52,7 @@ function agreedFocus(data: ReportData) {
   expect(box.bar!.utilisation).toBe(utilisation);
   // The windows of the chart are coarser than the period.
   expect(charted(data, `${node} ${resource}`)).toBeCloseTo(utilisation!, 1);
-  return { period, ...subject! };
+  return { period: period!, ...subject! };
 }
 
 describe('the example of the README', () => {
@@ -95,20 +95,31 @@ test('a slow node is shown alone, and not in the mean of its group', () => {
   expect(charted(data, 'b/1 servers') || charted(data, 'b/3 servers')).toBeCloseTo(0.5, 1);
 });
 
-test('a hot shard is shown for the whole run', () => {
-  const b = { model: 'partitioning/sharded-store', count: 3, params: { cores: 1, service: '12ms' } };
-  const nodes = { a: service(['call b'], { calls: { b: { balance: 'by-key' } } }), b };
-  const data = reportOf(scenarioWith(nodes, { ...load, keys: 'zipf(100, 2)' }));
+const sharded = {
+  a: service(['call b'], { calls: { b: { balance: 'by-key' } } }),
+  b: { model: 'partitioning/sharded-store', count: 3, params: { cores: 1, service: '12ms' } },
+};
+
+test('a saturated hot shard is shown for the whole run', () => {
+  const data = reportOf(scenarioWith(sharded, { ...load, keys: 'zipf(100, 2)' }));
   const { period, utilisation } = agreedFocus(data);
   expect(period[1] - period[0]).toBeGreaterThan(8);
   expect(utilisation).toBeGreaterThan(0.95);
+});
+
+test('a hot shard that is not saturated is named, and has its own line', () => {
+  const data = reportOf(scenarioWith(sharded, { arrivals: 'constant(60/s)', keys: 'zipf(100, 2)' }));
+  const { node, utilisation } = data.result.resources![0]!;
+  expect(focusOf(data)).toEqual({ subject: { group: 'b', resource: 'cores', node } });
+  expect(boxOf(data, 'b').texts.map(({ text }) => text)).toContain(`cores of ${node}`);
+  expect(charted(data, `${node} cores`)).toBeCloseTo(utilisation!, 1);
 });
 
 test('a zone outage is shown with the error rate during the outage', () => {
   const faults = [{ at: '4s', for: '2s', outage: 'zone(us-b)' }];
   const data = reportOf(scenarioWith(three, { ...load, timeout: '50ms' }, { regions: { us: {} }, faults }));
   const { period, subject } = focusOf(data)!;
-  expect([...period.map(Math.round), subject]).toEqual([4, 6, undefined]);
+  expect([...period!.map(Math.round), subject]).toEqual([4, 6, undefined]);
   const [during, whole] = [shownDiagram(data)!, data.diagram!].map(({ edges }) => edges[0]!.failed);
   expect(during).toBeCloseTo(1 / 3, 1);
   expect(whole).toBeLessThan(0.1);

@@ -164,5 +164,5 @@ test('clients are called unaffected only if their operations succeed', () => {
   expect(endOf(0).at(-1)!.text).toMatch(/\d+ % of the operations of clients fail/);
   const texts = endOf(100).map(({ text }) => text);
   expect(texts.at(-1)).toContain('The clients are not affected');
-  expect(texts.join()).toContain('on every node: there is one per node');
+  expect(texts.join()).toContain('are exhausted on every node');
 });

@@ -58,6 +58,8 @@ export interface SizeEvaluation extends Busiest {
   /** The expectations without a metric that had no verdict. */
   readonly unevaluated: readonly ExpectationResult[];
   readonly isGrowing: boolean;
+  /** The share of all operations that did not succeed. */
+  readonly failed: number;
   readonly runs: number;
   /** The number of events in the first run. */
   readonly events: number;
@@ -121,9 +123,10 @@ function evaluationOf(
   families: FamilyNotes,
 ): SizeEvaluation {
   const { runs, lost, merged, steadiness } = evaluator;
+  const goodput = goodputOf(merged, []);
+  const offered = totalOf(goodput, 'offered');
   // A load so light that no operation arrived says nothing about the design.
-  const isEmpty =
-    runs.length === 0 || (scenario.clients.length > 0 && totalOf(goodputOf(merged, []), 'offered') === 0);
+  const isEmpty = runs.length === 0 || (scenario.clients.length > 0 && offered === 0);
   const all = evaluator
     .expectations()
     .map(
@@ -154,6 +157,7 @@ function evaluationOf(
     budget: all.filter(hasMetric).filter((each) => !own.includes(each)),
     unevaluated,
     isGrowing,
+    failed: offered === 0 ? 0 : 1 - totalOf(goodput, 'succeeded') / offered,
     runs: runs.length,
     events: runs[0]?.events ?? 0,
     fingerprints: runs.map(fingerprintOf),

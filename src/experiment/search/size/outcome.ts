@@ -4,7 +4,6 @@ import { formatDuration } from '../../../analysis/format.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
-import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { contradiction } from './bracket.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
 import { bestSoFar, type Found, type Goal } from './search.js';
@@ -139,9 +138,7 @@ export function step(
   deciding: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, reasons, bounds, runs, load, busiest } = evaluation;
-  const goodput = goodputOf(evaluation.metrics, []);
-  const failed = 1 - totalOf(goodput, 'succeeded') / totalOf(goodput, 'offered');
+  const { verdict, reasons, bounds, runs, load, busiest, failed } = evaluation;
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
   const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
     bounds[deciding]!,

@@ -116,15 +116,9 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector) {
     const { gauge } = greatest(hit, (one) => summaryOf(one.gauge.full, episode).mean)!;
     const where = gauges.length === 1 ? '' : nodesText(gauge.node, hit, episode, gauges.length);
     const { resource } = gauge;
-    return {
-      kind: 'full',
-      at,
-      from,
-      to,
-      nodes: hit.length,
-      resource,
-      ...saturationOf(gauge, episode, at, where),
-    };
+    const { text, usage } = saturationOf(gauge, episode, at, where);
+    const node = hit.length < gauges.length && { node: gauge.node };
+    return { kind: 'full', at, from, to, nodes: hit.length, resource, text, usage: { ...node, ...usage } };
   });
 }
 
@@ -137,11 +131,7 @@ function saturationOf(gauge: Gauge, episode: Episode, at: string, where: string)
   const mean = ratio(overall * weight, up);
   const used = sumOf([...gauge.used.subarray(episode.first, episode.last + 1)], (time) => time);
   const utilisation = Number(Math.min(1, ratio(used, up)).toFixed(2));
-  const usage = {
-    ...(where !== '' && { node: gauge.node }),
-    ...(size > 0 && { utilisation }),
-    queueMax: peak,
-  };
+  const usage = { ...(size > 0 && { utilisation }), queueMax: peak };
   if (sizes !== undefined) {
     const limit = formatNumber(summaryOf(sizes, episode).mean || size);
     const text = `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${limit} on average.`;
