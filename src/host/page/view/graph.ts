@@ -2,6 +2,7 @@
  * Draws the system diagram so that it fills its area. Only a large system scrolls. Each node and link is a button whose `data-name`
  * attribute holds its name.
  */
+import type { ShownDiagram } from '../../../../reports/charts/system/focused.js';
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
 import {
   type SceneEdge,
@@ -11,7 +12,6 @@ import {
   type SceneText,
   sceneOf,
 } from '../../../../reports/charts/system/scene.js';
-import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
 /** Room around the scene, for stacked replicas and the outline of the selection. */
@@ -22,7 +22,9 @@ const GROUPS_FITTED = 12;
 
 export function createGraph() {
   const area = byId('graph');
-  let diagram: Diagram | undefined;
+  let diagram: ShownDiagram | undefined;
+  /** The group that was last scrolled into view. Later runs leave the position alone unless the finding moves. */
+  let revealed: string | undefined;
   let at_s: number | undefined;
   let highlighted: readonly string[] = [];
 
@@ -58,6 +60,18 @@ export function createGraph() {
     ]);
     area.scrollTo(scrollLeft, scrollTop);
     highlight(highlighted);
+    if (scrolls) reveal(diagram.focus?.subject?.group ?? nodes.find(({ state }) => state !== 'normal')?.name);
+  }
+
+  function reveal(name: string | undefined): void {
+    const part = [...area.querySelectorAll<SVGElement>('.node')].find((each) => each.dataset.name === name);
+    if (part === undefined || name === revealed) return;
+    revealed = name;
+    const [box, view] = [part.getBoundingClientRect(), area.getBoundingClientRect()];
+    area.scrollBy(
+      box.x - view.x - (view.width - box.width) / 2,
+      box.y - view.y - (view.height - box.height) / 2,
+    );
   }
 
   /** Highlights the named groups and links, and clears any previous highlight. */
@@ -71,7 +85,7 @@ export function createGraph() {
   return {
     highlight,
     /** @param time_s the moment to show, or `undefined` for the whole run */
-    show(next: Diagram | undefined, time_s: number | undefined): void {
+    show(next: ShownDiagram | undefined, time_s: number | undefined): void {
       [diagram, at_s] = [next, time_s];
       draw();
     },
