@@ -42,12 +42,15 @@ export function* readThrough(
   // The miss counts at once, because the fetch that it joins may never end.
   ctx.measure('hit', false);
   let fetches = false;
+  const isShared = ctx.params.stampede === 'single-flight';
+  if (isShared) ctx.waiting(request.id, 'a shared fetch');
   const work = () => {
     fetches = true;
     ctx.measure('fetch', true);
     return fetch(state, spec, name, ctx);
   };
   const { result, took } = yield* shared(state, name, work, ctx);
+  if (isShared) ctx.waiting(request.id);
   if (!fetches) {
     ctx.measure('fetch', false);
     if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: 0, took });
@@ -99,7 +102,9 @@ export function* lookUp(
   let waited = 0;
   while (entry === undefined) {
     if (stampede !== 'lock' || tryLock(state, name, ctx) || waited >= lockTimeout) return undefined;
+    ctx.waiting(request.id, 'a lock');
     yield* ctx.sleep(lockRetry);
+    ctx.waiting(request.id);
     waited += lockRetry;
     entry = state.entries.peek(name);
   }

@@ -138,7 +138,7 @@ export function step(
   deciding: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, reasons, bounds, runs, load, busiest } = evaluation;
+  const { verdict, reasons, bounds, runs, load, busiest, failed } = evaluation;
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
   const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
     bounds[deciding]!,
@@ -158,6 +158,7 @@ export function step(
     observed: bounds[deciding]!.observed,
     load,
     ...(busiest[0] && { resource: `${busiest[0].group} ${busiest[0].name}` }),
+    ...(failed > 0 && { failed }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };

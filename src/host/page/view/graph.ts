@@ -1,7 +1,8 @@
 /**
- * Draws the system diagram so that it fills its area without scrolling. Each node and link is a button whose `data-name`
+ * Draws the system diagram so that it fills its area. Only a large system scrolls. Each node and link is a button whose `data-name`
  * attribute holds its name.
  */
+import type { ShownDiagram } from '../../../../reports/charts/system/focused.js';
 import { KINDS } from '../../../../reports/charts/system/kinds.js';
 import {
   type SceneEdge,
@@ -11,28 +12,39 @@ import {
   type SceneText,
   sceneOf,
 } from '../../../../reports/charts/system/scene.js';
-import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
 
 /** Room around the scene, for stacked replicas and the outline of the selection. */
 const MARGIN = 4;
+/** A system with more than `GROUPS_FITTED` groups scrolls instead of shrinking below this scale. */
+const SCALE_MIN = 0.9;
+const GROUPS_FITTED = 12;
 
 export function createGraph() {
   const area = byId('graph');
-  let diagram: Diagram | undefined;
+  let diagram: ShownDiagram | undefined;
+  /** The group that was last scrolled into view. Later runs leave the position alone unless the finding moves. */
+  let revealed: string | undefined;
   let at_s: number | undefined;
   let highlighted: readonly string[] = [];
 
   function draw(): void {
     if (diagram === undefined) return;
     // On a narrow screen, the area grows with the diagram up to a maximum height.
-    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.clientHeight || 1;
+    const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.offsetHeight || 1;
     // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
-    const aspect = 2 ** (Math.round(2 * Math.log2(area.clientWidth / room)) / 2);
-    const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { at_s, aspect });
+    const aspect = 2 ** (Math.round(2 * Math.log2(area.offsetWidth / room)) / 2);
+    const fitted = sceneOf(diagram, { at_s, aspect });
+    const scale = Math.min(area.offsetWidth / fitted.width, room / fitted.height);
+    const scrolls = diagram.groups.length > GROUPS_FITTED && scale < SCALE_MIN;
+    const { width, height, title, nodes, edges, links, frames } = scrolls
+      ? sceneOf(diagram, { at_s })
+      : fitted;
+    const { scrollLeft, scrollTop } = area;
+    area.classList.toggle('scrolls', scrolls);
     const attributes = {
       viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
-      style: `max-width: calc(var(--scale-max) * ${width}px)`,
+      style: `max-width: calc(var(--scale-max) * ${width}px); min-width: ${scrolls ? SCALE_MIN * width : 0}px`,
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
@@ -46,7 +58,20 @@ export function createGraph() {
         ...edges.map(link),
       ),
     ]);
+    area.scrollTo(scrollLeft, scrollTop);
     highlight(highlighted);
+    if (scrolls) reveal(diagram.focus?.subject?.group ?? nodes.find(({ state }) => state !== 'normal')?.name);
+  }
+
+  function reveal(name: string | undefined): void {
+    const part = [...area.querySelectorAll<SVGElement>('.node')].find((each) => each.dataset.name === name);
+    if (part === undefined || name === revealed) return;
+    revealed = name;
+    const [box, view] = [part.getBoundingClientRect(), area.getBoundingClientRect()];
+    area.scrollBy(
+      box.x - view.x - (view.width - box.width) / 2,
+      box.y - view.y - (view.height - box.height) / 2,
+    );
   }
 
   /** Highlights the named groups and links, and clears any previous highlight. */
@@ -60,7 +85,7 @@ export function createGraph() {
   return {
     highlight,
     /** @param time_s the moment to show, or `undefined` for the whole run */
-    show(next: Diagram | undefined, time_s: number | undefined): void {
+    show(next: ShownDiagram | undefined, time_s: number | undefined): void {
       [diagram, at_s] = [next, time_s];
       draw();
     },
