@@ -14,7 +14,7 @@ import { type ModelFiles, NO_MODEL_FILES } from '../scenario/source.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
 import { cutShort } from './evaluate/interrupted.js';
 import { CURVE_QUANTILES } from './evaluate/statistics/statistics.js';
-import { type Aggregate, createAggregate } from './explain/aggregate.js';
+import { type Aggregate, createAggregate, type Shown } from './explain/aggregate.js';
 import { createCauseFinder, type Explained } from './explain/cause.js';
 import { type ChainJournal, journalFor } from './explain/chain.js';
 import { reportWithDatasets } from './explain/datasets.js';
@@ -100,100 +100,24 @@ interface Repeated<Run> {
 }
 
 export function createExperiment(scenario: Scenario, models: Models, options: ExperimentOptions): Collector {
-  const {
-    seeds,
-    version,
-    file,
-    queue = 'fast',
-    shuffleTies = false,
-    histories = 'all',
-    settings = [],
-    modelFiles = NO_MODEL_FILES,
-  } = options;
+  const { seeds, version, file, queue = 'fast', shuffleTies = false, modelFiles = NO_MODEL_FILES } = options;
   const aggregate = createAggregate(scenario, version, theoryOf(scenario, models, CURVE_QUANTILES));
-  const kept = new Map<string, Kept>();
+  const shown = createShownRun(scenario, models, options);
   let done = 0;
   /** Index at which the next seed is expected. */
   let next = 0;
-  let following = options.follow;
-  const common = { queue, shuffleTies, histories };
-  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
-    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
-  const repeat = (seed: string): Repeated<ReturnType<typeof follow>> => {
-    const { span, subject, isIncorrect } = kept.get(seed)!;
-    const recording = { histories: isIncorrect ? 'all' : histories } as const;
-    if (subject === undefined)
-      return traced(span, (trace) => follow(seed, { ...recording, ...(trace && { trace }) }));
-    const journal = journalFor(subject);
-    return { again: follow(seed, { histories: 'all', journal }), shown: undefined, journal };
-  };
   const explain = createCauseFinder();
-  /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
-  let repeated: ReturnType<typeof repeat> | undefined;
   /** Aggregates the runs so far, and repeats the run to show. */
-  const replay = (requested?: number, inputs?: Inputs) => {
-    const best = aggregate.runToShow();
-    // After an interrupt, only a violation is worth the time of another run.
-    const atHand = requested && !kept.get(best.seed)!.isIncorrect ? repeated?.again.record.seed : undefined;
-    const { seed, why } =
-      atHand === undefined || atHand === best.seed ? best : { seed: atHand, why: 'the first' };
-    const { summary, subject } = kept.get(seed)!;
+  const replay = (requested?: number, inputs?: Inputs): Replayed => {
+    const { settings = [] } = options;
+    const { seed, why } = shown.choose(aggregate.runToShow(), Boolean(requested));
     const all = { ...aggregate.result(inputs), ...(settings.length > 0 && { settings }) };
     const aggregated = requested ? cutShort(all, done, requested) : all;
-    if (
-      options.tracesFailure &&
-      !requested &&
-      following === undefined &&
-      aggregated.verdict === 'fail' &&
-      isSystem(scenario, models)
-    )
-      [following, repeated] = ['system', undefined];
-    if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
-    if (repeated.again.record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
-    return { ...repeated, aggregated, why, summary, subject };
+    if (options.tracesFailure && !requested && aggregated.verdict === 'fail') shown.followSystem();
+    return { ...shown.replay(seed), aggregated, why };
   };
-  type Replayed = ReturnType<typeof replay>;
-  const present = (replayed: Replayed, explained?: Explained): Experiment => {
-    const { again, shown, journal, aggregated, why, summary, subject } = replayed;
-    const { record, traces, system } = again;
-    const result = {
-      ...aggregated,
-      ...(explained && { cause: explained.cause }),
-
-      ...(system && { system }),
-    };
-    const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
-    const { evaluations, informational } = summary;
-    const flags = { shuffleTies, settings };
-    const marked = explained?.record ?? record;
-    const detail = detailOf(scenario, marked, {
-      file,
-      flags,
-      why,
-      evaluations,
-      informational,
-      result,
-      window,
-      chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
-    });
-    const metrics = metricsOfRun(scenario, record);
-    const report = reportWithDatasets(
-      aggregate.report(result, detail),
-      aggregate,
-      { scenario, record },
-      metrics,
-    );
-    const diagram = diagramOf(scenario, models, {
-      record,
-      metrics,
-      expectations: result.expectations,
-      system,
-      loads: again.loads,
-      causes: result.cause?.faults,
-      isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
-    });
-    return { result, report: { ...report, diagram }, record, traces };
-  };
+  const present = (replayed: Replayed, explained?: Explained) =>
+    experimentOf({ scenario, models, options, aggregate }, replayed, explained);
   return {
     get done() {
       return done;
@@ -202,41 +126,16 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       return aggregate.wanted;
     },
     get finished() {
-      return kept.size;
+      return shown.count();
     },
-    simulate(seed) {
-      if (seed !== seeds[0])
-        return simulate(scenario, models, { ...common, seed, watchesDisturbances: true, isShown: false })
-          .record;
-      const at = firstFaultAt(scenario.faults);
-      const trace = at !== undefined && { trace: aroundFault(at) };
-      repeated = { again: follow(seed, { watchesDisturbances: true, ...trace }), shown: undefined };
-      return repeated.again.record;
-    },
+    simulate: shown.simulate,
     add(outcome) {
       next = seeds.indexOf(outcome.seed, next) + 1;
       invariant(next > 0, `seed ${outcome.seed} was requested and arrives in order`);
       done += 1;
       if (outcome.kind === 'lost') return aggregate.lose(outcome);
-      const { seed, span, subject, summary } = outcome;
-      const { evaluations, informational, digest } = summary;
-      const isIncorrect =
-        summary.violations.length > 0 ||
-        scenario.expect.some((each, i) => isCorrectness(each) && evaluations[i]!.verdict === 'fail');
-      kept.set(seed, {
-        summary: { evaluations, informational, digest },
-        span,
-        isIncorrect,
-        ...(subject && { subject }),
-      });
-      if (repeated?.again.record.seed === seed) {
-        const isTraced =
-          span === undefined ||
-          (!span.leadsUp && span.from === repeated.again.trace?.from && span.to <= repeated.again.trace.to);
-        repeated =
-          isTraced && !isIncorrect && subject === undefined ? { ...repeated, shown: span } : undefined;
-      }
-      aggregate.add(summary);
+      shown.keep(outcome);
+      aggregate.add(outcome.summary);
     },
     result: () => aggregate.result(),
     conclude: () => present(replay()),
@@ -259,6 +158,129 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       return present(replayed, runner.stopped ? undefined : explained);
     },
   };
+}
+
+/** Keeps enough of each run to repeat it for the report, and avoids repeating a run that is still at hand. */
+function createShownRun(scenario: Scenario, models: Models, options: ExperimentOptions) {
+  const { seeds, queue = 'fast', shuffleTies = false, histories = 'all' } = options;
+  const kept = new Map<string, Kept>();
+  let following = options.follow;
+  const common = { queue, shuffleTies, histories };
+  const follow = (seed: string, recording: Partial<SimulateOptions>) =>
+    simulateAndFollow(scenario, models, { ...common, seed, ...recording }, following);
+  const repeat = (seed: string): Repeated<FollowedRun> => {
+    const { span, subject, isIncorrect } = kept.get(seed)!;
+    const recording = { histories: isIncorrect ? 'all' : histories } as const;
+    if (subject === undefined)
+      return traced(span, (trace) => follow(seed, { ...recording, ...(trace && { trace }) }));
+    const journal = journalFor(subject);
+    return { again: follow(seed, { histories: 'all', journal }), shown: undefined, journal };
+  };
+  /** The last run that was kept or repeated. The next call of `conclude` often shows the same run. */
+  let repeated: Repeated<FollowedRun> | undefined;
+  return {
+    count: () => kept.size,
+    simulate(seed: string): RunRecord {
+      if (seed !== seeds[0])
+        return simulate(scenario, models, { ...common, seed, watchesDisturbances: true, isShown: false })
+          .record;
+      const at = firstFaultAt(scenario.faults);
+      const trace = at !== undefined && { trace: aroundFault(at) };
+      repeated = { again: follow(seed, { watchesDisturbances: true, ...trace }), shown: undefined };
+      return repeated.again.record;
+    },
+    keep({ seed, span, subject, summary }: FinishedRun): void {
+      const { evaluations, informational, digest } = summary;
+      const isIncorrect =
+        summary.violations.length > 0 ||
+        scenario.expect.some((each, i) => isCorrectness(each) && evaluations[i]!.verdict === 'fail');
+      kept.set(seed, {
+        summary: { evaluations, informational, digest },
+        span,
+        isIncorrect,
+        ...(subject && { subject }),
+      });
+      if (repeated?.again.record.seed === seed) {
+        const isTraced =
+          span === undefined ||
+          (!span.leadsUp && span.from === repeated.again.trace?.from && span.to <= repeated.again.trace.to);
+        repeated =
+          isTraced && !isIncorrect && subject === undefined ? { ...repeated, shown: span } : undefined;
+      }
+    },
+    choose(best: Shown, isInterrupted: boolean): Shown {
+      // After an interrupt, only a violation is worth the time of another run.
+      const atHand =
+        isInterrupted && !kept.get(best.seed)!.isIncorrect ? repeated?.again.record.seed : undefined;
+      return atHand === undefined || atHand === best.seed ? best : { seed: atHand, why: 'the first' };
+    },
+    followSystem(): void {
+      if (following === undefined && isSystem(scenario, models))
+        [following, repeated] = ['system', undefined];
+    },
+    replay(seed: string) {
+      const { summary, subject } = kept.get(seed)!;
+      if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
+      if (repeated.again.record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
+      return { ...repeated, summary, subject };
+    },
+  };
+}
+
+type FollowedRun = ReturnType<typeof simulateAndFollow>;
+
+interface Replayed extends ReturnType<ReturnType<typeof createShownRun>['replay']> {
+  readonly aggregated: Result;
+  readonly why: string;
+}
+
+interface Setting {
+  readonly scenario: Scenario;
+  readonly models: Models;
+  readonly options: ExperimentOptions;
+  readonly aggregate: Aggregate;
+}
+
+function experimentOf(
+  { scenario, models, options, aggregate }: Setting,
+  replayed: Replayed,
+  explained?: Explained,
+): Experiment {
+  const { file, shuffleTies = false, settings = [] } = options;
+  const { again, shown, journal, aggregated, why, summary, subject } = replayed;
+  const { record, traces, system } = again;
+  const result = { ...aggregated, ...(explained && { cause: explained.cause }), ...(system && { system }) };
+  const window = shown && again.trace && windowRows(shown, again.trace, again.nodes);
+  const { evaluations, informational } = summary;
+  const flags = { shuffleTies, settings };
+  const marked = explained?.record ?? record;
+  const detail = detailOf(scenario, marked, {
+    file,
+    flags,
+    why,
+    evaluations,
+    informational,
+    result,
+    window,
+    chain: journal && { steps: journal.chain(marked), expectation: subject?.expectation },
+  });
+  const metrics = metricsOfRun(scenario, record);
+  const report = reportWithDatasets(
+    aggregate.report(result, detail),
+    aggregate,
+    { scenario, record },
+    metrics,
+  );
+  const diagram = diagramOf(scenario, models, {
+    record,
+    metrics,
+    expectations: result.expectations,
+    system,
+    loads: again.loads,
+    causes: result.cause?.faults,
+    isOverloaded: result.verdict === 'fail' && result.steadiness.kind === 'growing',
+  });
+  return { result, report: { ...report, diagram }, record, traces };
 }
 
 /**

@@ -145,7 +145,7 @@ function syntaxProblems(document: Document.Parsed, { restore }: Guarded): readon
   }));
 }
 
-function convert(contents: ParsedNode, text: string, { restore }: Guarded): DocumentResult {
+function convert(contents: ParsedNode, text: string, guarded: Guarded): DocumentResult {
   const problems: FoundProblem[] = [];
   const anchors = new Map<string, ParsedNode>();
   let visited = 0;
@@ -168,7 +168,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
       );
       return { kind: 'list', items: items.filter((item) => item !== undefined), offset: at };
     }
-    return scalar(node, at);
+    return scalarOf(node, at, text, guarded);
   }
 
   function expand(anchor: string, at: number, depth: number): Node {
@@ -199,7 +199,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
         });
         continue;
       }
-      const name = restore(String(key.source ?? key.value));
+      const name = guarded.restore(String(key.source ?? key.value));
       if (seen.has(name))
         problems.push({
           offset: keyOffset,
@@ -218,22 +218,22 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
     return entries;
   }
 
-  function scalar(node: ParsedNode, at: number): Node {
-    const { value, source, type } = node as { value: unknown; source?: string; type?: string };
-    const quoted = type === 'QUOTE_DOUBLE' || type === 'QUOTE_SINGLE';
-    const written = restore(source ?? '');
-    if (type === 'BLOCK_LITERAL' && /^\S/.test(written)) {
-      const line = text.indexOf('\n', at) + 1;
-      const indent = text.slice(line).search(/\S/);
-      return { kind: 'scalar', value: written, text: written, offset: line + indent, exact: true, indent };
-    }
-    const offset = quoted ? at + 1 : at;
-    const plain = typeof value === 'number' || typeof value === 'boolean' || value === null ? value : written;
-    return { kind: 'scalar', value: plain, text: written, offset, exact: text.startsWith(written, offset) };
-  }
-
   const root = walk(contents, 0, 0);
   return problems.length === 0 ? { ok: true, root } : { ok: false, problems };
+}
+
+function scalarOf(node: ParsedNode, at: number, text: string, { restore }: Guarded): Node {
+  const { value, source, type } = node as { value: unknown; source?: string; type?: string };
+  const quoted = type === 'QUOTE_DOUBLE' || type === 'QUOTE_SINGLE';
+  const written = restore(source ?? '');
+  if (type === 'BLOCK_LITERAL' && /^\S/.test(written)) {
+    const line = text.indexOf('\n', at) + 1;
+    const indent = text.slice(line).search(/\S/);
+    return { kind: 'scalar', value: written, text: written, offset: line + indent, exact: true, indent };
+  }
+  const offset = quoted ? at + 1 : at;
+  const plain = typeof value === 'number' || typeof value === 'boolean' || value === null ? value : written;
+  return { kind: 'scalar', value: plain, text: written, offset, exact: text.startsWith(written, offset) };
 }
 
 const bomb = (offset: number): FoundProblem => ({

@@ -255,6 +255,11 @@ const clientFields = (outside: Outside) => ({
       'The data type of each key, which the checkers need. It is inferred if the only operations are read, write, cas and append. With `write-once-register`, only the first write of a key takes effect. A later write must fail, or return the value of the key.',
   }).optional(),
   ...policyFields(CLIENT_DEFAULTS),
+  ...clientLimitFields(),
+});
+
+/** The fields that decide when, and how much, a client group sends and records. */
+const clientLimitFields = () => ({
   priority: field({
     is: 'count',
     min: 0,

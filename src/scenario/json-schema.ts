@@ -67,87 +67,11 @@ export function scenarioJsonSchema(
   const fields = allFields(outside);
   const all = families.flatMap(({ models }) => models);
   const faults = faultsWith(outside.keywords.fault);
-  const charts: Schema = options.charts === undefined ? {} : { enum: options.charts };
   const places = placeSchemas(section);
-  const sections: Schema = {
-    plugins: {
-      type: 'array',
-      description:
-        'The paths of plugin modules. Each module exports either a family of models or one keyword, such as a distribution, a fault or an expectation.',
-      items: { type: 'string', pattern: MODEL_FILE },
-      examples: [['./my-family.js']],
-    },
-    operations: {
-      type: 'object',
-      description: 'Declares operation names as reads or writes, for checkers, stores, caches and retries.',
-      additionalProperties: { enum: ['read', 'write'] },
-      examples: [{ view: 'read', upload: 'write' }],
-    },
-    keyClasses: keyClassesSchema,
-    regions: places.regions,
-    stacks: places.stacks,
-    nodes: named('The groups of server nodes, keyed by name.', '#/$defs/nodeGroup', 1),
-    network: {
-      $ref: '#/$defs/network',
-      description: 'The default properties of all links, and overrides for specific links.',
-    },
-    clients: named('The groups of clients that generate load, keyed by name.', '#/$defs/clientGroup', 0),
-    faults: {
-      type: 'array',
-      description: 'The faults to inject, and when to inject them.',
-      items: { $ref: '#/$defs/fault' },
-    },
-    expect: {
-      type: 'array',
-      description: 'The expectations. A run fails if any of them fails.',
-      items: expressionRef('expectation'),
-    },
-    observe: {
-      type: 'array',
-      description: 'Expectations that are checked and reported, but do not affect the verdict of the run.',
-      items: expressionRef('expectation'),
-    },
-    unknown: {
-      type: 'array',
-      description:
-        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands run, size and limit warn that their answer ignores it.',
-      items: { type: 'string' },
-    },
-    report: {
-      type: 'array',
-      description:
-        'The charts to draw. The default is all applicable charts. They are written as SVG, and also as PNG with --png.',
-      items: { type: 'string', ...charts },
-    },
-    sweep: {
-      type: 'object',
-      additionalProperties: { anyOf: [...listed, alternatives] },
-      description:
-        'The settings that foretell sweep varies by default. An entry maps a path to a list of values, or maps a name of your choice to named sets of settings (alternatives). A value may contain a range: poisson(100/s..900/s:9) expands to nine rates. For logarithmic steps, write 1..1000:4log. To run a single alternative, use foretell run FILE --set size=small.',
-      examples: [
-        { 'nodes.db.count': [3, 5, 7] },
-        { size: { small: { 'nodes.db.count': 3 }, large: { 'nodes.db.count': 7 } } },
-      ],
-    },
-    hunt: {
-      ...section(fields.hunt, {
-        vary: {
-          ...varied,
-          description:
-            'Values that are randomised for each seed. Each entry is a path with a list of values or with a range. Sampling from a range gives each order of magnitude a similar chance.',
-          examples: [
-            { 'nodes.db.params.reads': ['log', 'lease'], 'clients.users.arrivals': 'poisson(50/s..400/s)' },
-          ],
-        },
-      }),
-      description:
-        'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
-    },
-  };
   return {
     $schema: DRAFT,
     title: 'Foretell scenario',
-    ...section(fields.top, sections, ['nodes']),
+    ...section(fields.top, sectionsOf(fields, places, options.charts), ['nodes']),
     // The entry for one copy of a stack only overrides values.
     if: { required: ['stacks'] },
     else: { properties: COMPLETE_GROUPS },
@@ -203,6 +127,95 @@ export function scenarioJsonSchema(
     },
   };
 }
+
+/** The top-level keys that hold mappings and lists. */
+function sectionsOf(
+  fields: AllFields,
+  places: ReturnType<typeof placeSchemas>,
+  chartNames: readonly string[] | undefined,
+): Schema {
+  const charts: Schema = chartNames === undefined ? {} : { enum: chartNames };
+  return {
+    plugins: {
+      type: 'array',
+      description:
+        'The paths of plugin modules. Each module exports either a family of models or one keyword, such as a distribution, a fault or an expectation.',
+      items: { type: 'string', pattern: MODEL_FILE },
+      examples: [['./my-family.js']],
+    },
+    operations: {
+      type: 'object',
+      description: 'Declares operation names as reads or writes, for checkers, stores, caches and retries.',
+      additionalProperties: { enum: ['read', 'write'] },
+      examples: [{ view: 'read', upload: 'write' }],
+    },
+    keyClasses: keyClassesSchema,
+    regions: places.regions,
+    stacks: places.stacks,
+    nodes: named('The groups of server nodes, keyed by name.', '#/$defs/nodeGroup', 1),
+    network: {
+      $ref: '#/$defs/network',
+      description: 'The default properties of all links, and overrides for specific links.',
+    },
+    clients: named('The groups of clients that generate load, keyed by name.', '#/$defs/clientGroup', 0),
+    faults: {
+      type: 'array',
+      description: 'The faults to inject, and when to inject them.',
+      items: { $ref: '#/$defs/fault' },
+    },
+    expect: {
+      type: 'array',
+      description: 'The expectations. A run fails if any of them fails.',
+      items: expressionRef('expectation'),
+    },
+    observe: {
+      type: 'array',
+      description: 'Expectations that are checked and reported, but do not affect the verdict of the run.',
+      items: expressionRef('expectation'),
+    },
+    unknown: {
+      type: 'array',
+      description:
+        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands run, size and limit warn that their answer ignores it.',
+      items: { type: 'string' },
+    },
+    report: {
+      type: 'array',
+      description:
+        'The charts to draw. The default is all applicable charts. They are written as SVG, and also as PNG with --png.',
+      items: { type: 'string', ...charts },
+    },
+    ...variationSections(fields),
+  };
+}
+
+/** The keys that say what `foretell sweep` and `foretell hunt` vary. */
+const variationSections = (fields: AllFields): Schema => ({
+  sweep: {
+    type: 'object',
+    additionalProperties: { anyOf: [...listed, alternatives] },
+    description:
+      'The settings that foretell sweep varies by default. An entry maps a path to a list of values, or maps a name of your choice to named sets of settings (alternatives). A value may contain a range: poisson(100/s..900/s:9) expands to nine rates. For logarithmic steps, write 1..1000:4log. To run a single alternative, use foretell run FILE --set size=small.',
+    examples: [
+      { 'nodes.db.count': [3, 5, 7] },
+      { size: { small: { 'nodes.db.count': 3 }, large: { 'nodes.db.count': 7 } } },
+    ],
+  },
+  hunt: {
+    ...section(fields.hunt, {
+      vary: {
+        ...varied,
+        description:
+          'Values that are randomised for each seed. Each entry is a path with a list of values or with a range. Sampling from a range gives each order of magnitude a similar chance.',
+        examples: [
+          { 'nodes.db.params.reads': ['log', 'lease'], 'clients.users.arrivals': 'poisson(50/s..400/s)' },
+        ],
+      },
+    }),
+    description:
+      'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
+  },
+});
 
 /** The JSON output of each command, keyed by the name of its schema. */
 const RESULTS: Readonly<Record<string, z.ZodType>> = {

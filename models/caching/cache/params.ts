@@ -119,8 +119,6 @@ type Params = ParamsOf<typeof patternParams>;
 
 /** Finds settings that contradict each other or would have no effect. */
 export function checkPatterns(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const isQueue = (param: string) => groupsOf(param).some((group) => group.isQueue);
-  const isAside = p.upstream.length === 0;
   const isVersioned = p.invalidation === 'versioned-keys';
   const hasDeletes = !isVersioned && p.invalidation !== 'ttl';
   return [
@@ -131,6 +129,43 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
       'either capacity or memory, but not both, because memory overrides capacity',
       'memory',
     ),
+    ...checkStores(p, groupsOf),
+    rule(
+      !hasDeletes && p.holdOff > 0,
+      'holdOff',
+      'none, because holdOff works only if invalidation is sync or event',
+      'invalidation',
+    ),
+    rule(
+      p.ttl === Infinity && p.stampede === 'xfetch',
+      'stampede',
+      'a value other than xfetch, because entries never expire (set ttl to use xfetch)',
+      'ttl',
+    ),
+    rule(
+      p.refreshAhead > 0 && p.ttl === Infinity,
+      'refreshAhead',
+      'none, because entries never expire (set ttl to use refreshAhead)',
+      'ttl',
+    ),
+    rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', 'none, or a time shorter than ttl'),
+    rule(
+      p.negativeTtl < Infinity && p.negativeTtl > p.ttl,
+      'negativeTtl',
+      'a time no longer than ttl, because ttl also limits negative responses',
+      'ttl',
+    ),
+    rule(p.lockRetry === 0, 'lockRetry', 'a time above 0, such as 20ms'),
+    rule(p.flushAfter === 0, 'flushAfter', 'a time above 0, such as 100ms'),
+  ];
+}
+
+/** Checks the settings that depend on the backing store, and on the store for the versions of keys. */
+function checkStores(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const isQueue = (param: string) => groupsOf(param).some((group) => group.isQueue);
+  const isAside = p.upstream.length === 0;
+  const isVersioned = p.invalidation === 'versioned-keys';
+  return [
     rule(
       groupsOf('upstream').some(({ isOwn }) => isOwn),
       'upstream',
@@ -167,33 +202,6 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
       'versionStore',
       'the name of a node group, because versioned-keys needs a store for the versions of keys',
     ),
-    rule(
-      !hasDeletes && p.holdOff > 0,
-      'holdOff',
-      'none, because holdOff works only if invalidation is sync or event',
-      'invalidation',
-    ),
-    rule(
-      p.ttl === Infinity && p.stampede === 'xfetch',
-      'stampede',
-      'a value other than xfetch, because entries never expire (set ttl to use xfetch)',
-      'ttl',
-    ),
-    rule(
-      p.refreshAhead > 0 && p.ttl === Infinity,
-      'refreshAhead',
-      'none, because entries never expire (set ttl to use refreshAhead)',
-      'ttl',
-    ),
-    rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', 'none, or a time shorter than ttl'),
-    rule(
-      p.negativeTtl < Infinity && p.negativeTtl > p.ttl,
-      'negativeTtl',
-      'a time no longer than ttl, because ttl also limits negative responses',
-      'ttl',
-    ),
-    rule(p.lockRetry === 0, 'lockRetry', 'a time above 0, such as 20ms'),
-    rule(p.flushAfter === 0, 'flushAfter', 'a time above 0, such as 100ms'),
   ];
 }
 

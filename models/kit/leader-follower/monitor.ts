@@ -20,6 +20,7 @@ import { isWrite } from './state.js';
 import type { Entry, LeaderFollower, RULES, State } from './types.js';
 
 type Found = Violation<(typeof RULES)[number]> | undefined;
+type Group = MonitoredGroup<LeaderFollower>;
 
 /** A node's state when it was last checked. */
 interface Seen {
@@ -30,30 +31,15 @@ interface Seen {
   commitIndex: number;
 }
 
-export function monitor({
-  members,
-  name,
-  check,
-  measure,
-  isBounded,
-}: MonitoredGroup<LeaderFollower>): Monitor<LeaderFollower> {
+export function monitor(group: Group): Monitor<LeaderFollower> {
+  const { members, name, check } = group;
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
   );
   const leaders = new Map<number, NodeId>();
   const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
   const ledger = createLedger();
-  const failovers = measureFailovers({ measure, isBounded });
-
-  const checkEpoch = (node: NodeId, was: Seen, { fencing, epoch }: State): Found =>
-    fencing && epoch !== was.epoch
-      ? check(
-          'epochs-only-grow',
-          epoch > was.epoch,
-          () =>
-            `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
-        )
-      : undefined;
+  const failovers = measureFailovers(group);
 
   const checkLeader = (node: NodeId, state: State, now: Instant): Found => {
     const other = leaders.get(state.epoch);
@@ -73,13 +59,9 @@ export function monitor({
    * Checks that no acknowledged write was lost. `lost` lists the acknowledged writes that the leader of the latest
    * epoch lacks.
    */
-  const checkKept = (lost: readonly Entry[], node: NodeId, { keeps, epoch }: State): Found => {
+  const checkKept = (lost: readonly Entry[], node: NodeId, state: State): Found => {
     if (lost.length > 0) failovers.lost(lost);
-    if (!keeps) return undefined;
-    return check('acknowledged-is-kept', lost.length === 0, () => {
-      const [first] = lost as readonly [Entry];
-      return `${name(node)} leads epoch ${epoch} without the acknowledged entry ${first.index} of epoch ${first.epoch}. Acknowledged entries lost: ${lost.length}.`;
-    });
+    return state.keeps ? checkNoneLost(group, lost, node, state) : undefined;
   };
 
   /**
@@ -93,20 +75,9 @@ export function monitor({
           check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
         );
 
-  const checkApplied = (node: NodeId, state: State): Found =>
-    check(
-      'applied-in-order',
-      state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state),
-      () =>
-        `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
-    );
-
   const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
     if (state.role !== 'leader' || state.commitIndex <= was.commitIndex) return undefined;
     const index = state.commitIndex;
-    const holds = (other: State | undefined) =>
-      other !== undefined && other.durableIndex >= index && epochAt(other, index) === epochAt(state, index);
-    const holders = members.filter((id) => holds(seen.get(id)!.state));
     const newlyCommitted = entriesBetween(state, was.commitIndex, index).filter(isWrite);
     // A new leader also commits the entries that it inherited, which does not show that clients can write again. It
     // responds only after it has applied those entries.
@@ -115,14 +86,7 @@ export function monitor({
     failovers.forget(ledger.settled(state));
     failovers.committed(newlyCommitted, now);
     const missing = ledger.acknowledged(newlyCommitted);
-    return (
-      check(
-        'enough-copies',
-        holders.length >= state.copies,
-        () =>
-          `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${index}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
-      ) ?? checkKept(missing, node, state)
-    );
+    return checkCopies(group, seen, node, state) ?? checkKept(missing, node, state);
   };
 
   return {
@@ -138,10 +102,10 @@ export function monitor({
       const was = seen.get(node)!;
       was.state = state;
       const found =
-        checkEpoch(node, was, state) ??
+        checkEpoch(group, node, was, state) ??
         checkLeader(node, state, now) ??
         checkLog(node, was, state) ??
-        checkApplied(node, state) ??
+        checkApplied(group, node, state) ??
         checkCommit(node, was, state, now);
       was.epoch = state.epoch;
       was.last = state.log.at(-1);
@@ -150,6 +114,53 @@ export function monitor({
     },
   };
 }
+
+const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { fencing, epoch }: State): Found =>
+  fencing && epoch !== was.epoch
+    ? check(
+        'epochs-only-grow',
+        epoch > was.epoch,
+        () =>
+          `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
+      )
+    : undefined;
+
+const checkApplied = ({ name, check }: Group, node: NodeId, state: State): Found =>
+  check(
+    'applied-in-order',
+    state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state),
+    () =>
+      `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
+  );
+
+function checkCopies(
+  { members, name, check }: Group,
+  seen: ReadonlyMap<NodeId, Seen>,
+  node: NodeId,
+  state: State,
+): Found {
+  const index = state.commitIndex;
+  const holds = (other: State | undefined) =>
+    other !== undefined && other.durableIndex >= index && epochAt(other, index) === epochAt(state, index);
+  const holders = members.filter((id) => holds(seen.get(id)!.state));
+  return check(
+    'enough-copies',
+    holders.length >= state.copies,
+    () =>
+      `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${index}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
+  );
+}
+
+const checkNoneLost = (
+  { name, check }: Group,
+  lost: readonly Entry[],
+  node: NodeId,
+  { epoch }: State,
+): Found =>
+  check('acknowledged-is-kept', lost.length === 0, () => {
+    const [first] = lost as readonly [Entry];
+    return `${name(node)} leads epoch ${epoch} without the acknowledged entry ${first.index} of epoch ${first.epoch}. Acknowledged entries lost: ${lost.length}.`;
+  });
 
 /** How the replication lag is read from a node's state. */
 export const lagView: LogView<State> = {

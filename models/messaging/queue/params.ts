@@ -300,7 +300,6 @@ const NEEDS_ACK = 'the default value, because this parameter has an effect only 
 
 /** Checks combinations of parameters. At this stage, a list of nodes holds one entry per group, not one per node. */
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const groups = p.consumers.length + p.subscribers.length;
   const times = [
     'visibilityTimeout',
     'renewEvery',
@@ -310,31 +309,8 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     'heartbeat',
   ] as const;
   const neverTimesOut = p.visibilityTimeout === Infinity && p.visibilityTimeouts.length === 0;
-  const others = new Set(
-    [...groupsOf('consumers'), ...groupsOf('subscribers')].flatMap(({ name, isOwn }) => (isOwn ? [] : name)),
-  );
   return [
-    rule(
-      others.size < groups,
-      p.subscribers.length > 0 ? 'subscribers' : 'consumers',
-      'node groups other than the queue itself, with no group listed twice across consumers and subscribers',
-    ),
-    rule(
-      ![0, groups].includes(p.prefetchByGroup.length),
-      'prefetchByGroup',
-      `one number for each group in consumers and subscribers (${groups} in total)`,
-    ),
-    rule(
-      p.copyPer === 'node' && p.subscribers.length === 0,
-      'copyPer',
-      'the value group, because the queue has no subscribers',
-      'subscribers',
-    ),
-    rule(
-      p.copyPer === 'node' && groupsOf('subscribers').some(({ changesSize }) => changesSize),
-      'copyPer',
-      'the value group, because a group of subscribers changes size, and subscriptions cannot come and go',
-    ),
+    ...checkConsumers(p, groupsOf),
     rule(
       p.renewEvery < Infinity && p.renewEvery >= p.visibilityTimeout,
       'renewEvery',
@@ -369,21 +345,56 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'the value leader, because connectTo: any requires replication: raft',
       'replication',
     ),
-    rule(p.ack === 'auto' && p.prefetch !== 1, 'prefetch', NEEDS_ACK, 'ack'),
-    rule(p.ack === 'auto' && p.maxDeliveries < Infinity, 'maxDeliveries', NEEDS_ACK, 'ack'),
-    rule(p.ack === 'auto' && p.retryFor < Infinity, 'retryFor', NEEDS_ACK, 'ack'),
-    rule(p.ack === 'auto' && p.maxUnackedPerKey < Infinity, 'maxUnackedPerKey', NEEDS_ACK, 'ack'),
-    rule(
-      p.ordering === 'key' && p.maxUnackedPerKey < Infinity,
-      'maxUnackedPerKey',
-      'the default value, because ordering: key already allows only one delivery per key',
-      'ordering',
-    ),
-    rule(p.ack === 'auto' && p.onFailure !== 'requeue', 'onFailure', NEEDS_ACK, 'ack'),
+    ...checkAcknowledgement(p),
     rule(p.visibilityTimeouts.includes(0), 'visibilityTimeouts', 'more than 0s'),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];
 }
+
+function checkConsumers(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const groups = p.consumers.length + p.subscribers.length;
+  const others = new Set(
+    [...groupsOf('consumers'), ...groupsOf('subscribers')].flatMap(({ name, isOwn }) => (isOwn ? [] : name)),
+  );
+  return [
+    rule(
+      others.size < groups,
+      p.subscribers.length > 0 ? 'subscribers' : 'consumers',
+      'node groups other than the queue itself, with no group listed twice across consumers and subscribers',
+    ),
+    rule(
+      ![0, groups].includes(p.prefetchByGroup.length),
+      'prefetchByGroup',
+      `one number for each group in consumers and subscribers (${groups} in total)`,
+    ),
+    rule(
+      p.copyPer === 'node' && p.subscribers.length === 0,
+      'copyPer',
+      'the value group, because the queue has no subscribers',
+      'subscribers',
+    ),
+    rule(
+      p.copyPer === 'node' && groupsOf('subscribers').some(({ changesSize }) => changesSize),
+      'copyPer',
+      'the value group, because a group of subscribers changes size, and subscriptions cannot come and go',
+    ),
+  ];
+}
+
+/** Checks the parameters that concern unacknowledged deliveries. */
+const checkAcknowledgement = (p: Params) => [
+  rule(p.ack === 'auto' && p.prefetch !== 1, 'prefetch', NEEDS_ACK, 'ack'),
+  rule(p.ack === 'auto' && p.maxDeliveries < Infinity, 'maxDeliveries', NEEDS_ACK, 'ack'),
+  rule(p.ack === 'auto' && p.retryFor < Infinity, 'retryFor', NEEDS_ACK, 'ack'),
+  rule(p.ack === 'auto' && p.maxUnackedPerKey < Infinity, 'maxUnackedPerKey', NEEDS_ACK, 'ack'),
+  rule(
+    p.ordering === 'key' && p.maxUnackedPerKey < Infinity,
+    'maxUnackedPerKey',
+    'the default value, because ordering: key already allows only one delivery per key',
+    'ordering',
+  ),
+  rule(p.ack === 'auto' && p.onFailure !== 'requeue', 'onFailure', NEEDS_ACK, 'ack'),
+];
 
 export const appliesWhen: AppliesWhen<typeof params> = {
   backoffMax: { backoff: { above: 0 } },

@@ -21,32 +21,58 @@ import type { RULES, ShardedStore } from './types.js';
 type Found = Violation<(typeof RULES)[number]> | undefined;
 type Applied = Extract<Event, { kind: 'applied' }>;
 
-export function monitor({
-  members,
-  name,
-  check,
-  measure,
-}: MonitoredGroup<ShardedStore>): Monitor<ShardedStore> {
-  const up = new Map<NodeId, State>();
-  const ledgers = new Map<number, Ledger>();
-  const metrics = measureChanges(measure);
-  const views = new Map<string, string>();
-  const coordinator = members[0]!;
-  /** The coordinator's latest configuration. */
-  let config: Config | undefined;
-
-  const ledgerOf = (slot: number): Ledger => {
-    const known = ledgers.get(slot) ?? emptyLedger();
-    ledgers.set(slot, known);
-    return known;
+export function monitor(group: MonitoredGroup<ShardedStore>): Monitor<ShardedStore> {
+  const metrics = measureChanges(group.measure);
+  const rules = new Rules(group, metrics);
+  const { up } = rules;
+  const coordinator = group.members[0]!;
+  return {
+    crashed(node, now) {
+      up.delete(node);
+      metrics.crashed(node, now);
+    },
+    after(node, state, now) {
+      const isStart = !up.has(node);
+      up.set(node, state);
+      let found: Found;
+      // Operations replayed at a start are not new; the resulting state is checked instead.
+      if (isStart) found = rules.checkStart(node);
+      else for (const event of state.events) found ??= rules.checkEvent(node, state, event, now);
+      const next = state.lead?.durable.config;
+      if (node === coordinator && next !== undefined && next !== rules.config)
+        found ??= rules.checkConfig(now, next);
+      metrics.step(node, state);
+      return found;
+    },
   };
+}
+
+/** The checks, and what they remember of earlier steps. */
+class Rules {
+  readonly up = new Map<NodeId, State>();
+  /** The coordinator's latest configuration. */
+  config: Config | undefined;
+  private readonly ledgers = new Map<number, Ledger>();
+  private readonly views = new Map<string, string>();
+
+  constructor(
+    private readonly group: MonitoredGroup<ShardedStore>,
+    private readonly metrics: ReturnType<typeof measureChanges>,
+  ) {}
+
+  private ledgerOf(slot: number): Ledger {
+    const known = this.ledgers.get(slot) ?? emptyLedger();
+    this.ledgers.set(slot, known);
+    return known;
+  }
 
   /**
    * Checks that an applied operation is either newly committed or equal to the operation already committed at its
    * position.
    */
-  const checkApplied = (node: NodeId, { slot, position, operation, view }: Applied): Found => {
-    const ledger = ledgerOf(slot);
+  private checkApplied(node: NodeId, { slot, position, operation, view }: Applied): Found {
+    const { name, check } = this.group;
+    const ledger = this.ledgerOf(slot);
     const { operations, machine } = ledger;
     if (position <= operations.length) {
       const { client, sequence } = operations[position - 1]!;
@@ -75,13 +101,14 @@ export function monitor({
     operations.push(operation);
     applyOperation(machine, operation);
     Object.assign(ledger, { view, by: node });
-    return found ?? checkHeld(slot, position);
-  };
+    return found ?? this.checkHeld(slot, position);
+  }
 
   /** Checks that every running holder of the slot has `position` operations on disk. */
-  const checkHeld = (slot: number, position: number): Found => {
-    for (const holder of config?.views[slot]?.holders ?? []) {
-      const state = up.get(holder);
+  private checkHeld(slot: number, position: number): Found {
+    const { name, check } = this.group;
+    for (const holder of this.config?.views[slot]?.holders ?? []) {
+      const state = this.up.get(holder);
       if (state === undefined) continue;
       const held = state.slots.get(slot);
       const has = isWhole(held) ? durableLength(held, state) : 0;
@@ -94,91 +121,74 @@ export function monitor({
       if (found !== undefined) return found;
     }
     return undefined;
-  };
+  }
 
-  const checkCopy = (node: NodeId, slot: number, { number, holders }: View): Found => {
-    const state = up.get(node);
+  private checkCopy(node: NodeId, slot: number, { number, holders }: View): Found {
+    const { name, check } = this.group;
+    const state = this.up.get(node);
     if (state === undefined || !holders.includes(node)) return undefined;
-    const lack = lackOf(state, slot, ledgerOf(slot));
+    const lack = lackOf(state, slot, this.ledgerOf(slot));
     return check(
       'copies-whole',
       lack === undefined,
       () => `${name(node)} is a replica of slot ${slot} in view ${number}, but ${lack}.`,
     );
-  };
+  }
 
-  const checkView = (slot: number, view: View): Found => {
+  private checkView(slot: number, view: View): Found {
     const { number, owner, holders } = view;
     const key = `${slot} ${number}`;
     const text = JSON.stringify([owner, holders]);
-    const known = views.get(key);
-    views.set(key, text);
+    const known = this.views.get(key);
+    this.views.set(key, text);
     if (known === undefined) return undefined;
-    return check(
+    return this.group.check(
       'one-view-per-number',
       known === text,
       () => `Slot ${slot} has two different views with the number ${number}.`,
     );
-  };
+  }
 
-  const checkConfig = (now: Instant, next: Config): Found => {
+  checkConfig(now: Instant, next: Config): Found {
     let found: Found;
     for (const [slot, view] of next.views.entries()) {
-      if (view === config?.views[slot]) continue;
-      found ??= checkView(slot, view);
-      for (const holder of view.holders) found ??= checkCopy(holder, slot, view);
+      if (view === this.config?.views[slot]) continue;
+      found ??= this.checkView(slot, view);
+      for (const holder of view.holders) found ??= this.checkCopy(holder, slot, view);
     }
     const isReached = next.views.every((view, slot) => isAt(view, next.targets[slot]!));
     if (next.complete)
-      found ??= check(
+      found ??= this.group.check(
         'complete-means-held',
         isReached,
         () => `Membership change ${next.change} is marked complete, but a slot is not on its target nodes.`,
       );
-    metrics.decided(next, (slot) => ledgerOf(slot).machine.data.size, now);
-    config = next;
+    this.metrics.decided(next, (slot) => this.ledgerOf(slot).machine.data.size, now);
+    this.config = next;
     return found;
-  };
+  }
 
-  const checkEvent = (node: NodeId, state: State, event: Event, now: Instant): Found => {
+  checkEvent(node: NodeId, state: State, event: Event, now: Instant): Found {
     const { slot } = event;
-    if (event.kind === 'applied') return checkApplied(node, event);
+    if (event.kind === 'applied') return this.checkApplied(node, event);
     if (event.kind === 'deleted') {
-      const isHolder = config?.views[slot]?.holders.includes(node) === true;
-      return check(
+      const isHolder = this.config?.views[slot]?.holders.includes(node) === true;
+      return this.group.check(
         'deleted-when-left',
         !isHolder,
-        () => `${name(node)} deleted slot ${slot} although it is a replica of that slot in the newest view.`,
+        () =>
+          `${this.group.name(node)} deleted slot ${slot} although it is a replica of that slot in the newest view.`,
       );
     }
-    metrics[event.kind](slot, node, now);
+    this.metrics[event.kind](slot, node, now);
     const tenure = state.slots.get(slot)?.tenure;
-    return event.kind === 'owns' && tenure !== undefined ? checkView(slot, tenure.view) : undefined;
-  };
+    return event.kind === 'owns' && tenure !== undefined ? this.checkView(slot, tenure.view) : undefined;
+  }
 
   /** Checks what a node has on disk when it starts. */
-  const checkStart = (node: NodeId): Found => {
+  checkStart(node: NodeId): Found {
     let found: Found;
-    for (const [slot, view] of config?.views.entries() ?? []) found ??= checkCopy(node, slot, view);
+    for (const [slot, view] of this.config?.views.entries() ?? []) found ??= this.checkCopy(node, slot, view);
     return found;
-  };
-
-  return {
-    crashed(node, now) {
-      up.delete(node);
-      metrics.crashed(node, now);
-    },
-    after(node, state, now) {
-      const isStart = !up.has(node);
-      up.set(node, state);
-      let found: Found;
-      // Operations replayed at a start are not new; the resulting state is checked instead.
-      if (isStart) found = checkStart(node);
-      else for (const event of state.events) found ??= checkEvent(node, state, event, now);
-      const next = state.lead?.durable.config;
-      if (node === coordinator && next !== undefined && next !== config) found ??= checkConfig(now, next);
-      metrics.step(node, state);
-      return found;
-    },
-  };
+  }
 }

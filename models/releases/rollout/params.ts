@@ -222,24 +222,28 @@ export function checkParams(
       'stages',
       'gate',
     ),
-    rule(
-      gate.length === 0 && p.gateInterval < Infinity,
-      'gateInterval',
-      'none, because there is no gate',
-      'gate',
-    ),
-    rule(
-      gate.length === 0 && p.monitoring.length > 0,
-      'monitoring',
-      'no value, because there is no gate',
-      'gate',
-    ),
-    rule(
-      p.gateInterval < Infinity && (p.gateInterval > p.bake || p.gateInterval === 0),
-      'gateInterval',
-      'a duration above 0 and at most bake',
-    ),
+    ...checkGate(p),
     rule(p.progressDeadline <= p.minReady, 'progressDeadline', 'a duration above minReady'),
     rule(p.slo === 1, 'slo', 'less than 100%, because an SLO of 100% leaves no error budget'),
   ];
 }
+
+const checkGate = ({ gate = [], gateInterval, monitoring, bake }: Params) => [
+  rule(
+    gate.length === 0 && gateInterval < Infinity,
+    'gateInterval',
+    'none, because there is no gate',
+    'gate',
+  ),
+  rule(
+    gate.length === 0 && monitoring.length > 0,
+    'monitoring',
+    'no value, because there is no gate',
+    'gate',
+  ),
+  rule(
+    gateInterval < Infinity && (gateInterval > bake || gateInterval === 0),
+    'gateInterval',
+    'a duration above 0 and at most bake',
+  ),
+];

@@ -15,6 +15,7 @@ import { isMember, isTail, predecessorOf } from './state.js';
 import type { Chain, Entry, RULES, State } from './types.js';
 
 type Found = Violation<(typeof RULES)[number]> | undefined;
+type Group = MonitoredGroup<Chain>;
 
 /** A node's state when it was last checked. */
 interface Seen {
@@ -25,7 +26,8 @@ interface Seen {
   committed: number;
 }
 
-export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monitor<Chain> {
+export function monitor(group: Group): Monitor<Chain> {
+  const { members, name, check } = group;
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, durableIndex: 0, committed: 0 }]),
   );
@@ -50,36 +52,12 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
           check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
         );
 
-  const checkNeighbours = (node: NodeId, was: Seen, state: State): Found => {
-    const hasChanged = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
-    const before = predecessorOf(state);
-    if (!hasChanged || before === undefined || !isMember(state)) return undefined;
-    const above = seen.get(before)!.state;
-    if (above?.config?.epoch !== state.config?.epoch || above === undefined) return undefined;
-    const index = state.durableIndex;
-    return check(
-      'predecessor-has-more',
-      above.durableIndex >= index && epochAt(above, index) === epochAt(state, index),
-      () => `${name(node)} has entry ${index} on disk, which its predecessor ${name(before)} does not have.`,
-    );
-  };
-
   const checkCommitted = (node: NodeId, was: Seen, state: State): Found => {
     if (state.committed <= was.committed) return undefined;
     const index = state.committed;
     const epoch = epochAt(state, index);
     if (isTail(state)) {
-      const lacking = state.config!.chain.filter((id) => {
-        const other = seen.get(id)!.state;
-        if (other === undefined || other.config?.epoch !== state.config!.epoch) return false;
-        return other.durableIndex < index || epochAt(other, index) !== epoch;
-      });
-      const found = check(
-        'committed-by-all',
-        lacking.length === 0,
-        () =>
-          `${name(node)}, the tail, applied entry ${index}, which ${lacking.map(name).join(', ')} did not have on disk.`,
-      );
+      const found = checkHeldByAll(group, seen, node, state);
       if (found !== undefined) return found;
       for (let at = committed.length; at <= index; at++) committed.push(epochAt(state, at));
     }
@@ -115,7 +93,7 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
       }
       const found =
         checkLog(node, was, state) ??
-        checkNeighbours(node, was, state) ??
+        checkNeighbours(group, seen, node, was, state) ??
         checkCommitted(node, was, state) ??
         checkKept(node, was, state);
       was.epoch = state.config?.epoch ?? 0;
@@ -125,4 +103,46 @@ export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monito
       return found;
     },
   };
+}
+
+function checkNeighbours(
+  { name, check }: Group,
+  seen: ReadonlyMap<NodeId, Seen>,
+  node: NodeId,
+  was: Seen,
+  state: State,
+): Found {
+  const hasChanged = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
+  const before = predecessorOf(state);
+  if (!hasChanged || before === undefined || !isMember(state)) return undefined;
+  const above = seen.get(before)!.state;
+  if (above?.config?.epoch !== state.config?.epoch || above === undefined) return undefined;
+  const index = state.durableIndex;
+  return check(
+    'predecessor-has-more',
+    above.durableIndex >= index && epochAt(above, index) === epochAt(state, index),
+    () => `${name(node)} has entry ${index} on disk, which its predecessor ${name(before)} does not have.`,
+  );
+}
+
+/** Checks that all nodes of the tail's configuration have its last committed entry on disk. */
+function checkHeldByAll(
+  { name, check }: Group,
+  seen: ReadonlyMap<NodeId, Seen>,
+  node: NodeId,
+  state: State,
+): Found {
+  const index = state.committed;
+  const epoch = epochAt(state, index);
+  const lacking = state.config!.chain.filter((id) => {
+    const other = seen.get(id)!.state;
+    if (other === undefined || other.config?.epoch !== state.config!.epoch) return false;
+    return other.durableIndex < index || epochAt(other, index) !== epoch;
+  });
+  return check(
+    'committed-by-all',
+    lacking.length === 0,
+    () =>
+      `${name(node)}, the tail, applied entry ${index}, which ${lacking.map(name).join(', ')} did not have on disk.`,
+  );
 }

@@ -15,16 +15,36 @@ import { covers, idOf, merge, type Version } from './versions.js';
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 export function monitor(group: MonitoredGroup<Leaderless>): Monitor<Leaderless> {
-  const { name, check, measure } = group;
   const lag = measuresLag(group) ? measureLag(group) : undefined;
+  const measures = measureNotes(group.measure);
+  const agreement = measureAgreement(group.measure);
+  const checkNote = createNoteCheck(group);
+  return {
+    after(node, state, now) {
+      agreement.saw(node, state);
+      lag?.after(node, state, now);
+      let broken: Found;
+      for (const note of state.notes) {
+        measures.saw(note, node, state.rule, now);
+        broken ??= checkNote(note, node, state);
+      }
+      return broken;
+    },
+    crashed: (node) => lag?.crashed(node),
+    ended(now) {
+      agreement.ended();
+      lag?.ended(now);
+    },
+  };
+}
+
+function createNoteCheck({ name, check }: MonitoredGroup<Leaderless>) {
   /** A description of each write, by version. */
   const issued = new Map<string, string>();
   /** Nodes that have stored a version that is not acknowledged yet. */
   const holders = new Map<string, Set<NodeId>>();
   /** For each node and key, the tombstones that the node has stored at any time. */
   const deletes = new Map<string, Versions>();
-  const measures = measureNotes(measure);
-  const agreement = measureAgreement(measure);
 
   function kept(node: NodeId, state: State, place: Place, versions: Versions): Found {
     for (const version of versions) {
@@ -80,7 +100,7 @@ export function monitor(group: MonitoredGroup<Leaderless>): Monitor<Leaderless> 
     );
   }
 
-  function evaluate(note: Note, node: NodeId, state: State): Found {
+  return (note: Note, node: NodeId, state: State): Found => {
     if (note.kind === 'issued') {
       issued.set(idOf(note.version), writtenAs(note.slot, note.version));
       holders.set(idOf(note.version), new Set());
@@ -90,24 +110,6 @@ export function monitor(group: MonitoredGroup<Leaderless>): Monitor<Leaderless> 
       return reconciled(node, state, note.place.slot, note.versions);
     } else if (note.kind === 'acknowledged') return acknowledged(node, note.version, note.need);
     return undefined;
-  }
-
-  return {
-    after(node, state, now) {
-      agreement.saw(node, state);
-      lag?.after(node, state, now);
-      let broken: Found;
-      for (const note of state.notes) {
-        measures.saw(note, node, state.rule, now);
-        broken ??= evaluate(note, node, state);
-      }
-      return broken;
-    },
-    crashed: (node) => lag?.crashed(node),
-    ended(now) {
-      agreement.ended();
-      lag?.ended(now);
-    },
   };
 }
 

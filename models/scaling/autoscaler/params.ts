@@ -184,40 +184,48 @@ export function planOf(p: Params, group: string, capacity: number | undefined): 
 
 const SPEC_REPLACES = ['metric', 'target', 'adjustments', 'behavior'] as const;
 
+const isLikeKubernetes = (p: Params): boolean => p.like === KUBERNETES || p.spec !== undefined;
+
+/** Refuses the parameters in `names` if `broken` holds and they differ from their defaults. */
+const notWith = (p: Params, broken: boolean, names: readonly (keyof Params)[], why: string) =>
+  names.map((name) =>
+    rule(
+      broken && p[name] !== DEFAULTS[name],
+      name,
+      `no value, because ${why}`,
+      'like',
+      'spec',
+      'adjustments',
+      'target',
+    ),
+  );
+
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const [scaled, ...more] = groupsOf('group');
-  const timing = [
+  const isKubernetes = isLikeKubernetes(p);
+  const common = [
     rule(p.decisionInterval === 0, 'decisionInterval', 'a duration above 0'),
     rule(p.window === 0, 'window', 'a duration above 0'),
-  ];
-  const isKubernetes = p.like === KUBERNETES || p.spec !== undefined;
-  const notWith = (broken: boolean, names: readonly (keyof Params)[], why: string) =>
-    names.map((name) =>
-      rule(
-        broken && p[name] !== DEFAULTS[name],
-        name,
-        `no value, because ${why}`,
-        'like',
-        'spec',
-        'adjustments',
-        'target',
-      ),
-    );
-  const common = [
-    ...timing,
     ...notWith(
+      p,
       isKubernetes,
       ['scaleUpWindow', 'scaleDownWindow'],
       'Kubernetes takes its windows from behavior',
     ),
-    ...notWith(p.adjustments === undefined, ['cooldown'], 'it applies only to steps'),
-    ...notWith(p.spec === undefined, ['metricNames'], 'it applies only to a spec'),
-    ...notWith(!isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES}`),
+    ...notWith(p, p.adjustments === undefined, ['cooldown'], 'it applies only to steps'),
+    ...notWith(p, p.spec === undefined, ['metricNames'], 'it applies only to a spec'),
+    ...notWith(p, !isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES}`),
   ];
   if (p.spec !== undefined)
-    return [...common, ...notWith(true, [...SPEC_REPLACES, 'min', 'max'], 'the spec replaces it')];
+    return [...common, ...notWith(p, true, [...SPEC_REPLACES, 'min', 'max'], 'the spec replaces it')];
   if (scaled === undefined || more.length > 0 || scaled.isOwn)
     return [rule(true, 'group', 'the name of one other node group')];
+  return [...common, ...checkTargets(p, scaled)];
+}
+
+/** Checks the metrics, targets and bounds on the size against the group that is scaled. */
+function checkTargets(p: Params, scaled: NamedGroup) {
+  const isKubernetes = isLikeKubernetes(p);
   const isOfMachines = hostsNodes.of(scaled.model) !== undefined && p.metric === undefined;
   const { signals } = planOf(p, scaled.name, isOfMachines ? 1 : undefined);
   const thresholds = p.target ?? p.adjustments?.map(({ threshold }) => threshold) ?? [];
@@ -227,13 +235,14 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
   const { text, unit = 'count' } = signals[p.adjustments ? 0 : wrong] ?? {};
   const given = p.adjustments ? 'adjustments' : 'target';
   return [
-    ...common,
     ...notWith(
+      p,
       isOfMachines,
       ['target', 'adjustments', 'tolerance'],
       'machines are added and removed as their nodes need them',
     ),
     ...notWith(
+      p,
       p.adjustments !== undefined,
       ['target', 'tolerance', 'scaleUpWindow', 'scaleDownWindow'],
       'the autoscaler scales by steps',

@@ -239,10 +239,6 @@ export const isHash = ({ balance }: Params): boolean =>
 
 /** Checks combinations of parameters. Here, `upstream` has one entry for each group. */
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const weighted = new Map(
-    ['upstream', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
-  );
-  const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const mayWait =
     p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
@@ -265,28 +261,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
         'node groups other than the load balancer itself',
       ),
     ),
-    rule(
-      p.upstream.length > 0 && p.weights.length > weightsMax,
-      'weights',
-      `at most ${weightsMax} weights, which is the number of servers including backup servers`,
-    ),
-    rule(
-      p.weights.length > 0 && p.weights.length < p.upstream.length,
-      'weights',
-      'one weight for each group in upstream, or one weight for each server',
-    ),
-    rule(
-      p.weights.length > 0 &&
-        ['upstream', 'backup'].flatMap(groupsOf).some(({ changesSize }) => changesSize) &&
-        (p.upstream.length === 1 || p.weights.length !== p.upstream.length),
-      'weights',
-      'no weights, or one for each of several groups in upstream, because the number of servers changes during the run',
-    ),
-    rule(
-      p.weights.some((weight) => weight > WEIGHT_MAX),
-      'weights',
-      `weights of at most ${WEIGHT_MAX}`,
-    ),
+    ...checkWeights(p, groupsOf),
     rule(
       p.loadBound < Infinity && p.balance !== 'consistent-hash',
       'loadBound',
@@ -325,6 +300,37 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'connect or request, because HAProxy needs an active health check to bring back a server that maxFails has ejected',
     ),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
+  ];
+}
+
+function checkWeights(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const weighted = new Map(
+    ['upstream', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
+  );
+  const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
+  return [
+    rule(
+      p.upstream.length > 0 && p.weights.length > weightsMax,
+      'weights',
+      `at most ${weightsMax} weights, which is the number of servers including backup servers`,
+    ),
+    rule(
+      p.weights.length > 0 && p.weights.length < p.upstream.length,
+      'weights',
+      'one weight for each group in upstream, or one weight for each server',
+    ),
+    rule(
+      p.weights.length > 0 &&
+        ['upstream', 'backup'].flatMap(groupsOf).some(({ changesSize }) => changesSize) &&
+        (p.upstream.length === 1 || p.weights.length !== p.upstream.length),
+      'weights',
+      'no weights, or one for each of several groups in upstream, because the number of servers changes during the run',
+    ),
+    rule(
+      p.weights.some((weight) => weight > WEIGHT_MAX),
+      'weights',
+      `weights of at most ${WEIGHT_MAX}`,
+    ),
   ];
 }
 

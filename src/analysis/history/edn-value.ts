@@ -16,19 +16,6 @@ export interface EdnFault {
   readonly hint: string;
 }
 
-export interface EdnReader {
-  /**
-   * Skips white space, commas, comments and discarded forms; returns the offset of the next form, or the text's end.
-   */
-  skip(): number;
-  moveTo(offset: number): void;
-  /** Parses one value; `undefined` after a syntax error, which {@link fault} returns. */
-  read(): Json | undefined;
-  fault(): EdnFault;
-  /** Number of maps with one of Jepsen's tuples under the key `value`. */
-  tupleValues(): number;
-}
-
 /** Maximum nesting depth, to protect the stack. */
 const DEPTH_MAX = 200;
 const CHARS = { newline: '\n', return: '\r', space: ' ', tab: '\t', formfeed: '\f', backspace: '\b' };
@@ -46,137 +33,162 @@ const CHARACTER = /\\[\s\S][^ ,\t-\r\xa0\ufeff"()[\]{};]*/uy;
 const isBlank = (code: number): boolean =>
   code === 32 || code === 44 || (code >= 9 && code <= 13) || code === 0xa0 || code === 0xfeff;
 
-export function createEdnReader(text: string): EdnReader {
-  let at = 0;
-  let fault: EdnFault | undefined;
-  let tuples = 0;
+export class EdnReader {
+  /** Number of maps with one of Jepsen's tuples under the key `value`. */
+  tupleValues = 0;
+  /** The syntax error for which {@link read} has returned `undefined`. */
+  fault: EdnFault | undefined;
+  private at = 0;
   /** End of the last tuple. */
-  let tupleEnd = -1;
+  private tupleEnd = -1;
   /** Interned keywords, because a long history has only a few. */
-  const keywords = new Map<string, string>();
+  private readonly keywords = new Map<string, string>();
+
+  constructor(private readonly text: string) {}
+
+  /**
+   * Skips white space, commas, comments and discarded forms; returns the offset of the next form, or the text's end.
+   */
+  skip(): number {
+    this.attempt(() => this.skipBlanks(0));
+    return this.at;
+  }
+
+  moveTo(offset: number): void {
+    this.at = offset;
+  }
+
+  /** Parses one value; `undefined` after a syntax error. */
+  read(): Json | undefined {
+    return this.attempt(() => this.readValue(0));
+  }
 
   /** Aborts parsing the value. */
-  function fail(offset: number, expected: string, hint = ''): never {
-    fault = { offset, expected, hint };
+  private fail(offset: number, expected: string, hint = ''): never {
+    this.fault = { offset, expected, hint };
     throw new Error(expected);
   }
 
   /** Advances past a match at the current position; returns whether there was one. */
-  function pass(pattern: RegExp): boolean {
-    pattern.lastIndex = at;
-    if (!pattern.test(text)) return false;
-    at = pattern.lastIndex;
+  private pass(pattern: RegExp): boolean {
+    pattern.lastIndex = this.at;
+    if (!pattern.test(this.text)) return false;
+    this.at = pattern.lastIndex;
     return true;
   }
 
-  function take(pattern: RegExp): string | undefined {
-    const from = at;
-    return pass(pattern) ? text.slice(from, at) : undefined;
+  private take(pattern: RegExp): string | undefined {
+    const from = this.at;
+    return this.pass(pattern) ? this.text.slice(from, this.at) : undefined;
   }
 
-  function skip(depth: number): void {
-    do while (isBlank(text.charCodeAt(at))) at++;
-    while ((text[at] === ';' && pass(COMMENT)) || (text[at] === '#' && discard(depth)));
+  private skipBlanks(depth: number): void {
+    do while (isBlank(this.text.charCodeAt(this.at))) this.at++;
+    while (
+      (this.text[this.at] === ';' && this.pass(COMMENT)) ||
+      (this.text[this.at] === '#' && this.discard(depth))
+    );
   }
 
-  function discard(depth: number): boolean {
-    if (text[at + 1] !== '_') return false;
-    at += 2;
-    read(depth + 1);
+  private discard(depth: number): boolean {
+    if (this.text[this.at + 1] !== '_') return false;
+    this.at += 2;
+    this.readValue(depth + 1);
     return true;
   }
 
-  function read(depth: number): Json {
-    skip(depth);
-    if (depth > DEPTH_MAX) fail(at, `at most ${DEPTH_MAX} levels of nesting`);
-    switch (text[at]) {
+  private readValue(depth: number): Json {
+    this.skipBlanks(depth);
+    if (depth > DEPTH_MAX) this.fail(this.at, `at most ${DEPTH_MAX} levels of nesting`);
+    switch (this.text[this.at]) {
       case undefined:
-        return fail(at, 'a value');
+        return this.fail(this.at, 'a value');
       case ':':
-        return readKeyword();
+        return this.readKeyword();
       case '"':
-        return readString();
+        return this.readString();
       case '{':
-        return readMap(depth);
+        return this.readMap(depth);
       case '[':
-        return readItems(']', depth);
+        return this.readItems(']', depth);
       case '(':
-        return readItems(')', depth);
+        return this.readItems(')', depth);
       case '#':
-        return readTagged(depth);
+        return this.readTagged(depth);
       case '\\':
-        return readCharacter();
+        return this.readCharacter();
       case '}':
       case ']':
       case ')':
-        return fail(at, 'a value before the closing bracket');
+        return this.fail(this.at, 'a value before the closing bracket');
       default:
-        return readAtom();
+        return this.readAtom();
     }
   }
 
-  function readKeyword(): string {
-    const start = at++;
-    const token = take(TOKEN)!;
-    const known = keywords.get(token);
+  private readKeyword(): string {
+    const start = this.at++;
+    const token = this.take(TOKEN)!;
+    const known = this.keywords.get(token);
     if (known !== undefined) return known;
     if (token === '' || token === ':')
-      fail(start, 'a keyword such as :read', 'write a name directly after the colon');
-    keywords.set(token, token);
+      this.fail(start, 'a keyword such as :read', 'write a name directly after the colon');
+    this.keywords.set(token, token);
     return token;
   }
 
-  function readString(): string {
-    const start = at + 1;
-    const inner = (take(STRING) ?? fail(at, 'a closing " for this string')).slice(1, -1);
+  private readString(): string {
+    const start = this.at + 1;
+    const inner = (this.take(STRING) ?? this.fail(this.at, 'a closing " for this string')).slice(1, -1);
     if (!inner.includes('\\')) return inner;
     return inner.replace(/\\(?:u([0-9a-fA-F]{4})|([\s\S]))/g, (_, hex?: string, char = '', offset = 0) => {
       if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
-      if (char === 'u') fail(start + offset, 'four hexadecimal digits after \\u');
+      if (char === 'u') this.fail(start + offset, 'four hexadecimal digits after \\u');
       if (`"\\/'`.includes(char)) return char;
-      return ESCAPES.get(char) ?? fail(start + offset, 'an escape such as \\n, \\t, \\" or \\u0041');
+      return ESCAPES.get(char) ?? this.fail(start + offset, 'an escape such as \\n, \\t, \\" or \\u0041');
     });
   }
 
-  function readCharacter(): string {
-    const start = at;
-    const token = (take(CHARACTER) ?? fail(start, 'a character after the backslash')).slice(1);
+  private readCharacter(): string {
+    const start = this.at;
+    const token = (this.take(CHARACTER) ?? this.fail(start, 'a character after the backslash')).slice(1);
     if ([...token].length === 1) return token;
     if (/^u[0-9a-fA-F]{4}$/.test(token)) return String.fromCharCode(Number.parseInt(token.slice(1), 16));
-    return NAMED_CHARS.get(token) ?? fail(start, 'a character such as \\a or \\newline');
+    return NAMED_CHARS.get(token) ?? this.fail(start, 'a character such as \\a or \\newline');
   }
 
-  function readItems(close: string, depth: number): readonly Json[] {
-    const start = at++;
+  private readItems(close: string, depth: number): readonly Json[] {
+    const start = this.at++;
     const items: Json[] = [];
     for (;;) {
-      skip(depth);
-      if (at >= text.length) fail(start, `a closing ${close} for this bracket`);
-      if (text[at] === close) {
-        at++;
+      this.skipBlanks(depth);
+      if (this.at >= this.text.length) this.fail(start, `a closing ${close} for this bracket`);
+      if (this.text[this.at] === close) {
+        this.at++;
         return items;
       }
-      items.push(read(depth + 1));
+      items.push(this.readValue(depth + 1));
     }
   }
 
-  function readMap(depth: number): Json {
-    const start = at++;
+  private readMap(depth: number): Json {
+    const start = this.at++;
     const map: { [key: string]: Json } = {};
     for (;;) {
-      skip(depth);
+      this.skipBlanks(depth);
       // A map in key position is the start of the next event, which means that the current event was not closed.
-      if (at >= text.length || (depth === 0 && text[at] === '{')) fail(start, 'a closing } for this map');
-      if (text[at] === '}') {
-        at++;
+      if (this.at >= this.text.length || (depth === 0 && this.text[this.at] === '{'))
+        this.fail(start, 'a closing } for this map');
+      if (this.text[this.at] === '}') {
+        this.at++;
         return map;
       }
-      const key = read(depth + 1);
-      skip(depth);
-      if (text[at] === '}') fail(at, 'a value for the last key of this map');
-      const value = read(depth + 1);
+      const key = this.readValue(depth + 1);
+      this.skipBlanks(depth);
+      if (this.text[this.at] === '}') this.fail(this.at, 'a value for the last key of this map');
+      const value = this.readValue(depth + 1);
       const name = typeof key === 'string' ? key : JSON.stringify(key);
-      if (depth === 0 && name === 'value' && tupleEnd === at) tuples++;
+      if (depth === 0 && name === 'value' && this.tupleEnd === this.at) this.tupleValues++;
       if (name === '__proto__') {
         Object.defineProperty(map, name, { value, enumerable: true, configurable: true, writable: true });
       } else map[name] = value;
@@ -184,54 +196,41 @@ export function createEdnReader(text: string): EdnReader {
   }
 
   /** Parses what follows `#`: a set, a symbolic number, or a tagged value. */
-  function readTagged(depth: number): Json {
-    const start = at++;
-    if (text[at] === '{') return readItems('}', depth);
-    const tag = take(TOKEN)!;
-    if (tag === '') fail(start, 'a tag, a set or a discarded form after #');
+  private readTagged(depth: number): Json {
+    const start = this.at++;
+    if (this.text[this.at] === '{') return this.readItems('}', depth);
+    const tag = this.take(TOKEN)!;
+    if (tag === '') this.fail(start, 'a tag, a set or a discarded form after #');
     if (tag.startsWith('#')) return tag.slice(1); // ##Inf, ##-Inf, ##NaN are not valid in JSON, so their names are returned
-    const value = read(depth + 1);
-    if (TUPLE.test(tag) && Array.isArray(value) && value.length === 2) tupleEnd = at;
+    const value = this.readValue(depth + 1);
+    if (TUPLE.test(tag) && Array.isArray(value) && value.length === 2) this.tupleEnd = this.at;
     return value;
   }
 
-  function readAtom(): Json {
-    const start = at;
-    const token = take(TOKEN)!;
+  private readAtom(): Json {
+    const start = this.at;
+    const token = this.take(TOKEN)!;
     // Fast path for small non-negative integers, the most frequent tokens.
     if (/^\d{1,15}$/.test(token)) return Number(token);
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';
     if (!/^[+-]?\d/.test(token)) return token;
     const hint = 'the supported forms are integers, decimals, ratios such as 1/2, and the suffixes N and M';
-    return numberIn(token) ?? fail(start, 'a number', hint);
+    return numberIn(token) ?? this.fail(start, 'a number', hint);
   }
 
   /** Runs a parser; returns `undefined` and resets the position if it fails. */
-  function attempt<T>(what: () => T): T | undefined {
-    const from = at;
-    fault = undefined;
+  private attempt<T>(what: () => T): T | undefined {
+    const from = this.at;
+    this.fault = undefined;
     try {
       return what();
     } catch (error) {
-      if (fault === undefined) throw error;
-      at = from;
+      if (this.fault === undefined) throw error;
+      this.at = from;
       return undefined;
     }
   }
-
-  return {
-    skip() {
-      attempt(() => skip(0));
-      return at;
-    },
-    moveTo: (offset) => {
-      at = offset;
-    },
-    read: () => attempt(() => read(0)),
-    fault: () => fault!,
-    tupleValues: () => tuples,
-  };
 }
 
 function numberIn(token: string): Json | undefined {

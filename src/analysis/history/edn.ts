@@ -3,7 +3,7 @@
  *
  * Invalid text is reported as a list of problems and never causes an exception.
  */
-import { createEdnReader } from './edn-value.js';
+import { EdnReader } from './edn-value.js';
 import { createEventCollector, type Fields, fieldsOf, type HistoryText } from './event-fields.js';
 import type { HistoryEvent, Json } from './history.js';
 import { excerpt, PROBLEMS_MAX, placeOf } from './problem.js';
@@ -17,7 +17,7 @@ import type { TimeUnit } from './times.js';
  * @param unit the unit of the `time` fields, if the user specified it
  */
 export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
-  const reader = createEdnReader(text);
+  const reader = new EdnReader(text);
   const collector = createEventCollector(unit);
   const lines = createLineCounter(text);
   let inVector = false;
@@ -43,7 +43,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
     }
     const form = reader.read();
     if (form === undefined) {
-      const { offset, expected, hint } = reader.fault();
+      const { offset, expected, hint } = reader.fault!;
       const isCut = offset >= text.length || expected.startsWith('a closing');
       if (isCut && events > 0 && nextMap(text, at + 1) === -1) {
         collector.cutOff(lines(at));
@@ -65,7 +65,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
         'write each event as one map',
       );
   }
-  return collector.finish(reader.tupleValues());
+  return collector.finish(reader.tupleValues);
 }
 
 function isMap(form: Json): form is Fields {

@@ -80,111 +80,20 @@ export function createAggregate(
   tracker?: SteadinessTracker,
 ): Aggregate {
   const evaluator = createEvaluator(scenario, { loads: theory.loads, steadiness: tracker });
-  const { runs, lost, merged, steadiness } = evaluator;
-  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
-  let statistics: readonly Metric[] = [];
-  let tails = createTails([]);
-  let shares = createShares([]);
-  const readings: RunMetrics[] = [];
+  const { runs, merged } = evaluator;
+  const statistics = trackStatistics(scenario, evaluator);
   const families = trackFamilyNotes(scenario);
   const sizes = trackSizes(scenario);
-
   const traffic = describeTraffic(scenario);
-  let measures: ReportData['measures'] | undefined;
-  const measured = () =>
-    (measures ??= measureRows(
-      runs.map((run) => run.measures),
-      isSteady(steadiness),
-    ));
-
-  const estimates = () => estimate(statistics, readings, { merged, tails, shares, steadiness });
-
-  const result: Aggregate['result'] = (inputs) => {
-    invariant(runs.length > 0, 'a result has at least one run');
-    const isAborted = runs.some(({ aborted }) => aborted !== undefined);
-    const rows = rowsOf(estimates(), readings);
-    const expectations = evaluator.expectations();
-    const metrics = expectations.flatMap(({ metric }) => metric ?? []);
-    const ofMeasures = tableRows(measured(), runs.length);
-    const costs = costRows(scenario, runs);
-    const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
-    const ofFamilies = families.notes([...ofMeasures, ...rows]);
-    const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
-    const notes = [
-      ...ofFamilies.filter((note) => note !== onBacklog),
-      ...warnings.map((text) => ({ text: `${text}.` })),
-    ];
-    const nominal = {
-      expectations,
-      rows: [
-        ...rows,
-        ...peakRows(scenario, merged),
-        ...sizes.rows(),
-        ...failureRows(scenario, merged),
-        ...outageRows(scenario, runs),
-        ...ofMeasures,
-        ...maximumRows(ofMeasures, metrics),
-        ...costs,
-        ...boundedRows(metrics, [...rows, ...costs], runs.length),
-        ...warmUpRow(scenario, runs.length),
-      ].map((row) => withTheory(row, theory)),
-    };
-    const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
-    const final = widened ?? nominal;
-    const { verdict, reasons } = outcomeOf(
-      scenario,
-      final.expectations,
-      runs,
-      lost,
-      isAborted
-        ? []
-        : [
-            ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
-            ...neverSucceeded(scenario, expectations, merged),
-            ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
-          ],
-    );
-    return {
-      scenario: scenario.name,
-      question: scenario.question,
-      version,
-      seeds: runs.map(({ seed }) => seed),
-      verdict,
-      reasons,
-      digest: combineDigests(runs.map(({ digest }) => digest)),
-      expectations: final.expectations,
-      informational: evaluator.informational(),
-      rows: final.rows,
-      resources: resourceResults(scenario, merged),
-      steadiness: steadinessResultOf(steadiness, scenario, runs.length),
-      ...(notes.length > 0 && { notes }),
-      ...(traffic !== undefined && { traffic }),
-      ...(widened && { uncertainty: widened.uncertainty }),
-      ...sizes.fields(),
-      ...extensionOf(scenario, runs),
-      faults: faultsOf(runs),
-      files: {},
-    };
-  };
-
+  const tracked = { scenario, version, theory, evaluator, statistics, families, sizes, traffic };
   return {
     get wanted() {
       return evaluator.wanted;
     },
     add(run) {
-      if (runs.length === 0) {
-        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
-        const all = statistics.map(({ what }) => what);
-        tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
-        shares = createShares(all);
-      }
-      tails.add(run.metrics);
-      shares.add(run.metrics);
-      evaluator.add({ kind: 'finished', summary: run });
-      measures = undefined;
+      statistics.add(run);
       sizes.add(run);
       families.add(run);
-      readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
     },
     throughput: () => throughputOverTime(scenario, merged),
     sizeCourse: (of) => sizes.course(merged, of),
@@ -197,17 +106,17 @@ export function createAggregate(
         }),
       ),
     lose: evaluator.add,
-    result,
+    result: (inputs) => resultOf(tracked, inputs),
     report(of, detail) {
       const windows = windowSeriesOf(scenario, (i) => bySeedOf(runs, 'evaluations', i));
       return {
         result: of,
         detail,
-        ...chartsOf(scenario, estimates(), merged, theory),
+        ...chartsOf(scenario, statistics.estimates(), merged, theory),
         ...(windows.length > 0 && { windows }),
         ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
         tables: [],
-        measures: measured(),
+        measures: statistics.measured(),
         theories: theory.theories,
       };
     },
@@ -215,6 +124,122 @@ export function createAggregate(
       invariant(runs.length > 0, 'there is a run to show');
       return mostInformative(scenario.expect, runs);
     },
+  };
+}
+
+type Evaluator = ReturnType<typeof createEvaluator>;
+
+/** Reads the metrics of each run, passes the run to the evaluator, and estimates the metrics over all runs. */
+function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
+  const { runs, merged, steadiness } = evaluator;
+  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
+  let statistics: readonly Metric[] = [];
+  let tails = createTails([]);
+  let shares = createShares([]);
+  const readings: RunMetrics[] = [];
+  let measures: ReportData['measures'] | undefined;
+  return {
+    add(run: RunSummary): void {
+      if (runs.length === 0) {
+        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
+        const all = statistics.map(({ what }) => what);
+        tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
+        shares = createShares(all);
+      }
+      tails.add(run.metrics);
+      shares.add(run.metrics);
+      evaluator.add({ kind: 'finished', summary: run });
+      measures = undefined;
+      readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
+    },
+    readings,
+    estimates: () => estimate(statistics, readings, { merged, tails, shares, steadiness }),
+    measured: () =>
+      (measures ??= measureRows(
+        runs.map((run) => run.measures),
+        isSteady(steadiness),
+      )),
+  };
+}
+
+interface Tracked {
+  readonly scenario: Scenario;
+  readonly version: string;
+  readonly theory: ScenarioTheory;
+  readonly evaluator: Evaluator;
+  readonly statistics: ReturnType<typeof trackStatistics>;
+  readonly families: ReturnType<typeof trackFamilyNotes>;
+  readonly sizes: ReturnType<typeof trackSizes>;
+  readonly traffic: ReturnType<typeof describeTraffic>;
+}
+
+function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefined): Result {
+  const { scenario, version, theory, evaluator, statistics, families, sizes, traffic } = tracked;
+  const { runs, lost, merged, steadiness } = evaluator;
+  invariant(runs.length > 0, 'a result has at least one run');
+  const isAborted = runs.some(({ aborted }) => aborted !== undefined);
+  const rows = rowsOf(statistics.estimates(), statistics.readings);
+  const expectations = evaluator.expectations();
+  const metrics = expectations.flatMap(({ metric }) => metric ?? []);
+  const ofMeasures = tableRows(statistics.measured(), runs.length);
+  const costs = costRows(scenario, runs);
+  const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
+  const ofFamilies = families.notes([...ofMeasures, ...rows]);
+  const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
+  const notes = [
+    ...ofFamilies.filter((note) => note !== onBacklog),
+    ...warnings.map((text) => ({ text: `${text}.` })),
+  ];
+  const nominal = {
+    expectations,
+    rows: [
+      ...rows,
+      ...peakRows(scenario, merged),
+      ...sizes.rows(),
+      ...failureRows(scenario, merged),
+      ...outageRows(scenario, runs),
+      ...ofMeasures,
+      ...maximumRows(ofMeasures, metrics),
+      ...costs,
+      ...boundedRows(metrics, [...rows, ...costs], runs.length),
+      ...warmUpRow(scenario, runs.length),
+    ].map((row) => withTheory(row, theory)),
+  };
+  const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
+  const final = widened ?? nominal;
+  const { verdict, reasons } = outcomeOf(
+    scenario,
+    final.expectations,
+    runs,
+    lost,
+    isAborted
+      ? []
+      : [
+          ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
+          ...neverSucceeded(scenario, expectations, merged),
+          ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
+        ],
+  );
+  return {
+    scenario: scenario.name,
+    question: scenario.question,
+    version,
+    seeds: runs.map(({ seed }) => seed),
+    verdict,
+    reasons,
+    digest: combineDigests(runs.map(({ digest }) => digest)),
+    expectations: final.expectations,
+    informational: evaluator.informational(),
+    rows: final.rows,
+    resources: resourceResults(scenario, merged),
+    steadiness: steadinessResultOf(steadiness, scenario, runs.length),
+    ...(notes.length > 0 && { notes }),
+    ...(traffic !== undefined && { traffic }),
+    ...(widened && { uncertainty: widened.uncertainty }),
+    ...sizes.fields(),
+    ...extensionOf(scenario, runs),
+    faults: faultsOf(runs),
+    files: {},
   };
 }
 

@@ -53,11 +53,10 @@ import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
+import { storedValuesOf } from './simulate/stored-values.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
-
-import { storedValuesOf } from './simulate/stored-values.js';
 
 export interface SimulateOptions {
   readonly seed: string;
@@ -122,12 +121,83 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   world.control = control;
   control.deploy(deployedIn(scenario, models, world));
   sliced?.measures(world.measures);
+  const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
+  const { clients, live, byClass } = addClientGroups(world, scenario, options, {
+    needs,
+    sliced,
+    faultySince,
+  });
+  if (options.onSend !== undefined) watchMessages(world, options.onSend);
+  const faults: FaultPlan = scheduleFaults(world, scenario.faults);
+  options.steer?.(world);
+  warmUpUntil(world, scenario.warmUp);
+  recordOrders(world, scenario, needs);
+  world.storedValues = storedValuesOf(scenario.nodes, world);
+  const billing = billingOf(scenario, world);
+  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  world.observers = recordings && observersOf(world, recordings);
+  const { kernel } = world;
+  const driver = createRunDriver(scenario, world, needs);
+  driver.runTo(scenario.duration);
+  const audits = world.stations.audits();
+  const counters = countersOf(world);
+  world.stations.endMeasuring();
+  awaitResponses(scenario, { driver, clients, stations });
+  const contents = driver.finish();
+  for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
+  const deployments = control.records();
+  const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
+  const histories = mapped(clients, (group) => group.record());
+  const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
+  const record: RunRecord = {
+    seed: options.seed,
+    digest: kernel.digest.hex(),
+    events: kernel.events,
+    endedAt: kernel.now,
+    stopped: world.stopped,
+    ...(world.programs?.aborted && { aborted: world.programs.aborted }),
+    clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
+    unrecorded: live.clients,
+    ...(byClass && { unrecordedByClass: byClass.clients }),
+    faults: faults.records(kernel.now),
+    series: world.series,
+    counters,
+    measures: world.measures.records(),
+    violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
+    rules: rulesOf(world),
+    conditions: world.conditions.records(),
+    orders: [...world.orders.values()],
+    contents,
+    observed,
+    stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
+    meters: world.meters.results(),
+    audits,
+    ...(deployments.length > 0 && { deployments }),
+    ...(preparation && { prepared: preparation.facts }),
+    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
+  };
+  return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+}
+
+/** What the run provides for recording the operations of clients. */
+interface Recording {
+  readonly needs: ReturnType<typeof needsOf>;
+  readonly sliced: ReturnType<typeof createSliceRecorder>;
+  readonly faultySince: FaultPlan['activeSince'] | undefined;
+}
+
+/** Adds the client groups. Operations that no history keeps are counted in `live`, and by class of key in `byClass`. */
+function addClientGroups(
+  world: World,
+  scenario: Scenario,
+  options: SimulateOptions,
+  { needs, sliced, faultySince }: Recording,
+) {
   const positions = { next: 0 };
   let sessions = 0;
   const keyspaces = keyspacesOf(scenario.clients);
   const live = emptyMetrics(scenario);
   const byClass = scenario.keyClasses && emptyMetrics(scenario);
-  const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const clients = mapped(scenario.clients, (group) => {
     const { name } = group;
     const { digest } = world.kernel;
@@ -161,58 +231,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       needs.measures.get(name),
     );
   });
-  if (options.onSend !== undefined) watchMessages(world, options.onSend);
-  const faults: FaultPlan = scheduleFaults(world, scenario.faults);
-  options.steer?.(world);
-  warmUpUntil(world, scenario.warmUp);
-  recordOrders(world, scenario, needs);
-  world.storedValues = storedValuesOf(scenario.nodes, world);
-  const billing = billingOf(scenario, world);
-  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
-  world.observers = recordings && observersOf(world, recordings);
-  const { kernel } = world;
-  const driver = createRunDriver(scenario, world, needs);
-  driver.runTo(scenario.duration);
-  const audits = world.stations.audits();
-  const counters = countersOf(world);
-  world.stations.endMeasuring();
-  awaitResponses(scenario, { driver, clients, stations });
-  const contents = driver.finish();
-  for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
-  const deployments = control.records();
-  const metrics = withBusiest(stations.metrics(), audits).map((each) =>
-    withChangingSize(each, audits, deployments),
-  );
-  const histories = mapped(clients, (group) => group.record());
-  const observed = world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED;
-  const record: RunRecord = {
-    seed: options.seed,
-    digest: kernel.digest.hex(),
-    events: kernel.events,
-    endedAt: kernel.now,
-    stopped: world.stopped,
-    ...(world.programs?.aborted && { aborted: world.programs.aborted }),
-    clients: mapped(histories, (each) => withUnseenWriters(each, scenario, models, world.kinds)),
-    unrecorded: live.clients,
-    ...(byClass && { unrecordedByClass: byClass.clients }),
-    faults: faults.records(kernel.now),
-    series: world.series,
-    counters,
-    measures: world.measures.records(),
-    violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
-    rules: rulesOf(world),
-    conditions: world.conditions.records(),
-    orders: [...world.orders.values()],
-    contents,
-    observed,
-    stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
-    meters: world.meters.results(),
-    audits,
-    ...(deployments.length > 0 && { deployments }),
-    ...(preparation && { prepared: preparation.facts }),
-    ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
-  };
-  return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+  return { clients, live, byClass };
 }
 
 const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
@@ -246,6 +265,12 @@ function withMoments(
   const known = momentsOf(scenario, models);
   return stations.map((station) => ({ ...station, moments: known.get(station.group) ?? station.moments }));
 }
+
+const stationMetricsOf = (
+  stations: readonly StationMetrics[],
+  audits: readonly StationAudit[],
+  deployments: ReturnType<Control['records']>,
+) => withBusiest(stations, audits).map((each) => withChangingSize(each, audits, deployments));
 
 /** Adds to each station the load of its busiest node, and the highest number of arrivals at one node. */
 function withBusiest(

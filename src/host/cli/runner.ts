@@ -89,13 +89,6 @@ export async function withRunner<T>(
   const isStopped = () => interrupted || performance.now() >= deadline;
   const line = progressLine({ logProgress });
   let isWarned = false;
-  const onInterrupt = () => {
-    interrupted = true;
-    // Under npx, one Ctrl-C arrives twice: from the terminal and from npm. Wait for the duplicate, and discard it.
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, DUPLICATE_SIGNAL_MS);
-    // Without a handler, the second Ctrl-C ends the process even while this thread is busy.
-    process.off('SIGINT', onInterrupt);
-  };
   // A model that calls `process.exit(0)` in this thread would otherwise look like success.
   const onExit = (code: number) => {
     if (here.running === undefined) return;
@@ -124,11 +117,9 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const { lastEvents, events, cpuMs } = here.cost;
-        const isCostly =
-          runs * lastEvents > STEP_EVENTS_MAX || events > SEARCH_EVENTS_MAX || cpuMs > SEARCH_MS_MAX;
-        const isLong = isPart ? others !== undefined || (runs > 1 && isCostly) : runs >= MIN_RUNS_FOR_THREADS;
-        const threads = jobs ?? (isLong ? availableParallelism() : 1);
+        const threads =
+          jobs ??
+          (isWorthThreads(here.cost, runs, isPart, others !== undefined) ? availableParallelism() : 1);
         if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');
         others ??= createWorkerPool(options, threads);
@@ -167,4 +158,22 @@ export async function withRunner<T>(
     process.off('SIGINT', onInterrupt);
     process.off('exit', onExit);
   }
+}
+
+function onInterrupt(): void {
+  interrupted = true;
+  // Under npx, one Ctrl-C arrives twice: from the terminal and from npm. Wait for the duplicate, and discard it.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, DUPLICATE_SIGNAL_MS);
+  // Without a handler, the second Ctrl-C ends the process even while this thread is busy.
+  process.off('SIGINT', onInterrupt);
+}
+
+function isWorthThreads(
+  { lastEvents, events, cpuMs }: ReturnType<typeof createInProcess>['cost'],
+  runs: number,
+  isPart: boolean,
+  hasThreads: boolean,
+): boolean {
+  const isCostly = runs * lastEvents > STEP_EVENTS_MAX || events > SEARCH_EVENTS_MAX || cpuMs > SEARCH_MS_MAX;
+  return isPart ? hasThreads || (runs > 1 && isCostly) : runs >= MIN_RUNS_FOR_THREADS;
 }

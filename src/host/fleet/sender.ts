@@ -7,6 +7,7 @@
  */
 import type { Point, RunOptions } from '../../experiment/run/job.js';
 import { dropped, type Executor, type Job, type Outcome } from '../../experiment/run/runs.js';
+import { sumOf } from '../../kernel/collect.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutKeywords } from '../../language/outside.js';
 import { type Modules, packModules } from './modules.js';
@@ -45,15 +46,9 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   const suspects: Waiting[] = [];
   const sent = new Set<Chunk>();
   let alone: Chunk = [];
-  /** The mean time and result size of a run in the last chunk. */
-  let cost = { ms: CHUNK_MS, bytes: 1 };
-
-  const threads = () =>
-    Math.max(
-      1,
-      queue.workers.reduce((sum, worker) => sum + worker.threads, 0),
-    );
-  const size = () => Math.ceil(Math.min(CHUNK_MS / cost.ms, CHUNK_BYTES / cost.bytes));
+  let cost: Cost = { ms: CHUNK_MS, bytes: 1 };
+  const threads = () => threadsOf(queue);
+  const size = () => chunkSize(cost);
   const all = () => [...[...sent].flat(), ...suspects, ...pending];
   const lose = ({ job: { seed }, resolve }: Waiting, why: string) => resolve({ kind: 'lost', seed, why });
 
@@ -111,8 +106,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
 
   return {
     get atOnce() {
-      const fitting = Math.floor(IN_FLIGHT_BYTES / cost.bytes);
-      return Math.max(2 * threads(), Math.min(fitting, threads() * CHUNKS_PER_THREAD * size()));
+      return runsInFlight(cost, threads());
     },
     get workers() {
       return queue.workers.length;
@@ -127,6 +121,25 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
       return queue.end();
     },
   };
+}
+
+/** The mean time and result size of a run in the last chunk. */
+interface Cost {
+  readonly ms: number;
+  readonly bytes: number;
+}
+
+const chunkSize = ({ ms, bytes }: Cost): number => Math.ceil(Math.min(CHUNK_MS / ms, CHUNK_BYTES / bytes));
+
+const threadsOf = ({ workers }: ChunkQueue): number =>
+  Math.max(
+    1,
+    sumOf(workers, ({ threads }) => threads),
+  );
+
+function runsInFlight(cost: Cost, threads: number): number {
+  const fitting = Math.floor(IN_FLIGHT_BYTES / cost.bytes);
+  return Math.max(2 * threads, Math.min(fitting, threads * CHUNKS_PER_THREAD * chunkSize(cost)));
 }
 
 /** Packs jobs into a chunk. The user's modules are read only once. */

@@ -51,61 +51,14 @@ interface Tail {
 
 /** The quantile function of `of`. */
 export function invertNumerically(of: Invertible): (u: number) => number {
-  const { least, below, above } = of;
+  const { least } = of;
   const tails: Tail[] = [];
-
-  /** Negative if x is below the quantile of v, and non-negative otherwise. */
-  function past(x: number, v: number, upper: boolean): number {
-    return upper ? v - above(x) : below(x) - v;
-  }
-
-  function fromBracket(v: number, upper: boolean): number {
-    const { low, high } = of.bracket(upper ? 1 - v : v);
-    const pastLow = past(low, v, upper);
-    if (pastLow >= 0) return low;
-    const pastHigh = past(high, v, upper);
-    return pastHigh <= 0 ? high : refine(v, upper, low, pastLow, high, pastHigh);
-  }
-
-  /** Chandrupatla's method on [low, high], whose ends have opposite signs. */
-  function refine(v: number, upper: boolean, low: number, pastLow: number, high: number, pastHigh: number) {
-    const accepted = ACCEPTED * v;
-    let a = high;
-    let fa = pastHigh;
-    let b = low;
-    let fb = pastLow;
-    let t = fa / (fa - fb);
-    for (let step = 0; step < STEPS_MAX; step++) {
-      let x = a + t * (b - a);
-      if (x === a || x === b) {
-        x = a + 0.5 * (b - a);
-        if (x === a || x === b) return fa >= 0 ? a : b;
-      }
-      const fx = past(x, v, upper);
-      if (fx <= accepted && fx >= -accepted) return x;
-      let c: number;
-      let fc: number;
-      if (fx > 0 === fa > 0) {
-        c = a;
-        fc = fa;
-      } else {
-        c = b;
-        fc = fb;
-        b = a;
-        fb = fa;
-      }
-      a = x;
-      fa = fx;
-      t = interpolate(a, fa, b, fb, c, fc);
-    }
-    return fa >= 0 ? a : b;
-  }
 
   function fill(tail: Tail, i: number): void {
     const v = knot(i);
-    const x = v < 1 ? fromBracket(v, tail.upper) : NaN;
+    const x = v < 1 ? fromBracket(of, v, tail.upper) : NaN;
     tail.at[i] = x;
-    tail.excess[i] = past(x, v, tail.upper);
+    tail.excess[i] = past(of, x, v, tail.upper);
   }
 
   return (u) => {
@@ -115,7 +68,7 @@ export function invertNumerically(of: Invertible): (u: number) => number {
     v = spread - (spread - v);
     const upper = u > 0.5 && v < 0.5; // all values that round to 1/2 use the lower tail
     const i = (highWord(v) >> 15) - KNOT_ZERO;
-    if (i < 0) return fromBracket(v, upper);
+    if (i < 0) return fromBracket(of, v, upper);
     if (tails.length === 0) tails.push(emptyTail(false), emptyTail(true));
     const tail = tails[upper ? 1 : 0]!;
     const { at, excess } = tail;
@@ -130,8 +83,63 @@ export function invertNumerically(of: Invertible): (u: number) => number {
     const toHigh = knot(high) - v;
     const pastHigh = excess[high]! + (upper ? -toHigh : toHigh);
     if (pastHigh <= 0) return at[high]!;
-    return refine(v, upper, at[low]!, pastLow, at[high]!, pastHigh);
+    return refine(of, v, upper, at[low]!, pastLow, at[high]!, pastHigh);
   };
+}
+
+/** Negative if x is below the quantile of v, and non-negative otherwise. */
+function past(of: Invertible, x: number, v: number, upper: boolean): number {
+  return upper ? v - of.above(x) : of.below(x) - v;
+}
+
+function fromBracket(of: Invertible, v: number, upper: boolean): number {
+  const { low, high } = of.bracket(upper ? 1 - v : v);
+  const pastLow = past(of, low, v, upper);
+  if (pastLow >= 0) return low;
+  const pastHigh = past(of, high, v, upper);
+  return pastHigh <= 0 ? high : refine(of, v, upper, low, pastLow, high, pastHigh);
+}
+
+/** Chandrupatla's method on [low, high], whose ends have opposite signs. */
+function refine(
+  of: Invertible,
+  v: number,
+  upper: boolean,
+  low: number,
+  pastLow: number,
+  high: number,
+  pastHigh: number,
+) {
+  const accepted = ACCEPTED * v;
+  let a = high;
+  let fa = pastHigh;
+  let b = low;
+  let fb = pastLow;
+  let t = fa / (fa - fb);
+  for (let step = 0; step < STEPS_MAX; step++) {
+    let x = a + t * (b - a);
+    if (x === a || x === b) {
+      x = a + 0.5 * (b - a);
+      if (x === a || x === b) return fa >= 0 ? a : b;
+    }
+    const fx = past(of, x, v, upper);
+    if (fx <= accepted && fx >= -accepted) return x;
+    let c: number;
+    let fc: number;
+    if (fx > 0 === fa > 0) {
+      c = a;
+      fc = fa;
+    } else {
+      c = b;
+      fc = fb;
+      b = a;
+      fb = fa;
+    }
+    a = x;
+    fa = fx;
+    t = interpolate(a, fa, b, fb, c, fc);
+  }
+  return fa >= 0 ? a : b;
 }
 
 function emptyTail(upper: boolean): Tail {

@@ -262,6 +262,12 @@ export function readNodes(
     };
     return [{ name: entry.key, model: name, count, params, ...(env && { env }), ...parts }];
   });
+  checkTraffic(context, sketch, nodes);
+  return nodes;
+}
+
+/** Checks what the groups send to each other: forwarding loops, the steps of services, and the sizes of batches. */
+function checkTraffic(context: ScenarioContext, sketch: Sketch, nodes: readonly NodeGroup[]): void {
   const requested = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
     operations.map(({ f }) => ({ group: section.values.target ?? '', f: sentAs(f, transactions) })),
   );
@@ -281,7 +287,6 @@ export function readNodes(
   const limitOf = (group: NodeGroup) => deliveryLimitOf(group, nodes, sketch.groups, targets);
   if (nodes.length === sketch.nodes.length)
     for (const { step, ...problem } of batchProblems(nodes, limitOf)) context.reportOn(step, problem);
-  return nodes;
 }
 
 function readPart<F extends AllFields['clock'] | AllFields['disk']>(

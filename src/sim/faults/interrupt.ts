@@ -195,14 +195,7 @@ function watch(
     action.with !== 'crash' && world.trace?.mark(candidate!.id, kernel.now, text);
   const hit = () => {
     if (isOver) return;
-    const byReceiver = groupedBy(rule.held.splice(0), ({ to }) => to);
-    const reached = sample([...byReceiver.keys()], action.reaching ?? Infinity, draw);
-    const own = [...byReceiver].flatMap(([receiver, held]) => {
-      const hold: Rule = { action: 'hold', blocks: () => false, affected: 0, held: [...held] };
-      if (reached.includes(receiver)) return hold;
-      network.discard(hold);
-      return [];
-    });
+    const own = holdForSome(world, rule.held.splice(0), action.reaching ?? Infinity, draw);
     holds.push(...own);
     network.rules.push(...own);
     const node = candidate!;
@@ -257,6 +250,18 @@ function watch(
       for (const each of [rule, ...holds]) network.lift(each);
     },
   };
+}
+
+/** Keeps holding the messages for `reaching` receivers, with one rule for each, and discards the other messages. */
+function holdForSome({ network }: World, messages: Rule['held'], reaching: number, draw: Stream): Rule[] {
+  const byReceiver = groupedBy(messages, ({ to }) => to);
+  const reached = sample([...byReceiver.keys()], reaching, draw);
+  return [...byReceiver].flatMap(([receiver, held]) => {
+    const hold: Rule = { action: 'hold', blocks: () => false, affected: 0, held: [...held] };
+    if (reached.includes(receiver)) return hold;
+    network.discard(hold);
+    return [];
+  });
 }
 
 function triggerOf(world: World, { sends, becomes }: Interrupt, draw: Stream) {

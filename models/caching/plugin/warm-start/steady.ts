@@ -40,9 +40,7 @@ const BISECTIONS = 24;
 const ROWS = 128;
 
 export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): SteadyStates {
-  const ends = [...new Set(flows.flatMap(({ bands = [] }) => bands.map(({ end }) => end)))].sort(
-    (a, b) => a - b,
-  );
+  const ends = bandEndsOf(flows);
   const keyRates = flows.map(({ rate, bands }) =>
     ends.map((end) => rate * (bands?.find((band) => band.end >= end)?.each ?? 0)),
   );
@@ -119,6 +117,9 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
   }
   return { ends, nodes };
 }
+
+const bandEndsOf = (flows: readonly Flow[]): number[] =>
+  [...new Set(flows.flatMap(({ bands = [] }) => bands.map(({ end }) => end)))].sort((a, b) => a - b);
 
 function steadyOf(
   { behaviour, samples, keyShare }: Usage,

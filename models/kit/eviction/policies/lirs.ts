@@ -4,7 +4,7 @@
  * LIR entry at the bottom.
  */
 import type { Store } from '../store.js';
-import { NONE, type Slot, Table } from '../table.js';
+import { NONE, type Queue, type Slot, Table } from '../table.js';
 import { definePolicy, type Eviction } from '../types.js';
 import { lru } from './lru.js';
 
@@ -12,117 +12,136 @@ export const lirs = definePolicy({
   name: 'lirs',
   doc: 'keeps the keys with the shortest distance between their last two uses',
   create: (store, settings) =>
-    store.repair && store.capacity < 2 ? lru.create(store, settings) : create(store),
+    store.repair && store.capacity < 2 ? lru.create(store, settings) : new Lirs(store),
 });
 
-function create(store: Store): Eviction {
-  const { table, capacity } = store;
-  const [lir, hir, ghosts] = [table.queue(), table.queue(), table.queue(true)];
+class Lirs implements Eviction {
+  private readonly table: Table;
+  private readonly lir: Queue;
+  private readonly hir: Queue;
+  private readonly ghosts: Queue;
   /**
    * HIR entries that were displaced from the HIR queue while a hit on them was being handled. As in libCacheSim, they
    * stay cached as long as they are in the stack, even if this exceeds the capacity.
    */
-  const surplus = table.queue();
-  const stacked = new Table();
-  const stack = stacked.queue();
-  const hirLimit = Math.max(1, store.segment(0.01));
-  const lirLimit = capacity - hirLimit;
-  const sizeMax = Math.min(hirLimit, lirLimit);
-  const placeOf = (slot: Slot) => stacked.find(table.key(slot));
+  private readonly surplus: Queue;
+  private readonly stacked = new Table();
+  private readonly stack = this.stacked.queue();
+  private readonly hirLimit: number;
+  private readonly lirLimit: number;
+  private readonly sizeMax: number;
+
+  constructor(private readonly store: Store) {
+    const { table, capacity } = store;
+    this.table = table;
+    [this.lir, this.hir, this.ghosts] = [table.queue(), table.queue(), table.queue(true)];
+    this.surplus = table.queue();
+    this.hirLimit = Math.max(1, store.segment(0.01));
+    this.lirLimit = capacity - this.hirLimit;
+    this.sizeMax = Math.min(this.hirLimit, this.lirLimit);
+  }
+
+  hit(slot: Slot): void {
+    const place = this.placeOf(slot);
+    if (place === NONE) this.hitOutsideStack(slot);
+    else {
+      this.stacked.move(place, this.stack);
+      this.table.move(slot, this.lir);
+      while (this.lir.used > this.lirLimit) this.demote();
+    }
+    this.trimStack();
+  }
+
+  insert(key: number, size: number, ghost: Slot): Slot {
+    const slot = ghost === NONE ? this.add(key, size) : this.revive(key, size, ghost);
+    this.trimStack();
+    return slot;
+  }
+
+  remove(slot: Slot): void {
+    if (this.placeOf(slot) !== NONE) this.stacked.delete(this.placeOf(slot));
+    this.table.move(slot, this.hir);
+    this.prune();
+  }
+
+  private placeOf(slot: Slot): Slot {
+    return this.stacked.find(this.table.key(slot));
+  }
 
   /** Removes the keys below the lowest LIR entry of the stack, and returns that entry. */
-  function prune(): Slot {
-    while (lir.used > 0) {
-      const slot = table.find(stacked.key(stack.oldest));
-      const queue = table.queueOf(slot);
-      if (queue === lir) return slot;
-      stacked.delete(stack.oldest);
-      if (queue === ghosts) table.delete(slot);
-      else if (queue === surplus) store.evict(slot);
+  private prune(): Slot {
+    while (this.lir.used > 0) {
+      const slot = this.table.find(this.stacked.key(this.stack.oldest));
+      const queue = this.table.queueOf(slot);
+      if (queue === this.lir) return slot;
+      this.stacked.delete(this.stack.oldest);
+      if (queue === this.ghosts) this.table.delete(slot);
+      else if (queue === this.surplus) this.store.evict(slot);
     }
     return NONE;
   }
 
-  function makeRoomInQueue(size: number, inUse = NONE): void {
-    while (hir.used + size > hirLimit) {
-      const slot = hir.oldest;
-      if (slot === inUse) table.move(slot, surplus);
-      else if (placeOf(slot) === NONE) store.evict(slot);
-      else store.evictTo(slot, ghosts);
+  private makeRoomInQueue(size: number, inUse = NONE): void {
+    while (this.hir.used + size > this.hirLimit) {
+      const slot = this.hir.oldest;
+      if (slot === inUse) this.table.move(slot, this.surplus);
+      else if (this.placeOf(slot) === NONE) this.store.evict(slot);
+      else this.store.evictTo(slot, this.ghosts);
     }
   }
 
-  function demote(inUse = NONE): void {
-    const slot = prune();
-    stacked.delete(stack.oldest);
-    makeRoomInQueue(table.size(slot), inUse);
-    table.move(slot, hir);
+  private demote(inUse = NONE): void {
+    const slot = this.prune();
+    this.stacked.delete(this.stack.oldest);
+    this.makeRoomInQueue(this.table.size(slot), inUse);
+    this.table.move(slot, this.hir);
   }
 
   /**
    * Handles a hit on an entry outside the stack. Unlike the paper, libCacheSim makes room among the LIR entries here,
    * although the entry does not become a LIR entry.
    */
-  function hitOutsideStack(slot: Slot): void {
-    const size = table.size(slot);
-    table.move(slot, hir);
-    for (let queued = size; queued <= hirLimit && lir.used + size > lirLimit; demote(slot)) {
-      queued += table.size(prune());
-      if (store.repair && queued > hirLimit) break;
+  private hitOutsideStack(slot: Slot): void {
+    const size = this.table.size(slot);
+    this.table.move(slot, this.hir);
+    for (
+      let queued = size;
+      queued <= this.hirLimit && this.lir.used + size > this.lirLimit;
+      this.demote(slot)
+    ) {
+      queued += this.table.size(this.prune());
+      if (this.store.repair && queued > this.hirLimit) break;
     }
-    stacked.add(table.key(slot), size, stack);
+    this.stacked.add(this.table.key(slot), size, this.stack);
   }
 
   /** Turns a ghost (a remembered evicted key) into a LIR entry. As in libCacheSim, the entry keeps its old size. */
-  function revive(key: number, size: number, ghost: Slot): Slot {
-    stacked.move(placeOf(ghost), stack);
-    if (size > (store.repair ? sizeMax : capacity)) return NONE;
-    const kept = store.repair ? size : table.size(ghost);
-    forget(ghost);
-    while (lir.used + kept > lirLimit) demote();
-    while (lir.used > 0 && lir.used + hir.used + size > capacity) demote();
-    stacked.add(key, kept, stack);
-    return store.add(key, kept, lir);
+  private revive(key: number, size: number, ghost: Slot): Slot {
+    this.stacked.move(this.placeOf(ghost), this.stack);
+    if (size > (this.store.repair ? this.sizeMax : this.store.capacity)) return NONE;
+    const kept = this.store.repair ? size : this.table.size(ghost);
+    this.forget(ghost);
+    while (this.lir.used + kept > this.lirLimit) this.demote();
+    while (this.lir.used > 0 && this.lir.used + this.hir.used + size > this.store.capacity) this.demote();
+    this.stacked.add(key, kept, this.stack);
+    return this.store.add(key, kept, this.lir);
   }
 
-  function add(key: number, size: number): Slot {
-    if (size > sizeMax) return NONE;
-    const queue = lir.used + size <= lirLimit ? lir : hir;
-    if (queue === hir) makeRoomInQueue(size);
-    stacked.add(key, size, stack);
-    return store.add(key, size, queue);
+  private add(key: number, size: number): Slot {
+    if (size > this.sizeMax) return NONE;
+    const queue = this.lir.used + size <= this.lirLimit ? this.lir : this.hir;
+    if (queue === this.hir) this.makeRoomInQueue(size);
+    this.stacked.add(key, size, this.stack);
+    return this.store.add(key, size, queue);
   }
 
-  function forget(ghost: Slot): void {
-    stacked.delete(placeOf(ghost));
-    table.delete(ghost);
+  private forget(ghost: Slot): void {
+    this.stacked.delete(this.placeOf(ghost));
+    this.table.delete(ghost);
   }
 
-  function trimStack(): void {
-    prune();
-    while (stack.used > 2 * capacity && ghosts.used > 0) forget(ghosts.oldest);
+  private trimStack(): void {
+    this.prune();
+    while (this.stack.used > 2 * this.store.capacity && this.ghosts.used > 0) this.forget(this.ghosts.oldest);
   }
-
-  return {
-    hit(slot) {
-      const place = placeOf(slot);
-      if (place === NONE) hitOutsideStack(slot);
-      else {
-        stacked.move(place, stack);
-        table.move(slot, lir);
-        while (lir.used > lirLimit) demote();
-      }
-      trimStack();
-    },
-    insert(key, size, ghost) {
-      const slot = ghost === NONE ? add(key, size) : revive(key, size, ghost);
-      trimStack();
-      return slot;
-    },
-    remove(slot) {
-      if (placeOf(slot) !== NONE) stacked.delete(placeOf(slot));
-      table.move(slot, hir);
-      prune();
-    },
-  };
 }

@@ -11,8 +11,14 @@ import { totalWeight } from './picker.js';
 /** Weights are scaled by this factor, so that slow start can raise them in fractional steps. */
 export const SCALE = 16;
 
+interface Turn {
+  due: number;
+  last: number;
+  remainder: number;
+}
+
 export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
-  const turns = servers.map(() => ({ due: 0, last: 0, remainder: 0 }));
+  const turns = servers.map((): Turn => ({ due: 0, last: 0, remainder: 0 }));
   const running = new Ranking(servers.length);
   let fresh = new Ranking(servers.length);
   let later = new Ranking(servers.length);
@@ -44,15 +50,6 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
     return take();
   }
 
-  function advance({ index, weight }: S): void {
-    const turn = turns[index]!;
-    const distance = total + turn.remainder;
-    turn.last = turn.due;
-    turn.due += Math.floor(distance / (SCALE * weight));
-    turn.remainder = distance % (SCALE * weight);
-    position++;
-  }
-
   function place({ index, weight }: S): void {
     const turn = turns[index]!;
     if (turn.due >= cycle + Math.min(cycle, total)) {
@@ -68,7 +65,8 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
       const passed: S[] = [];
       let server = take() ?? beginCycle();
       for (; server !== undefined; server = take() ?? beginCycle()) {
-        advance(server);
+        advance(turns[server.index]!, server.weight, total);
+        position++;
         if (allowed(server)) break;
         passed.push(server);
       }
@@ -96,4 +94,11 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
       place(server);
     },
   };
+}
+
+function advance(turn: Turn, weight: number, total: number): void {
+  const distance = total + turn.remainder;
+  turn.last = turn.due;
+  turn.due += Math.floor(distance / (SCALE * weight));
+  turn.remainder = distance % (SCALE * weight);
 }

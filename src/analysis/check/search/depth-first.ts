@@ -4,6 +4,7 @@
  * The search tries the most likely order first, and remembers failed configurations when it backtracks. Finding a valid
  * order may be quick, but proving that none exists requires visiting all configurations.
  */
+import { put } from '../../../kernel/collect.js';
 import type { State } from '../objects/specification.js';
 import { type Configuration, createFront, type Front, isDone, isOptional } from './configuration.js';
 import { applyEvent } from './open.js';
@@ -49,15 +50,11 @@ export function createDepthFirstSearch(
   front: readonly Configuration[],
   record = true,
 ): DepthFirstSearch {
-  let stack: Node[] = [];
+  let stack = rootsOf(front, since, record);
   const memory = new Map<number, Front>();
   let remembered = 0;
   let cursor = since;
   let deepest: { at: number; configurations: Configuration[] } = { at: -1, configurations: [] };
-  for (const [index, configuration] of [...front.entries()].reverse()) {
-    const path = record ? { operation: -1 - index, hidden: false, before: undefined } : undefined;
-    stack.push({ at: since, configuration: { ...configuration, bits: configuration.bits.slice(), path } });
-  }
 
   function seek(at: number): void {
     while (cursor < at) applyEvent(space, cursor++);
@@ -65,11 +62,7 @@ export function createDepthFirstSearch(
   }
 
   function isNew(at: number, configuration: Configuration): boolean {
-    let known = memory.get(at);
-    if (known === undefined) {
-      known = createFront(space.open.reads);
-      memory.set(at, known);
-    }
+    const known = memory.get(at) ?? put(memory, at, createFront(space.open.reads));
     remembered -= known.size;
     // Store the configuration without its path, to save memory.
     const fresh = known.add({ ...configuration, path: undefined });
@@ -143,3 +136,12 @@ export function createDepthFirstSearch(
     begins: front.map(({ state }) => space.states.at(state)),
   };
 }
+
+/** The initial stack, with the first configuration on top. */
+const rootsOf = (front: readonly Configuration[], at: number, record: boolean): Node[] =>
+  front
+    .map((configuration, index) => {
+      const path = record ? { operation: -1 - index, hidden: false, before: undefined } : undefined;
+      return { at, configuration: { ...configuration, bits: configuration.bits.slice(), path } };
+    })
+    .reverse();

@@ -4,7 +4,7 @@ import { ILLEGAL, type Lookahead, type Specification, type State } from '../obje
 import { type Configuration, createFront, isDone, isOptional } from './configuration.js';
 import { applyEvent } from './open.js';
 import { INVOKE, RETIRE, RETURN, type Schedule } from './schedule.js';
-import { createSpace, invoked, released } from './space.js';
+import { createSpace, invoked, released, type Space } from './space.js';
 import { successorsOf } from './successors.js';
 
 export interface SearchOptions {
@@ -63,7 +63,7 @@ export function createWalk(
       applyEvent(space, at);
       front = front.map((configuration) => invoked(space, configuration, at));
     } else {
-      const next = schedule.kind[at] === RETIRE ? retire() : complete();
+      const next = schedule.kind[at] === RETIRE ? afterRetirement(space, front, at) : complete();
       if (next === 'crowded') return next;
       if (next.length === 0) return 'stuck';
       front = next;
@@ -73,33 +73,11 @@ export function createWalk(
     return 'on';
   }
 
-  function retire(): Configuration[] {
-    const after = createFront(space.open.reads);
-    for (const configuration of front) after.add(released(space, configuration, at));
-    return after.list();
-  }
-
-  /** Computes the frontier after a completion. The completing operation must have taken effect or be optional. */
   function complete(): Configuration[] | 'crowded' {
-    const target = schedule.operation[at]!;
-    const slot = schedule.slot[target]!;
-    const after = createFront(space.open.reads);
-    const seen = createFront(space.open.reads);
-    const work: Configuration[] = [];
-    for (const configuration of front) {
-      if (isDone(configuration, slot)) after.add(released(space, configuration, at));
-      else if (seen.add(configuration)) work.push(configuration);
-    }
-    for (let next = work.pop(); next !== undefined; next = work.pop()) {
-      for (const successor of successorsOf(space, next, target, at)) {
-        if (isDone(successor, slot)) after.add(released(space, successor, at));
-        else if (seen.add(successor)) work.push(successor);
-      }
-      if (isOptional(next, slot) && next.idleBy === -1) after.add(released(space, next, at));
-      if (seen.size + after.size > frontMax) return 'crowded';
-    }
-    if (after.size === 0) deadEnds = seen.list();
-    return after.list();
+    const next = afterCompletion(space, schedule, front, at, frontMax);
+    if (next === 'crowded') return next;
+    if (next.after.size === 0) deadEnds = next.seen.list();
+    return next.after.list();
   }
 
   return {
@@ -131,4 +109,38 @@ export function createWalk(
     steps: () => space.states.steps() + alone,
     entries: () => front.length + Math.round(space.states.weight()),
   };
+}
+
+function afterRetirement(space: Space, front: readonly Configuration[], at: number): Configuration[] {
+  const after = createFront(space.open.reads);
+  for (const configuration of front) after.add(released(space, configuration, at));
+  return after.list();
+}
+
+/** Computes the frontier after a completion. The completing operation must have taken effect or be optional. */
+function afterCompletion(
+  space: Space,
+  schedule: Schedule,
+  front: readonly Configuration[],
+  at: number,
+  frontMax: number,
+) {
+  const target = schedule.operation[at]!;
+  const slot = schedule.slot[target]!;
+  const after = createFront(space.open.reads);
+  const seen = createFront(space.open.reads);
+  const work: Configuration[] = [];
+  for (const configuration of front) {
+    if (isDone(configuration, slot)) after.add(released(space, configuration, at));
+    else if (seen.add(configuration)) work.push(configuration);
+  }
+  for (let next = work.pop(); next !== undefined; next = work.pop()) {
+    for (const successor of successorsOf(space, next, target, at)) {
+      if (isDone(successor, slot)) after.add(released(space, successor, at));
+      else if (seen.add(successor)) work.push(successor);
+    }
+    if (isOptional(next, slot) && next.idleBy === -1) after.add(released(space, next, at));
+    if (seen.size + after.size > frontMax) return 'crowded';
+  }
+  return { after, seen };
 }

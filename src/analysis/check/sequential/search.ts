@@ -52,26 +52,48 @@ interface Choice {
 }
 
 export function searchOrder(ordering: Ordering, stepsMax: number): Found {
+  const prefix = createPrefix(ordering);
+  const failed = new Set<string>();
+  let remembered = 0;
+  let deadEnd = prefix.deadEnd();
+  const choices: Choice[] = [];
+  prefix.takeFree();
+  while (prefix.left() > 0) {
+    if (prefix.length() > deadEnd.explained) deadEnd = prefix.deadEnd();
+    prefix.chargeLookups();
+    const seen = failed.size > 0 && failed.has(prefix.key());
+    choices.push({ taken: prefix.length(), candidates: seen ? [] : prefix.candidates(), next: 0 });
+    for (;;) {
+      const choice = choices.at(-1);
+      if (choice === undefined) return { kind: 'none', deadEnd };
+      prefix.undoTo(choice.taken);
+      const node = choice.candidates[choice.next++];
+      if (node !== undefined) {
+        prefix.append(node);
+        prefix.takeFree();
+        break;
+      }
+      choices.pop();
+      if (choice.candidates.length === 0 || remembered > REMEMBERED_MAX) continue;
+      const name = prefix.key();
+      failed.add(name);
+      remembered += name.length;
+    }
+    if (prefix.steps() > stepsMax) return { kind: 'ran out', deadEnd };
+  }
+  return { kind: 'found' };
+}
+
+/** The beginning of an order, which the search extends and shortens. It counts the steps that this takes. */
+function createPrefix(ordering: Ordering) {
   const { operations, spec, key, keys, lanes } = ordering;
   const progress = createProgress(lanes, ordering.links, (i) => operations[i]!.outcome === 'ok');
   const needs = createNeeds(ordering);
   const states: State[] = Array.from({ length: keys }, () => ordering.initial);
   const isRead = operations.map((operation) => spec.isRead?.(operation) === true);
   const trail: { readonly node: number; readonly before: State }[] = [];
-  const failed = new Set<string>();
   const rest = (lanes.lanes.length + keys) / LOOKUPS_PER_STEP;
-  let remembered = 0;
   let steps = 0;
-  let deadEnd = deadEndNow();
-
-  function deadEndNow(): DeadEnd {
-    return {
-      explained: trail.length,
-      of: trail.length + progress.left(),
-      next: progress.heads().filter((node) => operations[node]!.outcome === 'ok'),
-      states: [...states],
-    };
-  }
 
   function stateAfter(node: number): State {
     steps++;
@@ -85,65 +107,50 @@ export function searchOrder(ordering: Ordering, stepsMax: number): Found {
     needs?.take(node);
   }
 
-  function undoTo(length: number): void {
-    while (trail.length > length) {
-      const { node, before } = trail.pop()!;
-      states[key[node]!] = before;
-      progress.undo(node);
-      needs?.undo(node);
-    }
-  }
-
-  /** Appends all legal reads and unobserved writes to the order. They cannot make another operation illegal. */
-  function takeFree(): void {
-    for (let changed = true; changed; ) {
-      changed = false;
+  return {
+    length: () => trail.length,
+    left: () => progress.left(),
+    steps: () => steps,
+    chargeLookups(): void {
       steps += rest;
-      for (const node of progress.heads()) {
-        if (!(isRead[node] || needs?.isUnseen(node) === true)) continue;
-        const state = stateAfter(node);
-        if (state === ILLEGAL) continue;
-        take(node, state);
-        changed = true;
+    },
+    key: () => `${progress.key()}|${states.map((state) => spec.key(state)).join('|')}`,
+    append: (node: number) => take(node, stateAfter(node)),
+    undoTo(length: number): void {
+      while (trail.length > length) {
+        const { node, before } = trail.pop()!;
+        states[key[node]!] = before;
+        progress.undo(node);
+        needs?.undo(node);
       }
-    }
-  }
-
-  /** Possible next operations, most likely first: in completion order, with incomplete operations last. */
-  function candidatesNow(): number[] {
-    return progress
-      .heads()
-      .filter((node) => !isRead[node] && needs?.isWasteful(node) !== true && stateAfter(node) !== ILLEGAL)
-      .sort((a, b) => order(operations[a]!, operations[b]!));
-  }
-
-  const keyNow = () => `${progress.key()}|${states.map((state) => spec.key(state)).join('|')}`;
-  const choices: Choice[] = [];
-  takeFree();
-  while (progress.left() > 0) {
-    if (trail.length > deadEnd.explained) deadEnd = deadEndNow();
-    steps += rest;
-    const seen = failed.size > 0 && failed.has(keyNow());
-    choices.push({ taken: trail.length, candidates: seen ? [] : candidatesNow(), next: 0 });
-    for (;;) {
-      const choice = choices.at(-1);
-      if (choice === undefined) return { kind: 'none', deadEnd };
-      undoTo(choice.taken);
-      const node = choice.candidates[choice.next++];
-      if (node !== undefined) {
-        take(node, stateAfter(node));
-        takeFree();
-        break;
+    },
+    /** Appends all legal reads and unobserved writes to the order. They cannot make another operation illegal. */
+    takeFree(): void {
+      for (let changed = true; changed; ) {
+        changed = false;
+        steps += rest;
+        for (const node of progress.heads()) {
+          if (!(isRead[node] || needs?.isUnseen(node) === true)) continue;
+          const state = stateAfter(node);
+          if (state === ILLEGAL) continue;
+          take(node, state);
+          changed = true;
+        }
       }
-      choices.pop();
-      if (choice.candidates.length === 0 || remembered > REMEMBERED_MAX) continue;
-      const name = keyNow();
-      failed.add(name);
-      remembered += name.length;
-    }
-    if (steps > stepsMax) return { kind: 'ran out', deadEnd };
-  }
-  return { kind: 'found' };
+    },
+    /** Possible next operations, most likely first: in completion order, with incomplete operations last. */
+    candidates: (): number[] =>
+      progress
+        .heads()
+        .filter((node) => !isRead[node] && needs?.isWasteful(node) !== true && stateAfter(node) !== ILLEGAL)
+        .sort((a, b) => order(operations[a]!, operations[b]!)),
+    deadEnd: (): DeadEnd => ({
+      explained: trail.length,
+      of: trail.length + progress.left(),
+      next: progress.heads().filter((node) => operations[node]!.outcome === 'ok'),
+      states: [...states],
+    }),
+  };
 }
 
 const order = (a: Operation, b: Operation): number =>

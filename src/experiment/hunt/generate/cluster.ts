@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Distribution, quantile } from '../../../language/distributions/index.js';
-import type { Assumptions, FaultKind } from '../../../model/model.js';
+import type { AnyModel, Assumptions, FaultKind } from '../../../model/model.js';
 import { isSystem } from '../../../scenario/called-groups.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { stepsOf } from '../../../scenario/node-group.js';
@@ -45,54 +45,16 @@ export function clusterOf(
   const foreign: readonly FaultKind[] = duplicates(scenario) ? [] : ['message-duplicated'];
   const nevers = assumed.map(({ never = NEVER_BY_DEFAULT }) => new Set([...never, ...foreign]));
   const system = isSystem(scenario);
-  const groups = nodes.flatMap((group, i): readonly Target[] => {
-    const { name, model } = group;
-    const count = Math.max(1, group.count);
-    if (!hunting.targets.includes(name)) return [];
-    const { selectors = {}, admin = [], resources, isRecovering } = models.get(model)!;
-    const roles = [...Object.keys(selectors), ...rolesOfSteps(stepsOf(group))];
-    const never = nevers[i]!;
-    const driftMax = driftLeft(scenario, group, assumed[i]!);
-    const goneMax = goneMaxOf(scenario, group, assumed[i]!);
-    const lingers = assumed[i]!.goneMax === undefined || !mustStayAvailable(scenario, name);
-    const {
-      readsWallClock = true,
-      syncsDisk = true,
-      sends = [],
-    } = probeResults?.find((behaviour) => behaviour.group === name) ?? {};
-    const { downMax: most = Infinity } = assumed[i]!;
-    const downMax = most === 'minority' ? Math.floor((count - 1) / 2) : most;
-    const works = syncsDisk || resources !== undefined;
-    const talksTo = nodes
-      .map((other) => other.name)
-      .filter((other) => communicate(probeResults, name, other));
-    const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
-    return [
-      {
-        name,
-        model,
-        count,
-        roles,
-        admin,
-        never,
-        driftMax,
-        goneMax,
-        lingers,
-        runsProgram: group.env !== undefined,
-        readsWallClock,
-        syncsDisk,
-        works,
-        talksTo,
-        clients: near,
-        downMax,
-        sends,
-        showsRecovery: isRecovering !== undefined,
-        ...(group.lifecycle && { changesSize: true }),
-        ...(isInfrastructure(models.get(model)!) && { isOffline: true }),
-        edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
-      },
-    ];
-  });
+  const groups = nodes.flatMap((group, i) =>
+    hunting.targets.includes(group.name)
+      ? targetOf(scenario, group, models.get(group.model)!, {
+          assumed: assumed[i]!,
+          never: nevers[i]!,
+          system,
+          probeResults,
+        })
+      : [],
+  );
   const programs = [...nodes.filter(({ env }) => env), ...clients.filter(({ driver }) => driver)].map(
     ({ name }) => name,
   );
@@ -118,6 +80,59 @@ export function clusterOf(
     never: new Set(nevers.flatMap((never) => [...never])),
     inOrder: [network, ...network.links].every(({ order }) => order === 'fifo'),
     kinds: faultsWith(hunting.ownFaults).filter(({ name }) => hunting.kinds.includes(name)),
+  };
+}
+
+interface Known {
+  readonly assumed: Assumptions;
+  readonly never: Target['never'];
+  /** Whether groups call each other. */
+  readonly system: boolean;
+  readonly probeResults: readonly ProbedBehaviour[] | undefined;
+}
+
+function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: Known): Target {
+  const { assumed, never, system, probeResults } = known;
+  const { nodes, clients } = scenario;
+  const { name } = group;
+  const count = Math.max(1, group.count);
+  const { selectors = {}, admin = [], resources, isRecovering } = model;
+  const roles = [...Object.keys(selectors), ...rolesOfSteps(stepsOf(group))];
+  const driftMax = driftLeft(scenario, group, assumed);
+  const goneMax = goneMaxOf(scenario, group, assumed);
+  const lingers = assumed.goneMax === undefined || !mustStayAvailable(scenario, name);
+  const {
+    readsWallClock = true,
+    syncsDisk = true,
+    sends = [],
+  } = probeResults?.find((behaviour) => behaviour.group === name) ?? {};
+  const { downMax: most = Infinity } = assumed;
+  const downMax = most === 'minority' ? Math.floor((count - 1) / 2) : most;
+  const works = syncsDisk || resources !== undefined;
+  const talksTo = nodes.map((other) => other.name).filter((other) => communicate(probeResults, name, other));
+  const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
+  return {
+    name,
+    model: group.model,
+    count,
+    roles,
+    admin,
+    never,
+    driftMax,
+    goneMax,
+    lingers,
+    runsProgram: group.env !== undefined,
+    readsWallClock,
+    syncsDisk,
+    works,
+    talksTo,
+    clients: near,
+    downMax,
+    sends,
+    showsRecovery: isRecovering !== undefined,
+    ...(group.lifecycle && { changesSize: true }),
+    ...(isInfrastructure(model) && { isOffline: true }),
+    edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
   };
 }
 

@@ -48,17 +48,9 @@ export function estimate(
   }
   if (!isStable) system.ignore('that the calculated rates did not converge', '');
   const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
+  const isScaled = among((each) => each.isScaled);
   const resources = loaded
-    .map((each) => ({
-      each,
-      factor: Math.max(
-        0,
-        headroomOf(
-          each,
-          among(({ isScaled }) => isScaled),
-        ),
-      ),
-    }))
+    .map((each) => ({ each, factor: Math.max(0, headroomOf(each, isScaled)) }))
     .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
     .sort(
       (a, b) =>
@@ -93,22 +85,33 @@ export function estimate(
     })),
     groups,
     currency: currencyIn(scenario.nodes) ?? null,
-    availability: clients.map(({ group, parts: places }) => {
-      const needs = merged(
-        places.flatMap(({ root, share }) => withShare(root.outcome.needs, share)),
-        (a, b) => a + b,
-      );
-      const parts = needs.map((need) =>
-        partOf(need, system.member(need.group), scenario.faults, assumed.nodeAvailability),
-      );
-      const total = parts.reduce(
-        (product, { share, availability }) => product * (1 - share * (1 - availability)),
-        1,
-      );
-      return { clients: group.name, total, parts };
-    }),
+    availability: clients.map(({ group, parts }) => ({
+      clients: group.name,
+      ...availabilityOf(parts, system, scenario, assumed),
+    })),
     ignored: ignoredIn(scenario, system, groups),
   };
+}
+
+/** The availability that a client group sees, from the groups that its operations need. */
+function availabilityOf(
+  places: readonly Started[],
+  system: System,
+  scenario: Scenario,
+  assumed: EstimateResult['assumed'],
+) {
+  const needs = merged(
+    places.flatMap(({ root, share }) => withShare(root.outcome.needs, share)),
+    (a, b) => a + b,
+  );
+  const parts = needs.map((need) =>
+    partOf(need, system.member(need.group), scenario.faults, assumed.nodeAvailability),
+  );
+  const total = parts.reduce(
+    (product, { share, availability }) => product * (1 - share * (1 - availability)),
+    1,
+  );
+  return { total, parts };
 }
 
 /** A pool is not the bottleneck if its holders wait for another resource that saturates at about the same load. */

@@ -48,16 +48,6 @@ export function groupOf(
     betweenZones: bytes('betweenZones', 'mean'),
     betweenRegions: bytes('betweenRegions', 'mean'),
   };
-  const lookUps = own
-    .flatMap((visit) =>
-      visit.tally.caches.map((each) => ({
-        ...each,
-        keys: visit.source.keys,
-        rate: rateOf(visit, 'peak') * each.times,
-      })),
-    )
-    .sort((a, b) => b.rate - a.rate);
-  const [main, asked] = [lookUps[0], sumOf(lookUps, ({ rate }) => rate)];
   const isStore = (typeof model!.kind === 'function' ? model!.kind(stated!.params) : model!.kind) === 'store';
   // A store writes one record for each item of a batch.
   const writes = sumOf(own, (visit) =>
@@ -67,7 +57,6 @@ export function groupOf(
   const stored = declared > 0 || !isStore ? declared : writes * recordSize;
   const retention = own.find(({ tally }) => tally.retention)?.tally.retention;
   const retained = retention && Math.min((stored * retention.time) / SECOND, retention.bytes);
-  const finite = (value: number | undefined) => (value !== undefined && value < Infinity ? value : null);
   return {
     name,
     nodes,
@@ -84,18 +73,35 @@ export function groupOf(
       stored === 0
         ? null
         : { writes, perDay: (stored * DAY) / SECOND, retained: finite(retained), hasReplicas: declared > 0 },
-    cache:
-      main === undefined || asked === 0
-        ? null
-        : {
-            hitRatio: sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
-            keys: main.keys.count,
-            entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
-            entries: finite(main.entries),
-            entryBytes: finite(main.entryBytes),
-          },
+    cache: cacheOf(own, (visit) => rateOf(visit, 'peak')),
     nodesMean,
     costs: costsOf(stated!, nodesMean, usage),
+  };
+}
+
+const finite = (value: number | undefined) => (value !== undefined && value < Infinity ? value : null);
+
+function cacheOf(
+  visits: readonly Visit[],
+  rateOf: (visit: Visit) => number,
+): EstimateResult['groups'][number]['cache'] {
+  const lookUps = visits
+    .flatMap((visit) =>
+      visit.tally.caches.map((each) => ({
+        ...each,
+        keys: visit.source.keys,
+        rate: rateOf(visit) * each.times,
+      })),
+    )
+    .sort((a, b) => b.rate - a.rate);
+  const [main, asked] = [lookUps[0], sumOf(lookUps, ({ rate }) => rate)];
+  if (main === undefined || asked === 0) return null;
+  return {
+    hitRatio: sumOf(lookUps, ({ rate, hitRatio }) => rate * hitRatio) / asked,
+    keys: main.keys.count,
+    entriesFor90: main.entries === undefined ? null : entriesFor(main.keys, 0.9),
+    entries: finite(main.entries),
+    entryBytes: finite(main.entryBytes),
   };
 }
 

@@ -47,28 +47,8 @@ export function walk(node: Demand, at: At): Outcome {
   const { visit, system, times, spread, items } = at;
   const { group, tally, source } = visit;
   switch (node.kind) {
-    case 'use': {
-      const tallied = () => tally.uses.length + tally.calls.length;
-      const before = tallied();
-      const waitsFor: Awaited = [];
-      at.awaited.push(waitsFor);
-      const inner = walk(node.during ?? false, { ...at, awaited: waitsFor });
-      const time = node.time + (node.perItem ?? 0) * items + inner.time;
-      const owner = node.group === undefined ? group : system.member(node.group);
-      const per = node.per ?? (owner === group ? 'node' : 'group');
-      use(at, {
-        group: owner,
-        resource: node.resource,
-        capacity: node.servers,
-        unit: 'servers',
-        per,
-        each: time / SECOND,
-        isHeld: tallied() > before,
-        waitsFor,
-        growsWith: node.growsWith,
-      });
-      return { ...inner, time };
-    }
+    case 'use':
+      return walkUse(node, at);
     case 'limit': {
       const { resource, perSecond: capacity, unit = 'requests', per = 'node', amount: each = 1 } = node;
       const isMovable = node.rejects && (per === 'node' || per === 'key at node');
@@ -86,17 +66,8 @@ export function walk(node: Demand, at: At): Outcome {
     }
     case 'one of':
       return oneOf(node.ways, at);
-    case 'together': {
-      const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
-      const { need = parts.length } = node;
-      const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
-      // If only some branches must succeed, no single group is required.
-      const needs =
-        need === parts.length && (need > 1 || node.need === undefined)
-          ? parts.flatMap((part) => part.needs)
-          : [];
-      return { ...(awaited.at(-1) ?? NOTHING), going: 1, needs: merged(needs, Math.max) };
-    }
+    case 'together':
+      return walkTogether(node, at);
     case 'later':
       walk(node.each, { ...at, awaited: [] });
       return NOTHING;
@@ -106,16 +77,8 @@ export function walk(node: Demand, at: At): Outcome {
       return walk(node.each, { ...at, spread: spreadOf(node.nodes, source.hottest), busiest: undefined });
     case 'partitioned':
       return walk(node.each, { ...at, busiest: node.busiest });
-    case 'batch': {
-      const perNs =
-        (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
-      const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
-      walk(node.each, { ...at, times: times / node.size, items: items * node.size });
-      const usual = walk(node.each, { ...at, times: 0, items: items * Math.round(1 + perNs * wait) });
-      if (times > 0 && node.size > 1)
-        system.ignore('the extra work of batches that are not full', group.name);
-      return { ...usual, going: 1, time: usual.time + wait / 2 };
-    }
+    case 'batch':
+      return walkBatch(node, at);
     case 'if':
       if (node.last === 'failed') return NOTHING;
       return oneOf([[at.missing, node.each]], { ...at, missing: 0 });
@@ -146,6 +109,54 @@ export function walk(node: Demand, at: At): Outcome {
       if (times > 0) system.ignore(node.what, group.name);
       return NOTHING;
   }
+}
+
+type NodeOf<Kind> = Extract<DemandNode, { kind: Kind }>;
+
+function walkUse(node: NodeOf<'use'>, at: At): Outcome {
+  const { visit, system, items } = at;
+  const { group, tally } = visit;
+  const tallied = () => tally.uses.length + tally.calls.length;
+  const before = tallied();
+  const waitsFor: Awaited = [];
+  at.awaited.push(waitsFor);
+  const inner = walk(node.during ?? false, { ...at, awaited: waitsFor });
+  const time = node.time + (node.perItem ?? 0) * items + inner.time;
+  const owner = node.group === undefined ? group : system.member(node.group);
+  const per = node.per ?? (owner === group ? 'node' : 'group');
+  use(at, {
+    group: owner,
+    resource: node.resource,
+    capacity: node.servers,
+    unit: 'servers',
+    per,
+    each: time / SECOND,
+    isHeld: tallied() > before,
+    waitsFor,
+    growsWith: node.growsWith,
+  });
+  return { ...inner, time };
+}
+
+function walkTogether(node: NodeOf<'together'>, at: At): Outcome {
+  const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
+  const { need = parts.length } = node;
+  const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
+  // If only some branches must succeed, no single group is required.
+  const needs =
+    need === parts.length && (need > 1 || node.need === undefined) ? parts.flatMap((part) => part.needs) : [];
+  return { ...(awaited.at(-1) ?? NOTHING), going: 1, needs: merged(needs, Math.max) };
+}
+
+function walkBatch(node: NodeOf<'batch'>, at: At): Outcome {
+  const { visit, system, times, spread, items } = at;
+  const { group } = visit;
+  const perNs = (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
+  const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
+  walk(node.each, { ...at, times: times / node.size, items: items * node.size });
+  const usual = walk(node.each, { ...at, times: 0, items: items * Math.round(1 + perNs * wait) });
+  if (times > 0 && node.size > 1) system.ignore('the extra work of batches that are not full', group.name);
+  return { ...usual, going: 1, time: usual.time + wait / 2 };
 }
 
 /** A sticky caller moves to the next node when it is rejected, so the limits of all nodes are available to it. */

@@ -4,7 +4,7 @@ import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { CheapestResult } from '../../../analysis/results/cheapest.js';
 import { greatest } from '../../../kernel/collect.js';
-import { type Duration, SECOND } from '../../../kernel/time.js';
+import type { Duration } from '../../../kernel/time.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { trafficOf } from '../../evaluate/traffic.js';
@@ -13,7 +13,7 @@ import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { evaluateValue } from '../size/find.js';
 import { overBudget, unevaluatedIn } from '../size/outcome.js';
-import { type Loss, RUNS_MAX, rerunOf, type Sizing, TOLERANCE } from '../size/run.js';
+import { durationSettings, type Loss, RUNS_MAX, rerunOf, type Sizing, TOLERANCE } from '../size/run.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import { type DesignTrial, nameOf, outcomeOf } from './outcome.js';
@@ -40,27 +40,20 @@ export async function findCheapest(
   const designs = designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf);
   const { run, end } = createValueRuns(file, base, (index) => nameOf(axes, designs[index]!), runner);
-  const scenarioAt =
-    ({ fixed }: Loss) =>
-    (index: number, duration?: Duration): Scenario => {
-      const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
-      const settings = [...fixed, ...longer, ...settingsOf(axes, designs[index]!.at)];
-      return source.loadAgain(settings).scenario;
-    };
   const trials: DesignTrial[] = [];
+  const evaluation = { seeds, confidence, tolerance, isCostApart: true, run };
+  const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
   const test = async (design: Design): Promise<DesignTrial | undefined> => {
     const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
     let worst: DesignTrial | undefined;
     for (const loss of losses) {
-      const tried = await evaluateValue(value, [], {
-        scenarioAt: scenarioAt(loss),
-        seeds,
-        confidence,
-        tolerance,
-        isCostApart: true,
-        run,
-        loadsOf: (scenario) => theoryOf(scenario, base.models, []).loads,
-      });
+      const scenarioAt = (index: number, duration?: Duration) =>
+        source.loadAgain([
+          ...loss.fixed,
+          ...durationSettings(duration),
+          ...settingsOf(axes, designs[index]!.at),
+        ]).scenario;
+      const tried = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
       if (tried === undefined) return undefined;
       const { verdict } = tried.evaluation;
       const costs = costsIn(tried.evaluation.costs, WHOLE_SYSTEM);

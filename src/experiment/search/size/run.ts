@@ -3,7 +3,7 @@
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { quoted } from '../../../kernel/text.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
@@ -14,7 +14,7 @@ import { theoryOf } from '../../predict/theory.js';
 import type { RunOptions } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
-import { seedsOf } from '../../run/simulate.js';
+import { type Models, seedsOf } from '../../run/simulate.js';
 import type { Axis } from './axis.js';
 import { adviceOnMinimum, identicalNeighbour } from './effect.js';
 import type { EffortLimits, SizingOptions } from './find.js';
@@ -80,13 +80,8 @@ export async function runSizing(
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const {
-    confidence,
-    tolerance = TOLERANCE,
-    precision = axis.range.whole ? 0 : 0.01,
-    slo,
-    surviving,
-  } = request;
+  const { confidence, tolerance = TOLERANCE, slo, surviving } = request;
+  const precision = request.precision ?? (axis.range.whole ? 0 : 0.01);
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
@@ -107,24 +102,14 @@ export async function runSizing(
     seeds,
     confidence,
     tolerance,
-    scenarioAt(number, duration) {
-      const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
-      return source.loadAgain([...fixed, ...longer, ...axis.settingsAt(number)]).scenario;
-    },
+    scenarioAt: (number, duration) =>
+      source.loadAgain([...fixed, ...durationSettings(duration), ...axis.settingsAt(number)]).scenario,
     run,
     saturationOf: (value) => saturationOf(parameter, base.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
   };
-  const goal = request.goal ?? options.goalByDefault;
-  const near = await estimatedStart(options.range, goal, options.scenarioAt, base.models).catch(
-    ifMistake(undefined),
-  );
-  const [sized, same] = await findSize(
-    near ? { ...options, goal, range: { ...options.range, near } } : options,
-  )
-    .then(async (found) => [found, await identicalNeighbour(found, options)] as const)
-    .finally(end);
+  const [sized, same] = await searchFromEstimate(options, base.models).finally(end);
   const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
   if (interrupted && !isFollowUp) runner.report(after);
@@ -164,6 +149,20 @@ export async function runSizing(
     files: {},
   };
   return { result, undecided, interrupted, tried, chosen };
+}
+
+/** The setting that replaces the duration of the scenario, if a value needs longer runs. */
+export const durationSettings = (duration: Duration | undefined): Setting[] =>
+  duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
+
+/** Starts near the estimate, if there is one. Also returns a neighbour of the answer that gives identical runs. */
+async function searchFromEstimate(options: SizingOptions, models: Models) {
+  const goal = options.goal ?? options.goalByDefault;
+  const near = await estimatedStart(options.range, goal, options.scenarioAt, models).catch(
+    ifMistake(undefined),
+  );
+  const found = await findSize(near ? { ...options, goal, range: { ...options.range, near } } : options);
+  return [found, await identicalNeighbour(found, options)] as const;
 }
 
 export function rerunOf(

@@ -99,7 +99,33 @@ export function readOptions(args: readonly string[]): CacheOptions {
         'ratio',
         '1%',
       ),
-    )
+    );
+  addEntryOptions(command);
+  command
+    .option('--seed <seed>', 'seed for generated keys, sampling and random policies', someText('--seed'), '1')
+    .option('--json', 'print the result as one JSON object')
+    .option('--out <folder>', 'folder for results', 'out')
+    .option('--no-report', 'skip the report; write only the result and rows.csv')
+    .addOption(logProgress())
+    .option('--png', 'also write the charts as PNG')
+    .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
+  const {
+    like,
+    eviction: policy = [like ? 'lru' : DEFAULT_POLICIES],
+    sizes = [SIZES],
+    ...rest
+  } = command.opts();
+  return {
+    ...(rest as CacheOptions),
+    trace: command.args[0]!,
+    policies: readPolicies(policy.join(), like),
+    sizes: readSizes(sizes.join()),
+  };
+}
+
+/** Adds the options for the writes, sizes, timing, expiry and admission of entries. */
+function addEntryOptions(command: Command): void {
+  command
     .option(
       '--operations',
       'apply the trace’s writes (with their TTL) and deletes, and count only reads (default: every request is a read)',
@@ -132,26 +158,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
       '--maxmemory-samples <n>',
       'number of keys that Redis samples for each eviction (default: 5)',
       wholeNumber('--maxmemory-samples', 1, 64),
-    )
-    .option('--seed <seed>', 'seed for generated keys, sampling and random policies', someText('--seed'), '1')
-    .option('--json', 'print the result as one JSON object')
-    .option('--out <folder>', 'folder for results', 'out')
-    .option('--no-report', 'skip the report; write only the result and rows.csv')
-    .addOption(logProgress())
-    .option('--png', 'also write the charts as PNG')
-    .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
-  const {
-    like,
-    eviction: policy = [like ? 'lru' : DEFAULT_POLICIES],
-    sizes = [SIZES],
-    ...rest
-  } = command.opts();
-  return {
-    ...(rest as CacheOptions),
-    trace: command.args[0]!,
-    policies: readPolicies(policy.join(), like),
-    sizes: readSizes(sizes.join()),
-  };
+    );
 }
 
 /** An option that takes a quantity above 0. */
