@@ -89,51 +89,20 @@ function panel(result: CheapestResult): Spec {
     ...metricsUpTo(highest(designs.map(({ cost }) => cost)), withUnit('cost', costUnit)),
     field: 'x',
   };
-  const kinds = Object.values(VERDICTS).filter(({ label }) => rows.some(({ verdict }) => verdict === label));
-  const names = kinds.map(({ label }) => label);
-  const byVerdict = (channel: 'color' | 'shape') =>
-    byName(
-      'verdict',
-      names,
-      null,
-      kinds.map((kind) => kind[channel]),
-    );
   const levelOf = (value: number) => HEIGHT - pixelOn(y, value, HEIGHT);
   const budgets = designs.some(({ cost }) => cost >= budget) ? [{ x: budget }] : [];
-  const taken: Box[] = [
-    ...budgets.map(() => ({
-      x: pixelOn(x, budget, WIDTH) - 3,
-      x2: pixelOn(x, budget, WIDTH) + 3,
-      y: 0,
-      y2: HEIGHT,
-    })),
-    ...[bound, ...(hasOthers ? [edge] : [])].map((value) => ({
-      x: 0,
-      x2: WIDTH,
-      y: levelOf(value) - 1,
-      y2: levelOf(value) + 1,
-    })),
-    ...rows.map(({ x: cost, value, low, high }) => {
-      const [left, half] = [pixelOn(x, cost, WIDTH), cost === answer?.cost ? RING : MARK];
-      return {
-        x: left - half,
-        x2: left + half,
-        y: levelOf(high ?? value!) - half,
-        y2: levelOf(low ?? value!) + half,
-      };
-    }),
-  ];
-  const label = (text: string, left: number, level: number, weight: 'normal' | 'bold' = 'normal') => {
-    const size = { width: textWidth(text, LABEL_SIZE, weight), height: 2 * TEXT };
-    // Keep the answer's label near its mark, and a line's label beside that line.
-    const distance = (box: Box) =>
-      Math.max(0, box.x - left, left - box.x2) +
-      (weight === 'bold' ? 1 : 10) * Math.abs(box.y + TEXT - level) +
-      Math.abs((box.x + box.x2) / 2 - left) / 20;
-    const box = freePlace(size, { width: WIDTH, height: HEIGHT }, taken, [], distance);
-    taken.push(box);
-    return outlinedTextsAt([{ text, x: box.x, y: box.y + TEXT }], { fontWeight: weight });
-  };
+  const label = labelsAvoiding([
+    ...budgets.map(() => verticalLine(pixelOn(x, budget, WIDTH))),
+    ...[bound, ...(hasOthers ? [edge] : [])].map((value) => horizontalLine(levelOf(value))),
+    ...rows.map(({ x: cost, value, low, high }) =>
+      markBox(
+        pixelOn(x, cost, WIDTH),
+        levelOf(high ?? value!),
+        levelOf(low ?? value!),
+        cost === answer?.cost ? RING : MARK,
+      ),
+    ),
+  ]);
   const chosen = answer !== null && isOnScale(answer) ? [rowOf(answer)] : [];
   const rule = (value: number, mark: Spec) =>
     group([{ y: value }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', ...mark } }]);
@@ -143,7 +112,7 @@ function panel(result: CheapestResult): Spec {
     ...(hasOthers ? rule(edge, { strokeDash: [1, 3], opacity: 0.5 }) : []),
     ...dots(
       rows,
-      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
+      { x, y, color: byVerdict(rows, 'color'), shape: byVerdict(rows, 'shape') },
       { along: 'y', mark: { size: 90 } },
     ),
     ...group(chosen, { x, y: { ...y, field: 'value' } }, [
@@ -159,4 +128,39 @@ function panel(result: CheapestResult): Spec {
     ...(hasOthers ? label('overloaded or off the scale', WIDTH, levelOf(edge) + TEXT) : []),
   ];
   return { width: WIDTH, height: HEIGHT, layer };
+}
+
+const verticalLine = (x: number): Box => ({ x: x - 3, x2: x + 3, y: 0, y2: HEIGHT });
+const horizontalLine = (y: number): Box => ({ x: 0, x2: WIDTH, y: y - 1, y2: y + 1 });
+const markBox = (x: number, top: number, bottom: number, half: number): Box => ({
+  x: x - half,
+  x2: x + half,
+  y: top - half,
+  y2: bottom + half,
+});
+
+/** Places each label where it covers neither these boxes nor an earlier label. */
+function labelsAvoiding(taken: Box[]) {
+  return (text: string, left: number, level: number, weight: 'normal' | 'bold' = 'normal') => {
+    const size = { width: textWidth(text, LABEL_SIZE, weight), height: 2 * TEXT };
+    // Keep the answer's label near its mark, and a line's label beside that line.
+    const distance = (box: Box) =>
+      Math.max(0, box.x - left, left - box.x2) +
+      (weight === 'bold' ? 1 : 10) * Math.abs(box.y + TEXT - level) +
+      Math.abs((box.x + box.x2) / 2 - left) / 20;
+    const box = freePlace(size, { width: WIDTH, height: HEIGHT }, taken, [], distance);
+    taken.push(box);
+    return outlinedTextsAt([{ text, x: box.x, y: box.y + TEXT }], { fontWeight: weight });
+  };
+}
+
+function byVerdict(rows: readonly { readonly verdict: string }[], channel: 'color' | 'shape') {
+  const kinds = Object.values(VERDICTS).filter(({ label }) => rows.some(({ verdict }) => verdict === label));
+  const names = kinds.map(({ label }) => label);
+  return byName(
+    'verdict',
+    names,
+    null,
+    kinds.map((kind) => kind[channel]),
+  );
 }

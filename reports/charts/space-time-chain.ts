@@ -32,11 +32,7 @@ export const chainedOf = ({ detail: { failure, violated = [] } }: ReportData): F
   [failure, ...violated].find((each) => each?.chain !== undefined);
 
 export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spec {
-  const involved = chain.flatMap(({ nodes, messages, isFault }) => [
-    ...(isFault ? [] : nodes),
-    ...messages.flatMap(({ from, to }) => [from, to]),
-  ]);
-  const nodes = [...new Set(involved)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const nodes = nodesIn(chain);
   const lane = Math.min(LANE_WIDTH_MAX, LANES_WIDTH_MAX / nodes.length);
   const xOf = (node: string) => (nodes.indexOf(node) + 0.5) * lane;
   const left = nodes.length * lane + GAP;
@@ -47,20 +43,7 @@ export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spe
   );
   const top = levels * LINE + GAP;
   const { rows, height } = rowsOf(chain, WIDTH - left, top + GAP);
-  const scale = (size: number) => ({ domain: [0, size], range: [0, size], nice: false, zero: false });
-  const at = {
-    x: { field: 'x', type: 'quantitative', scale: scale(WIDTH), axis: null },
-    y: { field: 'y', type: 'quantitative', scale: scale(height), axis: null },
-  };
-  const span = { ...at, x2: { field: 'x2' }, y2: { field: 'y2' } };
-  const texts = (values: readonly Row[], mark: Spec) =>
-    group(values, { ...at, text: { field: 'text' } }, [
-      { mark: { type: 'text', baseline: 'middle', ...mark } },
-    ]);
-  const points = (values: readonly Row[], mark: Spec) =>
-    group(values, at, [{ mark: { type: 'point', ...mark } }]);
-  const rules = (values: readonly Row[], mark: Spec) =>
-    group(values, span, [{ mark: { type: 'rule', ...mark } }]);
+  const { texts, points, rules } = marksIn(height);
   const drawn = arrowsOf(chain, rows, xOf);
   const circles = (isShown: (step: Chain[number]) => boolean) =>
     chain.flatMap((step, i) => {
@@ -128,6 +111,33 @@ export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spe
   const subtitle = ['Time runs downwards. Orange messages are delayed, and a cross marks a lost message.'];
   const heading = `${title}; ${counted(chain.length, 'step')} ${chain.length === 1 ? 'leads' : 'lead'} to the violation`;
   return runFrame(data, { title: heading, subtitle, oneRun: true }, { width: WIDTH, height, layer });
+}
+
+function nodesIn(chain: Chain): string[] {
+  const involved = chain.flatMap(({ nodes, messages, isFault }) => [
+    ...(isFault ? [] : nodes),
+    ...messages.flatMap(({ from, to }) => [from, to]),
+  ]);
+  return [...new Set(involved)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}
+
+/** Marks whose coordinates are pixels in a panel of this height. */
+function marksIn(height: number) {
+  const scale = (size: number) => ({ domain: [0, size], range: [0, size], nice: false, zero: false });
+  const at = {
+    x: { field: 'x', type: 'quantitative', scale: scale(WIDTH), axis: null },
+    y: { field: 'y', type: 'quantitative', scale: scale(height), axis: null },
+  };
+  const span = { ...at, x2: { field: 'x2' }, y2: { field: 'y2' } };
+  const texts = (values: readonly Row[], mark: Spec) =>
+    group(values, { ...at, text: { field: 'text' } }, [
+      { mark: { type: 'text', baseline: 'middle', ...mark } },
+    ]);
+  const points = (values: readonly Row[], mark: Spec) =>
+    group(values, at, [{ mark: { type: 'point', ...mark } }]);
+  const rules = (values: readonly Row[], mark: Spec) =>
+    group(values, span, [{ mark: { type: 'rule', ...mark } }]);
+  return { texts, points, rules };
 }
 
 const INDENT = 16;

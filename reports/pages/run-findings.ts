@@ -35,20 +35,11 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
 
   // Utilisation and latency do not explain a violation of correctness.
   const isOfLoad = !isFailed || !isViolation(data);
-  const isOfLatency =
-    result.expectations.length === 0 ||
-    result.expectations.some(
-      ({ metric }) => metric?.unit === 'ms' && clientNames(result.rows).includes(metric.row.of),
-    );
   const planned = firstFew(
     faults.map(({ text }) => text),
     FAULTS_MAX,
   );
-  // Name the seed, because the timeline and the critical paths come from one run, while other numbers cover all runs.
-  const ofOneRun = (text: string | undefined) =>
-    text && result.seeds.length > 1
-      ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
-      : text;
+  const ofOneRun = (text: string | undefined) => withSeed(text, result);
   const measured = measuresText(relevantMeasures(data));
   const recovered = isOfLoad && ofOneRun(recovery?.text);
   // Findings are truncated from the end. If a delay violates no bound, list the recovery before it.
@@ -70,11 +61,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Measured', !isOfLoad && measured],
     ['Evidence', evidence],
-    [
-      'Per year',
-      yearly &&
-        `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`,
-    ],
+    ['Per year', yearly && yearlyText(yearly)],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
     ['Size', isOfLoad && result.sizes?.map(sizeText).join('; ')],
@@ -93,7 +80,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
       showsUsage &&
         saturations.length === 0 &&
         impact?.kind !== 'failed' &&
-        isOfLatency &&
+        isOfLatency(result) &&
         ofOneRun(slowestText(result)),
     ],
     // A family's own findings replace the plain list of measures.
@@ -102,9 +89,26 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const found = [...causes, ...all.flatMap(([label, text]) => (text ? [remark(label, text)] : []))];
   const others = found.length === 0 && !isFailed && measuresText(data.measures);
   if (others) found.push(remark('Measured', others));
-  // Show input uncertainty and the cost early, but never in place of the cause of a failure.
+  return withInputsAndCost(found, isFailed ? Math.max(1, causes.length) : 0, result);
+}
+
+/** Name the seed, because the timeline and the critical paths come from one run, while other numbers cover all runs. */
+const withSeed = (text: string | undefined, result: Result) =>
+  text && result.seeds.length > 1
+    ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
+    : text;
+
+const isOfLatency = ({ expectations, rows }: Result): boolean =>
+  expectations.length === 0 ||
+  expectations.some(({ metric }) => metric?.unit === 'ms' && clientNames(rows).includes(metric.row.of));
+
+const yearlyText = (yearly: NonNullable<Result['yearly']>): string =>
+  `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`;
+
+/** Show input uncertainty and the cost early, but never in place of the cause of a failure. */
+function withInputsAndCost(found: readonly Remark[], at: number, result: Result): Remark[] {
   return found.toSpliced(
-    isFailed ? Math.max(1, causes.length) : 0,
+    at,
     0,
     ...(result.uncertainty
       ? [remark('Inputs', `${result.uncertainty.text} ${result.uncertainty.advice ?? ''}`.trim())]

@@ -48,12 +48,7 @@ export function routed(
   const slots = layers.flat();
   const ofNode = graph.nodes.map((_, i) => slots.find(({ node }) => node === i)!);
   const sizeOf = (node: number) => turned(graph.nodes[node]!, direction);
-  const [exits, entries] = [new Map<Link, number>(), new Map<Link, number>()];
-  for (const slot of slots) {
-    const reach = slot.node === undefined ? 0 : sizeOf(slot.node).across / 2 - 14;
-    connect(slot, reach, slot.down, 'lower', exits);
-    connect(slot, reach, slot.up, 'upper', entries);
-  }
+  const { exits, entries } = portsOf(slots, (node) => sizeOf(node).across);
   const depths = layers.map((layer) => Math.max(0, ...layer.map(({ depth }) => depth)));
   const framed = Array.from(
     { length: Math.max(0, ...graph.nodes.map(({ frame = -1 }) => frame + 1)) },
@@ -64,17 +59,7 @@ export function routed(
   // The slots of a frame are in the order of their layers.
   const roomBefore = (i: number) => (framed.some((own) => own[0]!.layer === i) ? head.along : 0);
   const roomAfter = (i: number) => (framed.some((own) => own.at(-1)!.layer === i) ? padding : 0);
-  const gaps = layers.map((layer, i) => {
-    const shifts = layer.flatMap(({ down }) =>
-      down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
-    );
-    return (
-      roomAfter(i) +
-      roomBefore(i + 1) +
-      ARROW +
-      Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))))
-    );
-  });
+  const gaps = layers.map((layer, i) => roomAfter(i) + roomBefore(i + 1) + gapAfter(layer, exits, entries));
   const starts = layers.map(
     (_, i) => MARGIN + roomBefore(0) + sumOf([...depths.slice(0, i), ...gaps.slice(0, i)], (n) => n),
   );
@@ -138,6 +123,25 @@ export function routed(
   const corner =
     slots.length === 0 ? { x: 0, y: 0 } : point(most, starts.at(-1)! + depths.at(-1)! + MARGIN + padding);
   return { direction, width: Math.ceil(corner.x), height: Math.ceil(corner.y), nodes, edges, frames };
+}
+
+/** Where each link leaves its upper slot and enters its lower one. */
+function portsOf(slots: readonly Slot[], widthOf: (node: number) => number) {
+  const [exits, entries] = [new Map<Link, number>(), new Map<Link, number>()];
+  for (const slot of slots) {
+    const reach = slot.node === undefined ? 0 : widthOf(slot.node) / 2 - 14;
+    connect(slot, reach, slot.down, 'lower', exits);
+    connect(slot, reach, slot.up, 'upper', entries);
+  }
+  return { exits, entries };
+}
+
+/** The room for the arrows below a layer, which grows with how far they shift sideways. */
+function gapAfter(layer: readonly Slot[], exits: Map<Link, number>, entries: Map<Link, number>): number {
+  const shifts = layer.flatMap(({ down }) =>
+    down.map((link) => Math.abs(exits.get(link)! - entries.get(link)!)),
+  );
+  return ARROW + Math.round(Math.min(64, 4 + 2.6 * Math.sqrt(Math.max(0, ...shifts))));
 }
 
 /** Chooses where arrows meet one side of a slot: at most `reach` from its centre, and as straight as possible. */
