@@ -7,10 +7,12 @@ import { explainFailedEffect } from './failed-effects.js';
 import {
   type Call,
   type Contradiction,
+  type ExplanationPart,
   ILLEGAL,
   type Specification,
   type State,
 } from './objects/specification.js';
+
 import { showJson } from './objects/value.js';
 import type { Partition } from './partition.js';
 import type { Prefix, Stuck } from './search/prefix.js';
@@ -93,16 +95,16 @@ export function explainContradiction(
   const text = because.map((part) => {
     if (typeof part === 'string') return part;
     if ('nameOf' in part) return nameOf(spec, part.nameOf);
-    if ('invocationOf' in part) return when(part.invocationOf.invokedAt, part.invocationOf.start, timed);
-    return when(part.completionOf.completedAt, part.completionOf.end, timed);
+    const moment =
+      'invocationOf' in part
+        ? momentText(part.invocationOf.invokedAt, part.invocationOf.start, timed)
+        : momentText(part.completionOf.completedAt, part.completionOf.end, timed);
+    return `${part.preposition ?? 'at'} ${moment}`;
   });
-  // Avoids "from at 3 s", because times are formatted as "at 3 s".
-  const timeline = text.join('').replace(/\b(from|to|since|and) at /g, '$1 ');
+  const timeline = text.join('');
   const first = opening(spec, key, stuckAt, timed);
   if (!whole) return `${first} ${timeline}`;
-  const isNamed = because.some(
-    (part) => typeof part !== 'string' && Object.values(part).some(({ id }: Operation) => id === stuckAt.id),
-  );
+  const isNamed = because.some((part) => typeof part !== 'string' && operationIn(part).id === stuckAt.id);
   return isNamed ? timeline : `${timeline} ${first}`;
 }
 
@@ -145,7 +147,7 @@ function lastLegalPoint(spec: Specification, prefix: Prefix, call: Call): LastLe
 function opening(spec: Specification, key: Json | undefined, operation: Operation, timed: boolean): string {
   const where = key === undefined ? '' : ` on key ${showJson(key)}`;
   const by = operation.node === undefined ? '' : `, served by ${operation.node},`;
-  return `No order of the operations${where} explains ${nameOf(spec, operation)}${by} which completed ${when(operation.completedAt, operation.end, timed)}.`;
+  return `No order of the operations${where} explains ${nameOf(spec, operation)}${by} which completed at ${momentText(operation.completedAt, operation.end, timed)}.`;
 }
 
 function statesSentence(spec: Specification, { prefixes, operation }: Stuck): string {
@@ -179,7 +181,7 @@ function lastLegalSentence(
     missed.made === undefined ? `before ${next}` : `between ${nameOf(spec, missed.made)} and ${next}`;
   const timing =
     ended.end < operation.start
-      ? `completed ${when(ended.completedAt, ended.end, timed)}, before this operation was invoked (${when(operation.invokedAt, operation.start, timed)})`
+      ? `completed at ${momentText(ended.completedAt, ended.end, timed)}, before this operation was invoked (at ${momentText(operation.invokedAt, operation.start, timed)})`
       : `ran concurrently${excluded ? ', but only one of the two can have succeeded' : ''}`;
   return `The last place where this operation fits is ${place}. The operation of event ${ended.start} ${timing}.`;
 }
@@ -204,13 +206,16 @@ function concurrentSentence(
   if (others.length === 0) return 'The only concurrent operations were reads that never completed.';
   const unfinished = others.filter(({ outcome }) => outcome === 'info');
   const shown = others.slice(0, STATES_SHOWN).map((other) => {
-    const since = `since ${when(other.invokedAt, other.start, timed).replace(/^at /, '')}`;
+    const since = `since ${momentText(other.invokedAt, other.start, timed)}`;
     return `${nameOf(spec, other)} (${other.outcome === 'info' ? 'never completed, ' : ''}${since})`;
   });
   const more = others.length > STATES_SHOWN ? ` and ${others.length - STATES_SHOWN} more` : '';
   const count = unfinished.length > 0 ? `, ${unfinished.length} of which never completed` : '';
   return `Concurrent operations: ${shown.join(', ')}${more}${count}. None of them explains the result.`;
 }
+
+const operationIn = (part: Exclude<ExplanationPart, string>): Operation =>
+  'nameOf' in part ? part.nameOf : 'invocationOf' in part ? part.invocationOf : part.completionOf;
 
 /** Names an operation for use in a sentence, for example `"read 3" of process 5 (event 12)`. */
 export function nameOf(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
@@ -219,7 +224,5 @@ export function nameOf(spec: Pick<Specification, 'describeCall'>, operation: Ope
 }
 
 /** The time in seconds if the history has times, else the position. */
-export function when(time: number | undefined, position: number, timed: boolean): string {
-  if (!timed || time === undefined) return `at event ${position}`;
-  return `at ${(Math.round(time / 1e3) / 1e6).toString()} s`;
-}
+export const momentText = (time: number | undefined, position: number, timed: boolean): string =>
+  !timed || time === undefined ? `event ${position}` : `${Math.round(time / 1e3) / 1e6} s`;

@@ -3,7 +3,7 @@
  * operations went wrong, they often have the same cause.
  */
 import type { Operation } from '../history/history.js';
-import { when } from './explain.js';
+import { momentText } from './explain.js';
 import { faultsBefore, type RecordedFault } from './recorded-faults.js';
 
 /** A node is named only if it served at least this share of the operations. */
@@ -20,7 +20,7 @@ export function describeCommonCause(
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const byEnd = [...operations].sort((a, b) => a.end - b.end);
   const [first, last] = [byEnd[0]!, byEnd.at(-1)!];
-  const time = (one: Operation) => when(one.completedAt, one.end, timed).replace(/^at /, '');
+  const time = (one: Operation) => momentText(one.completedAt, one.end, timed);
   const span = first === last ? `at ${time(first)}` : `between ${time(first)} and ${time(last)}`;
   const begun = faults[faultsBefore(faults, first.end) - 1];
   const after = begun === undefined ? '' : `, after "${begun.text}" began`;

@@ -14,6 +14,8 @@ export interface EdnFault {
   readonly offset: number;
   readonly expected: string;
   readonly hint: string;
+  /** Whether the text may have been cut off: it ends here, or a string or bracket is never closed. */
+  readonly isCut: boolean;
 }
 
 /** Maximum nesting depth, to protect the stack. */
@@ -64,9 +66,13 @@ export class EdnReader {
   }
 
   /** Aborts parsing the value. */
-  private fail(offset: number, expected: string, hint = ''): never {
-    this.fault = { offset, expected, hint };
+  private fail(offset: number, expected: string, hint = '', isCut = offset >= this.text.length): never {
+    this.fault = { offset, expected, hint, isCut };
     throw new Error(expected);
+  }
+
+  private failUnclosed(offset: number, close: string, what: string): never {
+    return this.fail(offset, `a closing ${close} for this ${what}`, '', true);
   }
 
   /** Advances past a match at the current position; returns whether there was one. */
@@ -139,7 +145,7 @@ export class EdnReader {
 
   private readString(): string {
     const start = this.at + 1;
-    const inner = (this.take(STRING) ?? this.fail(this.at, 'a closing " for this string')).slice(1, -1);
+    const inner = (this.take(STRING) ?? this.failUnclosed(this.at, '"', 'string')).slice(1, -1);
     if (!inner.includes('\\')) return inner;
     return inner.replace(/\\(?:u([0-9a-fA-F]{4})|([\s\S]))/g, (_, hex?: string, char = '', offset = 0) => {
       if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
@@ -162,7 +168,7 @@ export class EdnReader {
     const items: Json[] = [];
     for (;;) {
       this.skipBlanks(depth);
-      if (this.at >= this.text.length) this.fail(start, `a closing ${close} for this bracket`);
+      if (this.at >= this.text.length) this.failUnclosed(start, close, 'bracket');
       if (this.text[this.at] === close) {
         this.at++;
         return items;
@@ -178,7 +184,7 @@ export class EdnReader {
       this.skipBlanks(depth);
       // A map in key position is the start of the next event, which means that the current event was not closed.
       if (this.at >= this.text.length || (depth === 0 && this.text[this.at] === '{'))
-        this.fail(start, 'a closing } for this map');
+        this.failUnclosed(start, '}', 'map');
       if (this.text[this.at] === '}') {
         this.at++;
         return map;

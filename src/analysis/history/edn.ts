@@ -43,8 +43,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
     }
     const form = reader.read();
     if (form === undefined) {
-      const { offset, expected, hint } = reader.fault!;
-      const isCut = offset >= text.length || expected.startsWith('a closing');
+      const { offset, expected, hint, isCut } = reader.fault!;
       if (isCut && events > 0 && nextMap(text, at + 1) === -1) {
         collector.cutOff(lines(at));
         break;

@@ -10,7 +10,7 @@ import type { Json, Operation } from '../../history/history.js';
 import type { Setting, Violation } from '../delivery/checker.js';
 import { lagUpTo } from '../delivery/lag.js';
 import { DELIVERY_CHECKERS, summaryOf } from '../delivery.js';
-import { when } from '../explain.js';
+import { momentText } from '../explain.js';
 import { isList, jsonKey, nameOfJson } from '../objects/value.js';
 import { faultsBefore } from '../recorded-faults.js';
 import { type CountingChecker, type CountingOptions, type CountingResult, sorted } from './checker.js';
@@ -166,7 +166,7 @@ function settingOf(operations: readonly Operation[], options: CountingOptions): 
   const acks = new Set(operations.filter((each) => ackOf(each, options) === true).map(({ end }) => end));
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   return {
-    when: ({ at, position }) => when(at, position, timed),
+    when: ({ at, position }) => `at ${momentText(at, position, timed)}`,
     earliest: ({ sent, response }) => (acks.has(response!.position) ? response! : sent).position,
   };
 }

@@ -1,7 +1,7 @@
 /** A mutex as in Knossos' model: any process may `acquire` it while it is free, or `release` it while it is held. */
 import { byStart } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
-import { type Contradiction, ILLEGAL, type Specification } from './specification.js';
+import { type Contradiction, type ExplanationPart, ILLEGAL, type Specification } from './specification.js';
 import { showJson } from './value.js';
 
 /** Specifies a mutex that is initially free, or initially held if the initial value is `true`. */
@@ -59,11 +59,13 @@ function explain([one, other]: readonly [Hold, Hold]): Contradiction {
   const first = releases.sort(byStart)[0];
   const { key, process } = other.acquire;
   const what = `Process ${one.acquire.process} and process ${process} both held the lock${key === undefined ? '' : ` ${showJson(key)}`}, `;
-  const until =
-    first === undefined ? [' onwards, and neither released it'] : [' to ', { invocationOf: first }];
+  const until: ExplanationPart[] =
+    first === undefined
+      ? [' onwards, and neither released it']
+      : [' ', { invocationOf: first, preposition: 'to' }];
   return {
     window: [one.acquire, other.acquire, ...releases].sort(byStart),
-    because: [what, 'from ', { completionOf: other.acquire }, ...until, '.'],
+    because: [what, { completionOf: other.acquire, preposition: 'from' }, ...until, '.'],
     whole: true,
   };
 }

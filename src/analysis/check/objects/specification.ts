@@ -103,12 +103,12 @@ export interface Contradiction {
   readonly whole?: true;
 }
 
-/** Text, or an operation to be shown by its name or by the time of one of its events. */
+/** Text, or an operation to be shown by its name or by the time of one of its events. A time follows "at" by default. */
 export type ExplanationPart =
   | string
   | { readonly nameOf: Operation }
-  | { readonly invocationOf: Operation }
-  | { readonly completionOf: Operation };
+  | { readonly invocationOf: Operation; readonly preposition?: 'from' | 'to' }
+  | { readonly completionOf: Operation; readonly preposition?: 'from' | 'to' };
 
 /** Optional hooks that prune the search by looking ahead at later operations. */
 export interface Lookahead<S = State> {

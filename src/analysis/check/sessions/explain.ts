@@ -2,7 +2,7 @@
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
-import { nameOf, when } from '../explain.js';
+import { momentText, nameOf } from '../explain.js';
 import { listAppend } from '../objects/list-append.js';
 import { casRegister } from '../objects/register.js';
 import { showJson } from '../objects/value.js';
@@ -37,9 +37,9 @@ export function completionDescriber(object: string, timed: boolean): (operation:
   return (operation) => {
     const { key, node, completedAt, end, outcome } = operation;
     const name = `${nameOf(model, operation)}${key === undefined ? '' : ` on key ${showJson(key)}`}`;
-    if (outcome === 'fail') return `${name}, which failed ${when(completedAt, end, timed)},`;
+    if (outcome === 'fail') return `${name}, which failed at ${momentText(completedAt, end, timed)},`;
     if (outcome !== 'ok') return `${name}, which never completed,`;
-    return `${name}, completed ${node === undefined ? '' : `by ${node} `}${when(completedAt, end, timed)},`;
+    return `${name}, completed ${node === undefined ? '' : `by ${node} `}at ${momentText(completedAt, end, timed)},`;
   };
 }
 

@@ -64,7 +64,7 @@ function faultSentences(faults: readonly FaultRecord[], at: Instant, node: strin
   const active = injected
     .filter(({ to }) => at <= to)
     .sort((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false));
-  const left = aftermath(faults, at, node);
+  const { text: left, lastNamed } = aftermath(faults, at, node);
   if (active.length > 0) {
     const shown = active.slice(0, FAULTS_REPORTED_MAX).map((fault) => named(fault, node));
     const more = active.length - shown.length;
@@ -74,7 +74,7 @@ function faultSentences(faults: readonly FaultRecord[], at: Instant, node: strin
   if (before === undefined) return 'No fault had been injected yet.';
   const last = named(before, node);
   const over = `${before.from === before.to ? 'was injected' : 'had ended'} at ${formatInstant(before.to)}`;
-  if (left.endsWith(`(${briefText(before)}).`)) return `${left} That fault${hit(before, node)} ${over}.`;
+  if (lastNamed === before) return `${left} That fault${hit(before, node)} ${over}.`;
   if (left !== '') return `${left} The last fault, ${last}, ${over}.`;
   return `No fault was active at that time. The last fault, ${last}, ${over}.`;
 }

@@ -19,19 +19,31 @@ interface Effect {
   readonly what: string;
   readonly verb: string;
   readonly how: string;
+  /** The fault that `how` names at its end. */
+  readonly named?: FaultRecord;
 }
 
-/** Describes the remaining effects in one sentence, starting with `node`. Returns an empty string if there are none. */
-export function aftermath(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
+/**
+ * Describes the remaining effects in one sentence, starting with `node`. The text is empty if there are none.
+ * `lastNamed` is the fault with whose name the sentence ends.
+ */
+export function aftermath(
+  faults: readonly FaultRecord[],
+  at: Instant,
+  node: string | undefined,
+): { readonly text: string; readonly lastNamed?: FaultRecord | undefined } {
   const over = faults.filter((fault) => fault.to < at);
   const effects = [clocksOff(over, at), recordsLost(over), carriedOut(over, at), underWay(over, at)].flat();
-  if (effects.length === 0) return '';
+  if (effects.length === 0) return { text: '' };
   const own = effects.filter((effect) => effect.node === node);
   const ordered = [...own, ...effects.filter((effect) => effect.node !== node)];
   const more = ordered.length - EFFECTS_MAX;
   const texts = ordered.slice(0, EFFECTS_MAX).map(({ what, verb, how }) => `${what} ${verb} ${how}`);
   const all = `${texts.join('; ')}${more > 0 ? `; and ${formatCount(more)} more` : ''}.`;
-  return all.slice(0, 1).toUpperCase() + all.slice(1);
+  return {
+    text: all.slice(0, 1).toUpperCase() + all.slice(1),
+    lastNamed: more > 0 ? undefined : ordered.at(-1)!.named,
+  };
 }
 
 /** Names a fault. Settings are dropped from a long name, because the list of faults already shows them. */
@@ -79,11 +91,18 @@ const underWay = (over: readonly FaultRecord[], at: Instant): readonly Effect[] 
     .filter(({ settledAt = 0 }) => settledAt > at)
     .map((fault) =>
       fault.kind === 'disk'
-        ? { node: undefined, what: 'syncs', verb: 'had never', how: `completed (${briefText(fault)})` }
+        ? {
+            node: undefined,
+            what: 'syncs',
+            verb: 'had never',
+            how: `completed (${briefText(fault)})`,
+            named: fault,
+          }
         : {
             node: undefined,
             what: 'delayed messages',
             verb: 'were still',
             how: `in flight (${briefText(fault)})`,
+            named: fault,
           },
     );

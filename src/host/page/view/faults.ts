@@ -1,6 +1,7 @@
 /**
  * The faults that the user can add to the graph, either by dragging them or by pressing a fault and then its target.
  */
+import { groupsOfPart } from '../../../analysis/format.js';
 import { button, byId, notify } from '../dom.js';
 
 interface FaultOption {
@@ -68,7 +69,7 @@ export function offerFaults(
     event.preventDefault();
     const pressed = (event.target as Element).closest<SVGElement>('.part')?.dataset.name;
     const target = targetOf(event);
-    if (chosen && target) addAt(chosen, target.split(' → '));
+    if (chosen && target) addAt(chosen, groupsOfPart(target));
     else if (chosen)
       notify(`To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`);
     else select(pressed);

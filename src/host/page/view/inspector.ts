@@ -1,4 +1,5 @@
 /** The inspector: the metrics and the parameters of the selected group or edge. */
+import { groupsOfPart } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
 import { byId, html, refill } from '../dom.js';
 import type { Outline, Part } from '../messages.js';
@@ -40,7 +41,7 @@ export function createInspector(change: Change, selected: (name: string) => void
     showOutline(outline: Outline): void {
       parts = outline.parts;
       const exists = (group: string) => parts.some((part) => part.name === group);
-      if (!name.split(' → ').every(exists)) name = parts[0]!.name;
+      if (!groupsOfPart(name).every(exists)) name = parts[0]!.name;
       show();
     },
     showResult(next: Result): void {

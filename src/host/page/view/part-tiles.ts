@@ -1,7 +1,7 @@
 /** The metrics of one group or edge, for the inspector. Metrics that are zero are omitted. */
 import { ms, percentileText } from '../../../../reports/charts/system/text.js';
 import { capital, number, percent, seconds } from '../../../../reports/charts/text.js';
-import { edgeName } from '../../../analysis/format.js';
+import { edgeName, groupsOfPart } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
 import type { EdgeMetrics, NodeMetrics, SystemMetrics } from '../../../analysis/results/system.js';
 import { tile, tiles } from './tiles.js';
@@ -26,7 +26,7 @@ export function partTiles(name: string, { system, rows, resources = [] }: Result
   ];
   const known = entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value));
   // The rows of a client group also describe its edge, if the run did not trace calls.
-  const client = edge ? [] : rows.filter(({ of }) => of === name.split(' → ')[0]);
+  const client = edge ? [] : rows.filter(({ of }) => of === groupsOfPart(name)[0]);
   if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client, []), ...known];
   const own = rows.filter(
     ({ of, measured, value }) => of === name && (node === undefined || measured !== undefined) && value !== 0,
