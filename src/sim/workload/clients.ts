@@ -103,7 +103,7 @@ class Driver {
   private readonly transactions: Transactions | undefined;
   private readonly sessions: Sessions;
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
-  private readonly operationSeed: number;
+  private readonly firstOperationSeed: number;
   private inFlight = 0;
   /** The callback passed to `close` is called only for operations whose ordinal is below this value. */
   private awaitedBelow = 0;
@@ -140,7 +140,7 @@ class Driver {
     this.ownKeys = isOwnKeys(group.keys) ? members.map((id) => ownKey(id - firstClient)) : undefined;
     this.transactions = keyspace && new Transactions(group, keyspace, stream);
     this.sessions = new Sessions(group.count, allocate);
-    this.operationSeed = Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
+    this.firstOperationSeed = Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
     const { kernel } = world;
     this.event = {
       arrive: kernel.handler((client) => this.arrive(client)),
@@ -226,7 +226,7 @@ class Driver {
       request,
       session: session.number,
       sequence: ++session.sequence,
-      operationSeed: this.operationSeed + ordinal,
+      operationSeed: this.firstOperationSeed + ordinal,
       tokens: session.tokens,
       priority: group.priority,
       parent: undefined,

@@ -47,8 +47,8 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   if (dispatch === 'random') {
     // Use a linear congruential generator (from Numerical Recipes) whose state is replicated, so that all replicas
     // choose the same consumer.
-    queue.operationSeed = (Math.imul(queue.operationSeed, 1664525) + 1013904223) >>> 0;
-    return turn.splice(Math.floor((queue.operationSeed / 2 ** 32) * turn.length), 1)[0];
+    queue.randomState = (Math.imul(queue.randomState, 1664525) + 1013904223) >>> 0;
+    return turn.splice(Math.floor((queue.randomState / 2 ** 32) * turn.length), 1)[0];
   }
   const active = consumers.find(({ credit, outstanding }) => credit > 0 || outstanding.size > 0)!;
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;

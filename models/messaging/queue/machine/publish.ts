@@ -28,7 +28,7 @@ export function publish(queue: Queue, message: StoredMessage, body?: StoredMessa
     seen.set(id, queue.now);
     queue.seenInOrder.push(id);
   }
-  queue.operationSeed ^= message.id ^ (message.id / 2 ** 32);
+  queue.randomState ^= message.id ^ (message.id / 2 ** 32);
   const stored = body === undefined ? message : { ...message, id: body.id, f: body.f, value: body.value };
   effects.push({ kind: 'published', message: stored });
   for (const subscription of subscriptions) store(queue, subscription, stored);

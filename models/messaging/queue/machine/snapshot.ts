@@ -5,8 +5,8 @@ import { emptyQueue, type Queue, type Setup } from './state.js';
 
 export type Snapshot = ReturnType<typeof save>;
 
-export const save = ({ now, counter, operationSeed, subscriptions, seen, dead }: Queue) => ({
-  numbers: { now, counter, operationSeed },
+export const save = ({ now, counter, randomState, subscriptions, seen, dead }: Queue) => ({
+  numbers: { now, counter, randomState },
   seen: [...seen],
   dead: [...dead],
   subscriptions: subscriptions.map(({ items, consumers, turn, ready, groups, due, waiting, ...numbers }) => ({

@@ -122,7 +122,7 @@ export interface Queue {
   /** A shared counter that generates positions, ranks, delivery tags and dead-letter numbers. */
   counter: number;
   /** State of the generator for random dispatch. */
-  operationSeed: number;
+  randomState: number;
   readonly subscriptions: readonly Subscription[];
   readonly consumers: Map<NodeId, Consumer>;
   readonly timers: (Item | Consumer | Subscription)[];
@@ -139,7 +139,7 @@ export const emptyQueue = (setup: Setup): Queue => ({
   setup,
   now: -Infinity,
   counter: 0,
-  operationSeed: 0,
+  randomState: 0,
   subscriptions: Array.from({ length: setup.subscriptions }, (_, index) => ({
     kind: 'subscription',
     major: 0,

@@ -33,7 +33,7 @@ export function failureOf(
   options: FailureOptions,
 ): Failure | undefined {
   const { result, evaluations, replay } = options;
-  if (result.verdict !== 'fail') return ofEvaluated(scenario, record, options);
+  if (result.verdict !== 'fail') return ofObserved(scenario, record, options);
   const timeline = (title: string, explanation: string, context = ''): Failure => ({
     title,
     explanation,
@@ -113,13 +113,13 @@ const hasWitness = ({ verdict, window, steps }: Evaluation): boolean =>
   verdict === 'fail' && (window.length > 0 || steps !== undefined);
 
 /** Explains a violated `observe` expectation. */
-function ofEvaluated(
-  { observe: evaluate }: Scenario,
+function ofObserved(
+  { observe }: Scenario,
   record: RunRecord,
   { informational, replay }: FailureOptions,
 ): Failure | undefined {
   const at = informational.findIndex(hasWitness);
-  return at < 0 ? undefined : ofHistory(evaluate[at]!.text, informational[at]!, record, replay);
+  return at < 0 ? undefined : ofHistory(observe[at]!.text, informational[at]!, record, replay);
 }
 
 /**

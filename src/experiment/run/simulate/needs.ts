@@ -43,8 +43,8 @@ export interface Needs {
   readonly measures: ReadonlyMap<string, readonly string[]>;
 }
 
-export const needsOf = ({ expect, observe: evaluate, clients, nodes, report, families }: Scenario): Needs =>
-  derived(expect, evaluate, clients, nodes, report, families);
+export const needsOf = ({ expect, observe, clients, nodes, report, families }: Scenario): Needs =>
+  derived(expect, observe, clients, nodes, report, families);
 
 /**
  * Whether the results depend on the whole history of a client group. Checkers read it, and plugins may read it.
@@ -95,7 +95,7 @@ export function needsWholeLogs(scenario: Scenario, group: string): boolean {
 const derived = cached(
   (
     expect: readonly Expectation[],
-    evaluate: readonly Expectation[],
+    observe: readonly Expectation[],
     clients: readonly ClientGroup[],
     nodes: readonly NodeGroup[],
     report: Scenario['report'],
@@ -106,7 +106,7 @@ const derived = cached(
     const measures = new Map<string, readonly string[]>();
     let convergesWithin = Infinity;
     let byOperation = hasSeveralKinds(clients);
-    for (const expectation of [...expect, ...evaluate].map(withoutWindow)) {
+    for (const expectation of [...expect, ...observe].map(withoutWindow)) {
       for (const target of targetsOf(expectation, 'orders', clients))
         for (const group of reachedFrom(nodes, target)) orders.add(group);
       for (const target of targetsOf(expectation, 'contents', clients)) contents.add(target);
@@ -119,7 +119,7 @@ const derived = cached(
       if (expectation.kind === 'bound')
         byOperation ||= expectation.station !== undefined && expectation.operation !== undefined;
     }
-    const all = [...expect, ...evaluate];
+    const all = [...expect, ...observe];
     const sharing = clients.filter(({ keys }) => !isOwnKeys(keys));
     const ownKeysOnly = all.every((expectation) => targetsOf(expectation, 'orders', sharing).length === 0);
     const ofModels = datasetsOf(families).filter(({ models }) =>

@@ -70,7 +70,7 @@ export function withPeak(
     const points = stepUp(from, to, low, low + rateOf(arrivals, peakAt)!);
     return low === 0 ? [] : [{ ...steady, arrivals: { kind: 'profile', points } }];
   });
-  const evaluate = clients
+  const observe = clients
     .filter(({ history }) => history)
     .flatMap(({ name: client }) =>
       WITHIN.map(
@@ -92,7 +92,7 @@ export function withPeak(
     warmUp: 0,
     warmUpBy: { kind: 'time' },
     expect: [],
-    observe: evaluate,
+    observe,
     hadWarmUp: usual.warmUp > 0,
     clients: [...clients, ...silent.map((group) => ({ ...group, until: 0 }))],
     faults: usual.faults.filter(isPermanent),

@@ -136,7 +136,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
  */
 function underLoad(
   { source, fixed }: LimitRequest,
-  { clients, expect, observe: evaluate }: Scenario,
+  { clients, expect, observe }: Scenario,
 ): readonly Setting[] {
   const stated = new Set(withInherited(source.values(fixed), source.copies(fixed)).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
@@ -145,7 +145,7 @@ function underLoad(
     ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
   );
   // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
-  const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
+  const tolerated = observe.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   const observed = { path: 'observe', value: JSON.stringify(tolerated) };
   const unrecorded = clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }));
   // An expectation about a node group may need the histories too. The file is then invalid without them.
