@@ -25,7 +25,7 @@ import {
 } from '../kit/partitioners/index.js';
 import { rule } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
-import { common, handlers, requestThrough, serveInvalidate } from './cache/node.js';
+import { commonCacheFields, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
@@ -71,7 +71,7 @@ export const cache: Model<Server> = {
   name: 'caching/cache',
   kind: 'cache',
   about: 'A sharded and replicated cache server, used read-through or cache-aside. A restart empties a node.',
-  ...common,
+  ...commonCacheFields,
   leavesOut:
     'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
     'that differ by key; bounded loads (the partitioner "bounded" behaves like "ring" in this model)',

@@ -2,7 +2,7 @@
 import { type Model, scalable } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceDemand, serviceParams, serviceResources } from '../kit/service.js';
-import { common, handlers, requestThrough, serveInvalidate } from './cache/node.js';
+import { commonCacheFields, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState } from './cache/state.js';
@@ -18,12 +18,12 @@ interface CachingService extends Caching {
 export const cachingService: Model<CachingService> = {
   name: 'caching/service',
   about: 'A service in which each node caches the responses of one upstream group in its own memory.',
-  ...common,
+  ...commonCacheFields,
   leavesOut: 'the time that a cache lookup takes; garbage collection; value sizes that differ by key',
   params,
   callees: ['named', 'peers'],
   follows: ['upstream'],
-  traits: [...common.traits!, scalable(true)],
+  traits: [...commonCacheFields.traits!, scalable(true)],
   appliesWhen,
   checkParams: (p, groupsOf, changesSize) => [
     rule(

@@ -1,5 +1,5 @@
 /** A log of numbered entries on disk, with group commit. */
-import { wrote } from './engine/store.js';
+import { noteWritten } from './engine/store.js';
 import { finishSync, type GroupCommit, noWrites, type SyncContext, startSync } from './group-commit.js';
 
 /** An entry with its index, from 1. */
@@ -78,7 +78,7 @@ export const entriesBetween = <Entry>({ freed, log }: Entries<Entry>, after: num
 export function store<Entry>(state: DurableLog<Entry>, entry: Entry, ctx: Ctx): void {
   state.log.push(entry);
   ctx.disk.append('log', entry);
-  wrote(ctx, entry);
+  noteWritten(ctx, entry);
   state.writes += 1;
 }
 

@@ -1,7 +1,7 @@
 /** The write-ahead log of a store without replicas, with group commit and checkpoints. */
 
 import { type Context, Fifo, type Message, type ModelTypes } from '../../src/model/index.js';
-import { wrote } from './engine/store.js';
+import { noteWritten } from './engine/store.js';
 import { finishSync, noWrites, type Synced, startSync } from './group-commit.js';
 import type { StateMachine } from './replicated-log.js';
 
@@ -51,7 +51,7 @@ export class LocalLog<LogRecord, Data> {
 
   propose(record: LogRecord): number {
     this.ctx.disk.append(this.file, record);
-    wrote(this.ctx, record);
+    noteWritten(this.ctx, record);
     this.pending.push(record);
     this.commit.writes += 1;
     return this.applied + this.pending.length;

@@ -19,7 +19,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
-import { itemsIn, syncDisk, withEngine, wrote } from '../kit/engine/store.js';
+import { itemsIn, noteWritten, syncDisk, withEngine } from '../kit/engine/store.js';
 import { shared } from '../kit/params.js';
 import { connected, executed, written } from '../kit/store-demand.js';
 import { type Change, changeIn, delivery } from './api.js';
@@ -107,7 +107,7 @@ const model: Model<ReadModel> = {
     },
     apply(state, { request }, ctx) {
       store(state, request, ctx);
-      wrote(ctx, request);
+      noteWritten(ctx, request);
       syncDisk(ctx, { kind: 'stored', request }, false);
       for (const [reader, needed] of state.waiting)
         if (needed <= state.upTo) {

@@ -24,14 +24,14 @@ import {
   compareWithOne,
   onAck,
   onCompare,
-  owe,
+  oweAcknowledgement,
   RESEND_INTERVAL,
   sendAgain,
   sendNew,
 } from './multi-leader/exchange.js';
 import { monitor } from './multi-leader/monitor.js';
 import { params } from './multi-leader/params.js';
-import { nameOf, queueForReplay } from './multi-leader/replay.js';
+import { opIdOf, queueForReplay } from './multi-leader/replay.js';
 import type { Resolve } from './multi-leader/resolution.js';
 import { resolutionOf } from './multi-leader/resolutions.js';
 import { start } from './multi-leader/state.js';
@@ -112,7 +112,7 @@ const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
         sendNew(state, ctx);
       },
       replayed: (state, { of }, ctx) => {
-        state.replaying.delete(nameOf(of.ops[0]!));
+        state.replaying.delete(opIdOf(of.ops[0]!));
         receive(state, of, resolve, ctx);
       },
     },
@@ -129,7 +129,7 @@ function receive(state: State, message: Arrived<'ops'>, resolve: Resolve, ctx: C
   const before = state.log.length;
   deliver(state, message.ops, resolve(state), ctx);
   store(state.log.slice(before), ctx);
-  owe(state, message, ctx);
+  oweAcknowledgement(state, message, ctx);
 }
 
 /** After each handler: starts disk writes, and sends the acknowledgements that are due. */

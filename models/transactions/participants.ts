@@ -10,7 +10,7 @@ import { decide, LOCKED, undo } from './participants/actions.js';
 import { recover, report, rowOf, write } from './participants/storage.js';
 import { type Ctx, type Participant, params, type State } from './participants/types.js';
 import { EVENT, passOn, publish, sagaIn, takesEvents } from './saga/events.js';
-import { memberFor, next, type Saga } from './saga/flow.js';
+import { advanceSaga, memberFor, type Saga } from './saga/flow.js';
 
 const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>): Model<Participant> => ({
   ...own,
@@ -92,7 +92,7 @@ function execute(state: State, request: Request, ctx: Ctx, saga: Saga): void {
   const { id, version } = saga;
   const { result, change } = decision;
   const isNewEvent = request.f === EVENT && version >= (state.versions.get(id) ?? 0);
-  const following = isNewEvent ? next(saga, result) : undefined;
+  const following = isNewEvent ? advanceSaga(saga, result) : undefined;
   const event = following?.action === 'none' ? undefined : following;
   write(state, ctx, { ...change, ...(event && { event }) });
   whenDurable(state.journal, ctx, { kind: 'committed', id, net: state.nets.get(id) ?? 0, request, result });

@@ -4,8 +4,8 @@
 
 import { formatCount } from '../../src/analysis/format.js';
 import type {
-  Against,
   Aspect,
+  ComparedVariation,
   Comparison,
   Determinism,
   Difference,
@@ -16,7 +16,7 @@ import { listed } from '../charts/text.js';
 import { type Block, note, type Page, paragraph, titled } from './page.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
-const AGAINST: Readonly<Record<Against, string>> = {
+const AGAINST: Readonly<Record<ComparedVariation, string>> = {
   again: 'Repeated run',
   heap: 'With the reference event queue',
   freeze: 'With messages and records frozen',

@@ -32,7 +32,7 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
 }
 
 /** The finished experiment, or `undefined` if it was interrupted too early for any result. */
-export type Ran = (Experiment & { readonly scenario: Scenario }) | undefined;
+export type ScenarioOutcome = (Experiment & { readonly scenario: Scenario }) | undefined;
 
 /** Maximum number of times that the duration is increased. Each new duration is estimated from the latest runs. */
 const LONGER_MAX = 4;
@@ -47,7 +47,7 @@ export async function runScenario(
   loaded: LoadedScenario,
   request: ScenarioRequest,
   runner: Runner,
-): Promise<Ran> {
+): Promise<ScenarioOutcome> {
   const { file } = source;
   const { untilCi } = request;
   let { settings = [] } = request;

@@ -126,7 +126,7 @@ const wrapped = (paragraph: string): string =>
   paragraph.replace(new RegExp(`(.{1,${WIDTH}})(?: |$)`, 'g'), ' $1\n').trimEnd();
 
 /** Turns a name from the user's data into a name for a group or an operation. */
-export function nameOf(text: string): string {
+export function toScenarioName(text: string): string {
   const words = text
     .replace(/([a-z\d])([A-Z])/g, '$1-$2')
     .toLowerCase()

@@ -1,7 +1,7 @@
 /** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
 import { listed } from '../kernel/text.js';
-import { type Draft, nameOf } from './draft.js';
+import { type Draft, toScenarioName } from './draft.js';
 import type { Found } from './found.js';
 import {
   type Autoscaler,
@@ -68,7 +68,7 @@ export function applyManifests(draft: Draft, found: Found): void {
 function namesOf({ metadata, spec }: Workload): string[] {
   const labels = { ...metadata?.labels, ...spec?.template?.metadata?.labels };
   return [metadata?.name ?? 'service', ...NAME_LABELS.flatMap((key) => labels[key] ?? [])].map((each) =>
-    nameOf(String(each)),
+    toScenarioName(String(each)),
   );
 }
 

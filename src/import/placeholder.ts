@@ -1,5 +1,5 @@
 /** The services and clients that stand in for the system if there are no traces. */
-import { Commented, type Draft, nameOf } from './draft.js';
+import { Commented, type Draft, toScenarioName } from './draft.js';
 import type { Found } from './found.js';
 import { workloadsOf } from './manifests/read.js';
 
@@ -9,7 +9,8 @@ export const hasTraces = ({ spans }: Found): boolean => spans.count > 0;
  * The name of the service that receives the load. It is taken from the first workload in the manifests, if there is
  * one.
  */
-export const entryName = (found: Found): string => nameOf(workloadsOf(found)[0]?.metadata?.name ?? 'service');
+export const entryName = (found: Found): string =>
+  toScenarioName(workloadsOf(found)[0]?.metadata?.name ?? 'service');
 
 /** Adds a service unless it exists. The first service also gets clients. */
 export function addPlaceholder(draft: Draft, name: string): void {

@@ -48,7 +48,7 @@ export const spread = (choose: Choose, low: number, high: number): number =>
   high > low ? low * exp(choose.share() * log(high / low)) : low;
 
 /** A uniformly random subset of `count` options, in their order. */
-export function some<T>(choose: Choose, options: readonly T[], count: number): readonly T[] {
+export function randomSubset<T>(choose: Choose, options: readonly T[], count: number): readonly T[] {
   const picked = new Set<number>();
   const wanted = Math.min(count, options.length);
   // Floyd's sampling algorithm: one draw per chosen item.

@@ -86,4 +86,4 @@ export const numberOf = (expression: Expression, name: string, above: number): R
 export const wholeOf = (expression: Expression, name: string, min: number, max: number): Read<number> =>
   readValue(expression, { is: 'count', min, max }, { name });
 
-export { all, andThen } from './problem.js';
+export { andThen, readEach } from './problem.js';

@@ -4,7 +4,7 @@
  * The caller provides the function that reads files. Blank lines and lines that begin with `#` are ignored.
  */
 
-import { all, bind, type Call, quantityOf } from './arguments.js';
+import { bind, type Call, quantityOf, readEach } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import type { Read } from './problem.js';
 import { parseQuantity, type ReadKind, unitsOf } from './quantity.js';
@@ -24,7 +24,7 @@ export function valuesOf(call: Call, kind: ReadKind, readFile: ReadFile): Read<r
   const source = bound.value.get('file') as Expression;
   if (source.kind === 'list')
     return source.items.length > 0
-      ? all(source.items, (item) => quantityOf(item, kind))
+      ? readEach(source.items, (item) => quantityOf(item, kind))
       : fail(source, 'at least one value', '[]');
   if (source.kind === 'call') return fail(source, `a file, as in ${example}`, show(source));
   const unit = bound.value.get('unit');

@@ -38,7 +38,7 @@ export function readCall<W extends Keyword>(
 }
 
 /** The parsed data of a user-defined keyword, together with that keyword's definition. */
-export interface Own<W extends Keyword> {
+export interface CustomKeywordData<W extends Keyword> {
   readonly kind: 'own';
   readonly keyword: W;
   readonly of: { readonly kind: string };
@@ -47,7 +47,7 @@ export interface Own<W extends Keyword> {
 /** Returns the keyword that parsed this data, and the data in the format that the keyword's functions take. */
 export function keywordOf<W extends Keyword>(
   keywords: readonly W[],
-  data: { readonly kind: string } | Own<W>,
+  data: { readonly kind: string } | CustomKeywordData<W>,
 ): readonly [keyword: W, of: { readonly kind: string }] {
   if ('keyword' in data) return [data.keyword, data.of];
   const { kind } = data;
@@ -60,4 +60,4 @@ export const withKeyword = <W extends Keyword, D extends { readonly kind: string
   keywords: readonly W[],
   keyword: W,
   of: D,
-): D | Own<W> => (keywords.includes(keyword) ? of : { kind: 'own', keyword, of });
+): D | CustomKeywordData<W> => (keywords.includes(keyword) ? of : { kind: 'own', keyword, of });

@@ -27,7 +27,7 @@ export type Read<T> =
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** Parses several items; stops at the first problem. */
-export function all<T, U>(items: readonly T[], read: (item: T) => Read<U>): Read<readonly U[]> {
+export function readEach<T, U>(items: readonly T[], read: (item: T) => Read<U>): Read<readonly U[]> {
   const values: U[] = [];
   for (const item of items) {
     const one = read(item);

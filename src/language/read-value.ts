@@ -3,7 +3,7 @@ import type { Json } from '../kernel/json.js';
 import { type ArgumentSpec, countRange, isInRange, type ValueOf } from './argument-spec.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import { expandSuffix } from './large-number.js';
-import { all, type Read } from './problem.js';
+import { type Read, readEach } from './problem.js';
 import { expectedQuantity, parseQuantity, type ReadKind } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
@@ -40,14 +40,16 @@ function read(given: Expression, spec: ArgumentSpec, place: Place): Read<unknown
       return NUMBER.test(digits) && isInRange(Number(digits), spec) ? ok(Number(digits)) : wrong();
     }
     case 'counts':
-      return all(itemsOf(given), (item) => read(item, { ...spec, is: 'count', positive: true }, place));
+      return readEach(itemsOf(given), (item) => read(item, { ...spec, is: 'count', positive: true }, place));
     case 'flag':
       return text === 'true' || text === 'false' ? ok(text === 'true') : wrong();
     case 'name':
       if (options === undefined) return given.kind === 'word' ? ok(text) : wrong();
       return options.includes(text) ? ok(text) : wrong(didYouMean(text, options));
     case 'names':
-      return all(text === 'none' ? [] : itemsOf(given), (item) => read(item, { is: 'name', options }, place));
+      return readEach(text === 'none' ? [] : itemsOf(given), (item) =>
+        read(item, { is: 'name', options }, place),
+      );
     case 'text':
       return ok(text);
     case 'json':

@@ -3,7 +3,7 @@ import type { CallResult, Process, Request } from '../../../src/model/index.js';
 import { hasPlainRatio } from '../plain-ratio.js';
 import { lookUp, mayWait, measureRead, plainHit, useEntry } from './read.js';
 import { fillAll, takeLeases } from './replicas.js';
-import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
+import { type Ctx, entryNameOf, isRead, isSet, ok, type State } from './state.js';
 import { isVersioned, versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
@@ -34,7 +34,7 @@ export const serveAside = (state: State, request: Request, ctx: Ctx): Process =>
 
 function* update(state: State, request: Request, ctx: Ctx): Process {
   const { f, key = null, value = null } = request;
-  const name = nameOf(key);
+  const name = entryNameOf(key);
   if (f === 'fill') {
     fill(state, request, ctx);
     ctx.ok(request, null);
@@ -60,7 +60,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
     measureRead(ctx, false, true);
     return ctx.ok(request, null);
   }
-  const name = nameOf(key, version);
+  const name = entryNameOf(key, version);
   const requestedAt = ctx.monotonicClock();
   const cached = mayWait(state, ctx)
     ? yield* lookUp(state, request, name, request, ctx)
@@ -80,7 +80,7 @@ function fill(state: State, request: Request, ctx: Ctx): void {
   const [sequence, minusMissedAt, requestedAt, version, ...leases] = miss;
   if (sequence !== request.sequence) return;
   const { key = null, value } = request;
-  const name = nameOf(key, version);
+  const name = entryNameOf(key, version);
   // Clamp at 0, because the monotonic clock resets when the node restarts.
   const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
   ctx.measure('wait', since(requestedAt));

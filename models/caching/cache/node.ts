@@ -12,7 +12,7 @@ import { plainRatioTraits } from '../plain-ratio.js';
 import { applyChange, fill } from './entries.js';
 import { measures } from './params.js';
 import { fetch, readThrough, shared } from './read.js';
-import { type Caching, type Ctx, isRead, nameOf, type State } from './state.js';
+import { type Caching, type Ctx, entryNameOf, isRead, type State } from './state.js';
 import { flush, invalidate, write } from './write.js';
 
 /** Sends a request to the store through the cache. */
@@ -27,7 +27,7 @@ export const requestThrough = (
 /** Handles the operation `invalidate`, which a caller sends after it has written to the store directly. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
   const { key = null } = request;
-  ctx.respond(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));
+  ctx.respond(request, yield* invalidate(state, key, { name: entryNameOf(key) }, false, ctx));
 }
 
 type Handlers = {
@@ -48,7 +48,10 @@ export const handlers: Handlers = {
   },
 };
 
-export const common: Pick<Model<Caching>, 'source' | 'measures' | 'sometimes' | 'monitor' | 'traits'> = {
+export const commonCacheFields: Pick<
+  Model<Caching>,
+  'source' | 'measures' | 'sometimes' | 'monitor' | 'traits'
+> = {
   source:
     'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, §2 to §4; Vattani, Chierichetti and Lowenstein, ' +
     'Optimal Probabilistic Cache Stampede Prevention, VLDB 2015',

@@ -12,7 +12,7 @@ import { cacheHits } from '../api.js';
 import { drawHit, hasPlainRatio } from '../plain-ratio.js';
 import { leaseOf } from './entries.js';
 import { fillAll, takeLeases, warm } from './replicas.js';
-import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
+import { type Ctx, entryNameOf, type Item, ok, type State } from './state.js';
 import { isVersioned, versionOf } from './versions.js';
 
 /** Serves a read from the cache, or from the store on a miss. `request` is the incoming request that caused the read. */
@@ -23,7 +23,7 @@ export function* readThrough(
   ctx: Ctx,
 ): Process<CallResult> {
   if (hasPlainRatio(ctx.params)) return yield* readWithPlainRatio(spec, ctx);
-  const unflushed = state.unflushed?.get(nameOf(spec.key));
+  const unflushed = state.unflushed?.get(entryNameOf(spec.key));
   if (unflushed !== undefined) {
     measureRead(ctx, true, false);
     return ok(unflushed.request.value);
@@ -33,7 +33,7 @@ export function* readThrough(
     measureRead(ctx, false, true);
     return yield* ctx.call(ctx.params.upstream, spec);
   }
-  const name = nameOf(spec.key, version);
+  const name = entryNameOf(spec.key, version);
   const began = ctx.monotonicClock();
   const cached = mayWait(state, ctx)
     ? yield* lookUp(state, spec, name, request, ctx)

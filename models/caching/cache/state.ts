@@ -36,7 +36,7 @@ export interface Placement {
   readonly sharding?: Behaviour['sharding'];
 }
 
-/** The state of a cache node. The maps are keyed by {@link nameOf}, and times are on the node's monotonic clock. */
+/** The state of a cache node. The maps are keyed by {@link entryNameOf}, and times are on the node's monotonic clock. */
 export interface State {
   readonly placement: Placement;
   readonly entries: Cache<Item & { readonly storedAt: Duration }>;
@@ -120,7 +120,7 @@ function runningMembers(ctx: Ctx): readonly NodeId[] {
 }
 
 /** The name of a key's entry. Unversioned keys use version 0. */
-export const nameOf = (key: Json = null, version = 0): Json =>
+export const entryNameOf = (key: Json = null, version = 0): Json =>
   keyInData(version === 0 ? key : [key, version]);
 
 export const isRead = ({ f }: RequestSpec, { params: { cachedOperations: reads }, kinds }: Ctx): boolean =>

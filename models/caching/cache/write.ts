@@ -17,7 +17,7 @@ import { hasPlainRatio } from '../plain-ratio.js';
 import { applyChange } from './entries.js';
 import { fetch } from './read.js';
 import { changeAll } from './replicas.js';
-import { type Change, type Ctx, isSet, nameOf, ok, type State } from './state.js';
+import { type Change, type Ctx, entryNameOf, isSet, ok, type State } from './state.js';
 import { isVersioned, newVersion, versionOf } from './versions.js';
 
 const UNCONFIRMED: CallResult = {
@@ -38,7 +38,7 @@ const UNFLUSHED: CallResult = {
 export function* write(state: State, spec: RequestSpec, request: Request, ctx: Ctx): Process<CallResult> {
   if (hasPlainRatio(ctx.params)) return yield* ctx.call(ctx.params.upstream, spec);
   if (spec.f === TXN && Array.isArray(spec.value)) return yield* transact(state, spec, ctx);
-  const name = nameOf(spec.key);
+  const name = entryNameOf(spec.key);
   const earlier = state.unflushed?.get(name);
   if (state.unflushed === undefined || !isSet(spec, ctx)) {
     if (earlier === undefined) return yield* writeToStore(state, spec, ctx);
@@ -52,11 +52,11 @@ export function* write(state: State, spec: RequestSpec, request: Request, ctx: C
 
 /** Sends a transaction directly to the store, and then invalidates each key that the transaction writes. */
 function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
-  if (keysOf(request).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
+  if (keysOf(request).some((key) => state.unflushed?.has(entryNameOf(key)))) return UNFLUSHED;
   let outcome = yield* ctx.call(ctx.params.upstream, request);
   if (ctx.params.invalidation === 'ttl' || !(outcome.ok || outcome.status === 'unknown')) return outcome;
   for (const key of keysOf({ ...request, value: microOpsOf(request).filter(isWrite) }))
-    if (!(yield* invalidate(state, key, { name: nameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
+    if (!(yield* invalidate(state, key, { name: entryNameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
   return outcome;
 }
 
@@ -90,13 +90,14 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   // writes can arrive out of order, so only a read shows which write the store applied last. Operations such as `append`
   // also need the read, because the request does not contain the resulting value.
   const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
-  const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
+  const change = caches && !readsBack ? { name: entryNameOf(key), value } : { name: entryNameOf(key) };
   if (invalidation !== 'ttl') {
     const done = yield* invalidate(state, key, change, writes !== 'around', ctx);
     if (!done.ok) return done;
   } else if (writes !== 'around') applyChange(state, change, ctx);
   const version = !readsBack ? undefined : isVersioned(ctx) ? yield* versionOf(key, ctx) : 0;
-  if (version !== undefined) yield* fetch(state, { f: reads[0] ?? 'read', key }, nameOf(key, version), ctx);
+  if (version !== undefined)
+    yield* fetch(state, { f: reads[0] ?? 'read', key }, entryNameOf(key, version), ctx);
   return result;
 }
 

@@ -3,7 +3,7 @@ import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
 import { measureEvent } from './measures.js';
 import { type Known, TESTS, type Test } from './rules.js';
-import { createTruth, type Happened } from './truth.js';
+import { createTruth, type TrueEvent } from './truth.js';
 import type { Stamps, State } from './types.js';
 
 /** To find concurrent pairs, each new event is compared with this many recent events. */
@@ -18,7 +18,7 @@ export const monitor =
     const responses = new Map<NodeId, number>();
     let known: Known = { truth, recent: [], acknowledged: undefined, maxAcknowledged: undefined };
 
-    function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
+    function evaluate(clock: Clock<Stamp>, it: TrueEvent): Violation<Rule> | undefined {
       let found: Violation<Rule> | undefined;
       for (const rule of clock.keeps)
         for (const test of TESTS[rule](clock, it, known))
@@ -26,7 +26,7 @@ export const monitor =
       return found;
     }
 
-    function checkResponse(clock: Clock<Stamp>, write: Happened, state: State, now: Instant): void {
+    function checkResponse(clock: Clock<Stamp>, write: TrueEvent, state: State, now: Instant): void {
       const { maxAcknowledged = write } = known;
       const isLater = clock.isBefore(maxAcknowledged.event.stamp, write.event.stamp);
       known = { ...known, acknowledged: write, maxAcknowledged: isLater ? write : maxAcknowledged };
@@ -53,8 +53,8 @@ export const monitor =
     };
   };
 
-function explain(it: Happened, { other, should }: Test, name: Name): string {
-  const describe = ({ event }: Happened) =>
+function explain(it: TrueEvent, { other, should }: Test, name: Name): string {
+  const describe = ({ event }: TrueEvent) =>
     `${name(event.node)}’s event ${event.number}, stamped ${JSON.stringify(event.stamp)}`;
   return other === undefined ? `${describe(it)}: ${should}` : `${describe(it)}: ${should} ${describe(other)}`;
 }

@@ -1,27 +1,27 @@
 /** Checks each rule for a new event, and explains violations. */
 import type { Clock, Rule, Stamp } from './clocks.js';
-import type { Happened, Truth } from './truth.js';
+import type { TrueEvent, Truth } from './truth.js';
 
 /** The earlier events against which a new event is checked. */
 export interface Known {
   readonly truth: Truth;
-  readonly recent: readonly Happened[];
+  readonly recent: readonly TrueEvent[];
   /** The write that was acknowledged last. */
-  readonly acknowledged: Happened | undefined;
+  readonly acknowledged: TrueEvent | undefined;
   /** The acknowledged write with the largest timestamp. */
-  readonly maxAcknowledged: Happened | undefined;
+  readonly maxAcknowledged: TrueEvent | undefined;
 }
 
 export interface Test {
   readonly holds: boolean;
   /** The event to compare with, and the relation that their timestamps must have. */
-  readonly other: Happened | undefined;
+  readonly other: TrueEvent | undefined;
   readonly should: string;
 }
 
-type TestsOf = (clock: Clock<Stamp>, it: Happened, known: Known) => readonly Test[];
+type TestsOf = (clock: Clock<Stamp>, it: TrueEvent, known: Known) => readonly Test[];
 
-const isBefore = (clock: Clock<Stamp>, a: Happened, b: Happened): boolean =>
+const isBefore = (clock: Clock<Stamp>, a: TrueEvent, b: TrueEvent): boolean =>
   clock.isBefore(a.event.stamp, b.event.stamp);
 
 export const TESTS: Readonly<Record<Rule, TestsOf>> = {

@@ -6,12 +6,12 @@
 import type { Instant, NodeId } from '../../../src/model/index.js';
 import type { Event, EventId } from './types.js';
 
-export interface Happened {
+export interface TrueEvent {
   readonly event: Event;
   /** Virtual time of the event. */
   readonly at: Instant;
   /** The direct predecessors: the node's previous event and, for a received message, the write that it announces. */
-  readonly after: readonly Happened[];
+  readonly after: readonly TrueEvent[];
   /** For each member, the number of its events that happened before this event, including this event itself. */
   readonly past: readonly number[];
   /** The highest wall clock reading among this event and the events that happened before it. */
@@ -20,14 +20,14 @@ export interface Happened {
 
 export interface Truth {
   /** Adds the event and returns its record. Returns `undefined` if the event was already added. */
-  take(event: Event, at: Instant): Happened | undefined;
-  find(id: EventId): Happened | undefined;
-  isBefore(a: Happened, b: Happened): boolean;
+  take(event: Event, at: Instant): TrueEvent | undefined;
+  find(id: EventId): TrueEvent | undefined;
+  isBefore(a: TrueEvent, b: TrueEvent): boolean;
 }
 
 export function createTruth(members: readonly NodeId[]): Truth {
   const placeOf = new Map(members.map((node, place) => [node, place]));
-  const histories = members.map((): Happened[] => []);
+  const histories = members.map((): TrueEvent[] => []);
   const find = ({ node, number }: EventId) => histories[placeOf.get(node)!]![number - 1];
   return {
     find,

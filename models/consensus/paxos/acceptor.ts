@@ -1,7 +1,7 @@
 /** The acceptor (§2.2). It records each promise and vote on disk before it responds (§2.5). */
 
 import type { NodeId } from '../../../src/model/index.js';
-import { wrote } from '../../kit/engine/store.js';
+import { noteWritten } from '../../kit/engine/store.js';
 import { finishSync } from '../../kit/group-commit.js';
 import type { Accept, Ctx, PaxosMessage, Prepare, State, Vote } from './types.js';
 
@@ -26,7 +26,7 @@ export function accept(state: State, request: Accept, proposer: NodeId, ctx: Ctx
     const vote: Vote = { slot: slot + i, ballot, command: commands[i]! };
     keep(state.votes, vote);
     ctx.disk.append('votes', vote);
-    wrote(ctx, vote);
+    noteWritten(ctx, vote);
     state.writes += 1;
   }
   sendDurably(state, proposer, { kind: 'accepted', ballot, slot, last: slot + commands.length - 1 }, ctx);

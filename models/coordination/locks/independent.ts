@@ -1,6 +1,6 @@
 /** The locks of one independent node: `SET name owner NX PX lease` in Redis, whose keys expire by the wall clock. */
 import type { Duration, Instant, Request } from '../../../src/model/index.js';
-import { nameOf, type Owner } from './protocol.js';
+import { lockKeyOf, type Owner } from './protocol.js';
 import { type Ctx, LOCK } from './types.js';
 import { recordEnd } from './usage.js';
 
@@ -23,7 +23,7 @@ export class IndependentLocks {
 
   request(request: Request): void {
     const { ctx, locks } = this;
-    const lock = nameOf(request.key);
+    const lock = lockKeyOf(request.key);
     const owner = request.value as Owner;
     if ((locks.get(lock)?.until ?? Infinity) <= ctx.wallClock()) this.free(request, true);
     const held = locks.get(lock);
@@ -44,7 +44,7 @@ export class IndependentLocks {
 
   private free({ key }: Request, hasExpired: boolean): void {
     const { ctx, locks } = this;
-    const lock = nameOf(key);
+    const lock = lockKeyOf(key);
     const duration = Math.min(ctx.monotonicClock() - locks.get(lock)!.since, ctx.params.lease);
     // Divide by the number of nodes, because each node reports the same lock and the meter adds up the reports.
     ctx.meter(LOCK).held(duration / ctx.members.length, lock, ctx.keyClass(key));

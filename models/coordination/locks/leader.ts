@@ -1,7 +1,7 @@
 /** The leader of the lock service. Only the leader knows when leases end and which requests are waiting. */
 import type { Duration, Request } from '../../../src/model/index.js';
 import { KUBERNETES, leaseOf } from './params.js';
-import { type Acquire, type Claim, type LeaseRecord, nameOf, type Position } from './protocol.js';
+import { type Acquire, type Claim, type LeaseRecord, lockKeyOf, type Position } from './protocol.js';
 import { type Command, type Entry, isSame, type Table } from './table.js';
 import type { Ctx, Leading, Log } from './types.js';
 import { Usage } from './usage.js';
@@ -35,12 +35,12 @@ export class Leader implements Leading {
     else if (request.f === 'acquire') this.acquire(request);
     else if (request.f === 'get' || request.f === 'update')
       this.propose(
-        { kind: 'record', lock: nameOf(request.key), record: request.value as LeaseRecord | null },
+        { kind: 'record', lock: lockKeyOf(request.key), record: request.value as LeaseRecord | null },
         request,
       );
     else {
       const kind = defect === 'releases-any-owner' ? 'release-holder' : 'release';
-      this.propose({ kind, lock: nameOf(request.key), claim: request.value as Claim }, request);
+      this.propose({ kind, lock: lockKeyOf(request.key), claim: request.value as Claim }, request);
     }
   }
 
@@ -113,7 +113,7 @@ export class Leader implements Leading {
 
   private acquire(request: Request): void {
     const { ctx, table } = this;
-    const lock = nameOf(request.key);
+    const lock = lockKeyOf(request.key);
     const { session, id, slot, token, isElection } = request.value as Acquire;
     const entry = this.entryOf(request);
     if (entry !== undefined || token > 0) {
@@ -128,7 +128,7 @@ export class Leader implements Leading {
   }
 
   private entryOf({ key, value }: Request): Entry | undefined {
-    return this.table.queues.get(nameOf(key))?.find((entry) => isSame(entry, value as Acquire));
+    return this.table.queues.get(lockKeyOf(key))?.find((entry) => isSame(entry, value as Acquire));
   }
 
   private respondOrPark(received: Request, lock: string, entry: Entry | undefined): void {

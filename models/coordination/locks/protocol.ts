@@ -47,4 +47,4 @@ export type LeaseRecord = {
   readonly transitions: number;
 };
 
-export const nameOf = (lock: Json | undefined): string => JSON.stringify(lock ?? null);
+export const lockKeyOf = (lock: Json | undefined): string => JSON.stringify(lock ?? null);

@@ -12,7 +12,7 @@ import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../.
 import { lockOf } from '../../kit/fencing.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';
 import { fenced, mutualExclusion, type OfGroup } from './safety.js';
-import { bothText, faultsBehind, firstStaleWrite, nameOf, overlapsOf } from './violations.js';
+import { bothText, describeHeld, faultsBehind, firstStaleWrite, overlapsOf } from './violations.js';
 
 const BARS_MAX = 300;
 const COLORS = {
@@ -79,7 +79,7 @@ function staleWrite(run: DatasetRun, store: string): Example | undefined {
     lanes: holders.lanes.toSpliced(2, 0, store),
     bars: [...holders.bars, bar(after, 'write'), bar(write, 'stale write')],
     title: `${store} accepted a write of ${old.node} with token ${write.token.token} at ${seconds(write.at / SECOND)}, after a write with token ${after.token.token}`,
-    subtitle: `The upper bars are the holders of ${nameOf(old)}. The red band lies between the two writes.`,
+    subtitle: `The upper bars are the holders of ${describeHeld(old)}. The red band lies between the two writes.`,
   };
 }
 

@@ -13,7 +13,7 @@ import {
   wholeGroup,
 } from '../../../src/plugin.js';
 import { type Held, lockHistory } from './lock-history.js';
-import { bothText, faultsBehind, firstStaleWrite, nameOf, overlapsOf, shown } from './violations.js';
+import { bothText, describeHeld, faultsBehind, firstStaleWrite, jsonText, overlapsOf } from './violations.js';
 
 export interface OfGroup extends ExpectationData {
   readonly group: string;
@@ -80,7 +80,7 @@ function checkOrder(group: string, run: Evidence): Evaluation {
   const { write, after, old, next } = firstStaleWrite(run, group)!;
   const isSameKey = JSON.stringify(write.key) === JSON.stringify(after.key);
   const reason = [
-    `${group} accepted a write to key ${shown(write.key)} with token ${write.token.token} at ${formatInstant(write.at)}, after a write${isSameKey ? '' : ` to key ${shown(after.key)}`} with token ${after.token.token} at ${formatInstant(after.at)}.`,
+    `${group} accepted a write to key ${jsonText(write.key)} with token ${write.token.token} at ${formatInstant(write.at)}, after a write${isSameKey ? '' : ` to key ${jsonText(after.key)}`} with token ${after.token.token} at ${formatInstant(after.at)}.`,
     ...[old, next].flatMap((each) => (each === undefined ? [] : heldText(each))),
     ...(old === undefined ? [] : faultsText(faultsBehind(run, old, next, write.at))),
   ].join(' ');
@@ -91,7 +91,7 @@ function checkOrder(group: string, run: Evidence): Evaluation {
 function heldText(held: Held): string {
   const { node, role, token, from, to } = held;
   const period = `from ${formatInstant(from)}${to === undefined ? ' onwards' : ` to ${formatInstant(to)}`}`;
-  return `${node} ${role === 'leader' ? 'led' : 'held'} ${nameOf(held)}${token === undefined ? '' : ` with token ${token}`} ${period}.`;
+  return `${node} ${role === 'leader' ? 'led' : 'held'} ${describeHeld(held)}${token === undefined ? '' : ` with token ${token}`} ${period}.`;
 }
 
 function faultsText(faults: readonly FaultRecord[]): readonly string[] {

@@ -65,9 +65,9 @@ const groupOf = (node: string): string => node.split('/')[0]!;
 export function bothText(first: Held, second: Held): string {
   const who =
     first.node === second.node ? `Two requests at ${first.node}` : `${first.node} and ${second.node}`;
-  return `${who} both ${first.role === 'leader' ? 'led' : 'held'} ${nameOf(first)}`;
+  return `${who} both ${first.role === 'leader' ? 'led' : 'held'} ${describeHeld(first)}`;
 }
 
-export const nameOf = ({ role, lock }: Held): string =>
-  `${role === 'leader' ? 'election' : 'lock'} ${shown(lock)}`;
-export const shown = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+export const describeHeld = ({ role, lock }: Held): string =>
+  `${role === 'leader' ? 'election' : 'lock'} ${jsonText(lock)}`;
+export const jsonText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -20,7 +20,7 @@ import {
 import { itemsIn, readsFromDisk } from '../../kit/engine/store.js';
 import { isFenced, rejectStale } from '../../kit/fencing.js';
 import { keyInData } from '../../kit/key-value.js';
-import { latest } from '../../kit/transactions/data.js';
+import { latestVersion } from '../../kit/transactions/data.js';
 import { onRequest as execute } from '../../kit/transactions/requests.js';
 import { isStale, waitsForToken } from './fence.js';
 import { StreamingLog } from './streaming.js';
@@ -78,7 +78,7 @@ function begin(state: State, request: Request, ctx: Ctx): void {
 
 /** Responds to a read, or to a read-only transaction on a replica, which sees one snapshot. */
 export function onServed(state: State, { request }: Served, ctx: Ctx): void {
-  const read = (key: Json) => latest(state.contents.data, key).value;
+  const read = (key: Json) => latestVersion(state.contents.data, key).value;
   const result =
     request.f === 'read' ? read(keyInData(request.key ?? null)) : runBuffered(request, read)?.results;
   if (result === undefined) ctx.no(request, 'a condition does not hold');

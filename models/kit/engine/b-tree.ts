@@ -5,7 +5,7 @@
  * inner pages are always in memory. Each page is in the pool with the probability `cache / size`.
  */
 import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
-import { type All, KEYS, readSettings, type Settings } from './b-tree/settings.js';
+import { type BTreeSettings, KEYS, readSettings, type Settings } from './b-tree/settings.js';
 import { costOf, type Shape, shapeOf, transfersOf } from './b-tree/theory.js';
 import type { Amplification, Engine, EngineKind, Host, WriteCost } from './types.js';
 import type { Running } from './volume.js';
@@ -46,7 +46,7 @@ class BTree implements Engine {
   private readonly smoothed = { seconds: 0, records: 0, misses: 0 };
 
   constructor(
-    private readonly settings: All,
+    private readonly settings: BTreeSettings,
     private readonly shape: Shape,
     private readonly host: Host,
   ) {

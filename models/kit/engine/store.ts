@@ -21,7 +21,7 @@ const LEAVES_OUT =
 /**
  * Adds the parameter `engine` and its metrics to a store that has the resource `cores`.
  *
- * @param recordsIn the number of the user's records in an entry that is passed to {@link wrote}
+ * @param recordsIn the number of the user's records in an entry that is passed to {@link noteWritten}
  */
 export function withEngine<T extends ModelTypes, Entry>(
   store: Model<T>,
@@ -80,7 +80,7 @@ export const recordsInCommand = ({ command }: { command: { kind: string; f?: str
 export const itemsIn = ({ items = 1 }: Bulk): number => items;
 
 /** Reports an entry that the node has written. The next sync waits until the engine has committed its records. */
-export function wrote({ disk }: OnDisk, entry: unknown): void {
+export function noteWritten({ disk }: OnDisk, entry: unknown): void {
   const engine = engines.get(disk);
   if (engine === undefined) return;
   const records = engine.recordsIn(entry);

@@ -6,7 +6,7 @@
  */
 
 import type { NodeId } from '../../../src/model/index.js';
-import { wrote } from '../engine/store.js';
+import { noteWritten } from '../engine/store.js';
 import { finishSync, startSync } from '../group-commit.js';
 import { compact, type Log, lastIndex } from './log.js';
 import type { Entry, RaftMessage, Snapshot } from './messages.js';
@@ -31,7 +31,7 @@ export function storeEntry(state: State, entry: Entry, ctx: Ctx): void {
     state.configs.push({ index: entry.index, config: entry.command.config });
   }
   ctx.disk.append(LOG, entry);
-  wrote(ctx, entry);
+  noteWritten(ctx, entry);
   state.writes += 1;
 }
 

@@ -99,18 +99,18 @@ export const copyOf = ({ keepsVersions, rows, prepared, commits, responses, cloc
   clock,
 });
 
-export const latest = ({ rows }: Data, key: Json): Version => rows.get(key) ?? ABSENT;
+export const latestVersion = ({ rows }: Data, key: Json): Version => rows.get(key) ?? ABSENT;
 
 /** Returns the version that a snapshot sees, or `undefined` if that version has been discarded. */
 export function versionAt(data: Data, key: Json, snapshot: number): Version | undefined {
-  let version: Version | undefined = latest(data, key);
+  let version: Version | undefined = latestVersion(data, key);
   while (version !== undefined && version.at > snapshot) version = version.older;
   return version;
 }
 
 /** The oldest version that the snapshot does not see, if any. */
 export function versionAfter(data: Data, key: Json, snapshot: number): Version | undefined {
-  let version = latest(data, key);
+  let version = latestVersion(data, key);
   while (version.older !== undefined && version.older.at > snapshot) version = version.older;
   return version.at > snapshot ? version : undefined;
 }
@@ -134,7 +134,7 @@ export function apply(data: Data, record: LogRecord): void {
 function install(data: Data, writes: Writes, { at, overwrittenAt }: Commit): void {
   data.clock = Math.max(data.clock, at);
   for (const { key, value } of writes) {
-    const older = data.keepsVersions ? latest(data, key) : undefined;
+    const older = data.keepsVersions ? latestVersion(data, key) : undefined;
     const version = { at, overwrittenAt, value, number: (older?.number ?? 0) + 1, older };
     data.rows.set(key, version);
     if (version.number % VERSIONS_KEPT === 0) prune(version);

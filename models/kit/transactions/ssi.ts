@@ -8,7 +8,7 @@
  * abort.
  */
 import type { Json } from '../../../src/model/index.js';
-import { type Commit, latest, versionAfter } from './data.js';
+import { type Commit, latestVersion, versionAfter } from './data.js';
 import { isInDoubt, writerOf, written } from './locks.js';
 import type { Branch, Conflicts, Ctx, Leader } from './types.js';
 
@@ -34,7 +34,9 @@ export function isPivot({ readAt, overwrittenAt }: Conflicts, ctx: Ctx): boolean
 export function isDoomed(leader: Leader, branch: Branch, key: Json, ctx: Ctx): boolean {
   if (branch.writes.length === 0) return false;
   const conflictAt =
-    written(branch, key) !== undefined ? (leader.marks.get(key)?.readAt ?? 0) : latest(leader.data, key).at;
+    written(branch, key) !== undefined
+      ? (leader.marks.get(key)?.readAt ?? 0)
+      : latestVersion(leader.data, key).at;
   if (conflictAt <= branch.snapshot) return false;
   return findConflicts(leader, branch, false, ctx) === DEPENDENCIES || isPivot(branch.conflicts, ctx);
 }

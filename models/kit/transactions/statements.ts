@@ -7,7 +7,7 @@ import { type Access, isWrite, type Json, type ScanPurpose, valueAfter } from '.
 import { serviceTime } from '../capacity.js';
 import { readsFromDisk } from '../engine/store.js';
 import { continued, open, refuse } from './branch.js';
-import { latest, versionAt } from './data.js';
+import { latestVersion, versionAt } from './data.js';
 import { onWaiting } from './deadlocks.js';
 import { beginWait, countBlocked, isInDoubt, tryLock, writerOf, written } from './locks.js';
 import { coordinatorOf, send, witness } from './shards.js';
@@ -97,7 +97,7 @@ function lockFor(leader: Leader, op: Access): Wait['wants'] {
   const locksAhead = purpose !== null && level.locksAhead;
   if (level.reads !== 'locked' && !locksAhead) return 'outcome';
   const isGap =
-    op[0] === 'scan' && latest(data, op[1]).value === null && writerOf(leader, op[1]) === undefined;
+    op[0] === 'scan' && latestVersion(data, op[1]).value === null && writerOf(leader, op[1]) === undefined;
   if (isGap && !level.locksGaps && level.reads !== 'snapshot') return 'outcome';
   return locksAhead ? 'exclusive' : 'shared';
 }
@@ -124,7 +124,7 @@ function read(leader: Leader, branch: Branch, key: Json, isForUpdate: boolean): 
   const version =
     level.reads === 'snapshot' && !isForUpdate
       ? versionAt(data, key, branch.snapshot)
-      : (branch.reads?.get(key) ?? latest(data, key));
+      : (branch.reads?.get(key) ?? latestVersion(data, key));
   if (version !== undefined && (level.isSsi || level.reads === 'validated'))
     branch.reads = (branch.reads ?? new Map()).set(key, version);
   return version?.value;
@@ -136,7 +136,7 @@ function write(branch: Branch, row: Branch['writes'][number]): void {
 }
 
 function isSecondWriter({ level, data }: Leader, { snapshot }: Branch, key: Json, ctx: Ctx): boolean {
-  if (!level.firstWins || latest(data, key).at <= snapshot) return false;
+  if (!level.firstWins || latestVersion(data, key).at <= snapshot) return false;
   ctx.sometimes('the second writer aborts');
   return true;
 }
@@ -155,7 +155,7 @@ export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx:
   if (branch.reads === undefined) return undefined;
   // Validate the reads (Kung and Robinson 1981). A lock keeps each read valid until all other shards have validated.
   for (const [key, version] of branch.reads) {
-    if (latest(data, key) === version && lockNow(leader, branch, key, false)) continue;
+    if (latestVersion(data, key) === version && lockNow(leader, branch, key, false)) continue;
     ctx.sometimes('a read is out of date at the commit');
     return 'a read is out of date';
   }

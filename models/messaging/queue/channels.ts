@@ -6,7 +6,7 @@ import { BEATS, isAlive } from './link.js';
 import type { Channel, Command } from './machine/commands.js';
 import { isSameChannel } from './machine/consumers.js';
 import { propose, submit } from './propose.js';
-import type { Ctx, Of, State } from './types.js';
+import type { Ctx, MessageOfKind, State } from './types.js';
 
 export function consumerStarted({ consumers, changed }: State, node: NodeId, incarnation: number): void {
   consumers.set(node, { incarnation, silent: 0, status: undefined });
@@ -83,14 +83,14 @@ export function checkConsumers({ consumers, changed }: State, ctx: Ctx): void {
  * Handles the renewal timer of a delivery. It pings the consumer, because only a running and reachable consumer can
  * renew a delivery.
  */
-export function onRenew({ outstanding, epoch }: State, { id }: Of<'renew'>, ctx: Ctx): void {
+export function onRenew({ outstanding, epoch }: State, { id }: MessageOfKind<'renew'>, ctx: Ctx): void {
   const receipt = outstanding.get(id - epoch);
   if (receipt === undefined) return;
   ctx.send(receipt.consumer, { kind: 'ping', id });
   ctx.after(ctx.params.renewEvery, { kind: 'renew', id });
 }
 
-export function onPong(state: State, { from, id }: Of<'pong'>, ctx: Ctx): void {
+export function onPong(state: State, { from, id }: MessageOfKind<'pong'>, ctx: Ctx): void {
   const link = state.consumers.get(from)!;
   if (!isAlive(link)) state.changed.add(from);
   link.silent = 0;
@@ -98,7 +98,7 @@ export function onPong(state: State, { from, id }: Of<'pong'>, ctx: Ctx): void {
   if (receipt !== undefined) submit(state, { kind: 'renew', receipt }, ctx);
 }
 
-export function onReply(state: State, reply: Of<'reply'>, ctx: Ctx): void {
+export function onReply(state: State, reply: MessageOfKind<'reply'>, ctx: Ctx): void {
   const { id, status } = reply;
   const receipt = state.outstanding.get(id - state.epoch);
   if (receipt === undefined) {

@@ -3,9 +3,13 @@
  */
 import { sendDeadLetter } from './effects.js';
 import { propose } from './propose.js';
-import type { Ctx, Of, State } from './types.js';
+import type { Ctx, MessageOfKind, State } from './types.js';
 
-export function onDeadLetterReply(state: State, { id, status, from, to }: Of<'reply'>, ctx: Ctx): void {
+export function onDeadLetterReply(
+  state: State,
+  { id, status, from, to }: MessageOfKind<'reply'>,
+  ctx: Ctx,
+): void {
   const number = id - state.epoch;
   if (state.role !== 'leader' || !state.queue.dead.has(number)) return;
   if (status === 'ok' || status === 'no') propose(state, { kind: 'forwarded', number }, ctx);

@@ -8,7 +8,7 @@ import { isAlive } from './link.js';
 import { restore, save } from './machine/snapshot.js';
 import { propose } from './propose.js';
 import { announce, lead, newEpoch, resign } from './role.js';
-import type { Ctx, Of, State, Status } from './types.js';
+import type { Ctx, MessageOfKind, State, Status } from './types.js';
 
 /** Chooses this node's primary after any change in the status of its peers. */
 export function reviewPrimary(state: State, ctx: Ctx): void {
@@ -86,14 +86,14 @@ function updateMirrors({ peers, journal, queue, term }: State, ctx: Ctx): void {
 }
 
 export const mirrorHandlers = {
-  mirror(state: State, { epoch, entry }: Of<'mirror'>, ctx: Ctx): void {
+  mirror(state: State, { epoch, entry }: MessageOfKind<'mirror'>, ctx: Ctx): void {
     if (epoch === state.epoch) append(state, entry, ctx);
   },
-  mirrored({ journal }: State, { from, epoch, index }: Of<'mirrored'>): void {
+  mirrored({ journal }: State, { from, epoch, index }: MessageOfKind<'mirrored'>): void {
     const mirror = journal.mirrors.get(from);
     if (mirror?.epoch === epoch) mirror.durable = index;
   },
-  copy(state: State, { epoch, term, index, snapshot }: Of<'copy'>, ctx: Ctx): void {
+  copy(state: State, { epoch, term, index, snapshot }: MessageOfKind<'copy'>, ctx: Ctx): void {
     if (epoch !== state.epoch) return;
     state.queue = restore(state.queue.setup, snapshot);
     state.term = term;

@@ -4,7 +4,7 @@ import { BEATS, isAlive } from './link.js';
 import { reviewPrimary } from './mirrors.js';
 import { deafen } from './quorum.js';
 import { announce, newEpoch, reviewChannels } from './role.js';
-import type { Ctx, Of, State } from './types.js';
+import type { Ctx, MessageOfKind, State } from './types.js';
 
 export function checkPeers(state: State, ctx: Ctx): void {
   for (const link of state.peers.values()) link.silent++;
@@ -13,7 +13,7 @@ export function checkPeers(state: State, ctx: Ctx): void {
   if (state.peers.size > 0) ctx.setTimer({ kind: 'watch-peers' }, Math.ceil(ctx.params.nodeTimeout / BEATS));
 }
 
-export function onStatus(state: State, status: Of<'status'>, ctx: Ctx): void {
+export function onStatus(state: State, status: MessageOfKind<'status'>, ctx: Ctx): void {
   const isNew = state.peers.get(status.from)!.status?.epoch !== status.epoch;
   state.peers.set(status.from, { incarnation: 0, silent: 0, status });
   review(state, ctx);

@@ -156,7 +156,7 @@ export type QueueMessage =
   | { readonly kind: 'watch-peers' }
   | { readonly kind: 'watch-consumers' };
 
-export type Of<K> = Extract<QueueMessage, { readonly kind: K }> & { readonly from: NodeId };
+export type MessageOfKind<K> = Extract<QueueMessage, { readonly kind: K }> & { readonly from: NodeId };
 
 export interface Broker {
   params: typeof params;

@@ -3,7 +3,7 @@
  *
  * A node never sends a message that depends on data that a crash could lose.
  */
-import { itemsIn, wrote } from '../../kit/engine/store.js';
+import { itemsIn, noteWritten } from '../../kit/engine/store.js';
 import { finishSync } from '../../kit/group-commit.js';
 import type { Message, Outgoing, Record } from './messages.js';
 import { applyRecord } from './records.js';
@@ -20,7 +20,7 @@ export const recordsIn = (record: Record): number =>
 
 export function write(state: State, record: Record, ctx: Ctx): void {
   ctx.disk.append('log', record);
-  wrote(ctx, record);
+  noteWritten(ctx, record);
   applyRecord(state, record);
 }
 

@@ -4,7 +4,7 @@
  * The split-off half moves to the least loaded server.
  */
 import { MILLISECOND, type NodeId } from '../../../src/model/index.js';
-import { type Ctx, fresh, type State, type Tablet } from './types.js';
+import { type Ctx, newTablet, type State, type Tablet } from './types.js';
 
 /** Minimum number of requests in a window for rebalancing. */
 const REQUESTS_MIN = 50;
@@ -47,7 +47,7 @@ function split(tablet: Tablet, loads: Map<NodeId, number>, ctx: Ctx): readonly T
   loads.set(idlest, loads.get(idlest)! + requests / 2);
   ctx.count('tablets split');
   ctx.sometimes('a tablet is split');
-  const right = fresh(middle, idlest, idlest === server ? 0 : ctx.monotonicClock() + HAND_OFF);
+  const right = newTablet(middle, idlest, idlest === server ? 0 : ctx.monotonicClock() + HAND_OFF);
   return [
     { ...tablet, requests: requests / 2 },
     { ...right, requests: requests / 2 },

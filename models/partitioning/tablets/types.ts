@@ -86,11 +86,11 @@ export function start(ctx: Ctx): State {
     'range',
     servers.map((server) => member(ctx.name(server))),
   );
-  const tablets = ['', ...bounds].map((from, i): Tablet => fresh(from, servers[i]!, 0));
+  const tablets = ['', ...bounds].map((from, i): Tablet => newTablet(from, servers[i]!, 0));
   return { tablets };
 }
 
-export const fresh = (from: string, server: NodeId, servedFrom: number): Tablet => ({
+export const newTablet = (from: string, server: NodeId, servedFrom: number): Tablet => ({
   from,
   server,
   servedFrom,

@@ -5,7 +5,7 @@
  */
 
 import type { Instant, NodeId } from '../../../src/model/index.js';
-import { wrote } from '../../kit/engine/store.js';
+import { noteWritten } from '../../kit/engine/store.js';
 import { finishSync, noWrites } from '../../kit/group-commit.js';
 import { replicasOf } from './ring.js';
 import type { Ctx, Filing, Hint, Place, Receipt, Slot, State, Versions } from './types.js';
@@ -84,7 +84,7 @@ export function keep(
   ctx: Ctx,
   items = 1,
 ): void {
-  const name = nameOf(place);
+  const name = placeKeyOf(place);
   const filed = ctx.disk.read(name) as Filed | undefined;
   const before = filed?.versions ?? NOTHING;
   const after = withoutExpired(merge(state.rule, before, versions), ctx);
@@ -95,7 +95,7 @@ export function keep(
   if (!sameVersions(before, after)) {
     const since = before.length === 0 ? ctx.wallClock() : filed!.since;
     ctx.disk.write(name, { place, versions: after, since } satisfies Filed);
-    wrote(ctx, { items });
+    noteWritten(ctx, { items });
   }
   state.writes += 1;
   state.filings.push({ place, versions, to, receipt });
@@ -109,7 +109,7 @@ export function takeSynced(state: State, writes: number): readonly Filing[] {
 
 /** Makes the versions that {@link keep} stored visible to reads. It is called once they are durable. */
 export function showKept(state: State, { place, versions, receipt }: Filing, ctx: Ctx): void {
-  const name = nameOf(place);
+  const name = placeKeyOf(place);
   const filed = ctx.disk.read(name) as Filed | undefined;
   const since = filed?.since ?? ctx.wallClock();
   const before =
@@ -154,7 +154,7 @@ export function onPurge(state: State, ctx: Ctx): void {
   armPurge(ctx);
   for (const [slot, versions] of state.entries) {
     const place = { slot, owner: state.id };
-    const name = nameOf(place);
+    const name = placeKeyOf(place);
     const filed = ctx.disk.read(name) as Filed;
     const left = withoutExpired(filed.versions, ctx);
     if (!sameVersions(left, filed.versions)) ctx.disk.write(name, { ...filed, versions: left });
@@ -171,4 +171,4 @@ export function withoutExpired(versions: Versions, ctx: Ctx): Versions {
   return versions.filter(({ deleted, at }) => !deleted || (tombstoneTtl > 0 && at + tombstoneTtl > now));
 }
 
-export const nameOf = ({ owner, slot }: Place): string => `${owner} ${slot}`;
+export const placeKeyOf = ({ owner, slot }: Place): string => `${owner} ${slot}`;

@@ -66,7 +66,7 @@ function positionOf(state: State, id: number, relays: boolean): StreamPosition {
 }
 
 /** Notes that the sender of operations needs an acknowledgement. */
-export function owe(state: State, { from, again }: Arrived<'ops'>, ctx: Ctx): void {
+export function oweAcknowledgement(state: State, { from, again }: Arrived<'ops'>, ctx: Ctx): void {
   const peer = peerOf(state, from, ctx);
   if (peer !== undefined && peer.owed !== 'more') peer.owed = again ? 'more' : 'ack';
 }

@@ -7,9 +7,9 @@ export function queueForReplay(state: State, message: Arrived<'ops'>, ctx: Ctx):
   if (ctx.params.applyTime.isZero) return false;
   const { seen, replaying } = state;
   const fresh = message.ops.filter(({ stamp }) => stamp.number > seenOf(seen, stamp.origin));
-  const unqueued = fresh.filter((op) => !replaying.has(nameOf(op)));
+  const unqueued = fresh.filter((op) => !replaying.has(opIdOf(op)));
   for (const op of unqueued) {
-    replaying.add(nameOf(op));
+    replaying.add(opIdOf(op));
     // Only the last operation of a batch requests the next batch.
     const of = { ...message, ops: [op], again: message.again && op === unqueued.at(-1) };
     ctx.serve('replay', ctx.params.applyTime(), { kind: 'replayed', of });
@@ -17,4 +17,4 @@ export function queueForReplay(state: State, message: Arrived<'ops'>, ctx: Ctx):
   return fresh.length > 0;
 }
 
-export const nameOf = ({ stamp }: Op): string => `${stamp.origin}/${stamp.number}`;
+export const opIdOf = ({ stamp }: Op): string => `${stamp.origin}/${stamp.number}`;

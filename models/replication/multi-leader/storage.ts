@@ -6,7 +6,7 @@
  */
 
 import type { Json, Request } from '../../../src/model/index.js';
-import { wrote } from '../../kit/engine/store.js';
+import { noteWritten } from '../../kit/engine/store.js';
 import { finishSync, startSync } from '../../kit/group-commit.js';
 import { LOG } from './state.js';
 import type { Ctx, Op, State } from './types.js';
@@ -15,7 +15,7 @@ import type { Ctx, Op, State } from './types.js';
 export function store(ops: readonly Op[], ctx: Ctx): void {
   for (const op of ops) {
     ctx.disk.append(LOG, op);
-    wrote(ctx, op);
+    noteWritten(ctx, op);
   }
 }
 

@@ -4,7 +4,7 @@ import type { Process, Request } from '../../../src/model/index.js';
 import { whenDurable } from '../../kit/journal.js';
 import { sagaEvents } from '../api.js';
 import { pause, publish } from './events.js';
-import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga } from './flow.js';
+import { actorOf, advanceSaga, DONE, isUndoable, mayBeRefused, type Result, type Saga } from './flow.js';
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';
@@ -34,7 +34,7 @@ export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx
     ctx.emit(sagaEvents, { kind: 'began', saga: saga.id, groups: [...state.groups.keys()] });
   if (saga.action === 'end') return end(state, ctx, saga);
   if (ctx.params.style === 'orchestrated')
-    return save(state, ctx, next(saga, yield* perform(state, saga, ctx)));
+    return save(state, ctx, advanceSaga(saga, yield* perform(state, saga, ctx)));
   yield* publish(saga, ctx);
   // Save only if the saga has not advanced, because its last event may have arrived before this acknowledgement.
   if (state.sagas.get(saga.id)!.saga.version === saga.version) save(state, ctx, { ...saga, action: 'none' });
@@ -82,5 +82,5 @@ function end(state: State, ctx: Ctx, saga: Saga): void {
   ctx.measure('compensated', failure !== null);
   ctx.measure('duration', Math.max(0, ctx.wallClock() - state.sagas.get(id)!.beganAt));
   ctx.after(0, { kind: 'answer', id });
-  save(state, ctx, next(saga, DONE));
+  save(state, ctx, advanceSaga(saga, DONE));
 }

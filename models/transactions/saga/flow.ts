@@ -50,7 +50,7 @@ export type Result = { readonly kind: 'done' | 'held' | 'reserved' } | Failure;
 
 export const DONE: Result = { kind: 'done' };
 
-export const next = (saga: Saga, result: Result): Saga => ({
+export const advanceSaga = (saga: Saga, result: Result): Saga => ({
   ...saga,
   ...changeOf(saga, result),
   version: saga.version + 1,

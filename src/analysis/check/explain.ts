@@ -94,7 +94,7 @@ export function explainContradiction(
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const text = because.map((part) => {
     if (typeof part === 'string') return part;
-    if ('nameOf' in part) return nameOf(spec, part.nameOf);
+    if ('nameOf' in part) return operationName(spec, part.nameOf);
     const moment =
       'invocationOf' in part
         ? momentText(part.invocationOf.invokedAt, part.invocationOf.start, timed)
@@ -147,7 +147,7 @@ function lastLegalPoint(spec: Specification, prefix: Prefix, call: Call): LastLe
 function opening(spec: Specification, key: Json | undefined, operation: Operation, timed: boolean): string {
   const where = key === undefined ? '' : ` on key ${showJson(key)}`;
   const by = operation.node === undefined ? '' : `, served by ${operation.node},`;
-  return `No order of the operations${where} explains ${nameOf(spec, operation)}${by} which completed at ${momentText(operation.completedAt, operation.end, timed)}.`;
+  return `No order of the operations${where} explains ${operationName(spec, operation)}${by} which completed at ${momentText(operation.completedAt, operation.end, timed)}.`;
 }
 
 function statesSentence(spec: Specification, { prefixes, operation }: Stuck): string {
@@ -176,9 +176,9 @@ function lastLegalSentence(
   }
   if (missed.ended === undefined) return '';
   const { ended, excluded } = missed;
-  const next = nameOf(spec, ended);
+  const next = operationName(spec, ended);
   const place =
-    missed.made === undefined ? `before ${next}` : `between ${nameOf(spec, missed.made)} and ${next}`;
+    missed.made === undefined ? `before ${next}` : `between ${operationName(spec, missed.made)} and ${next}`;
   const timing =
     ended.end < operation.start
       ? `completed at ${momentText(ended.completedAt, ended.end, timed)}, before this operation was invoked (at ${momentText(operation.invokedAt, operation.start, timed)})`
@@ -207,7 +207,7 @@ function concurrentSentence(
   const unfinished = others.filter(({ outcome }) => outcome === 'info');
   const shown = others.slice(0, STATES_SHOWN).map((other) => {
     const since = `since ${momentText(other.invokedAt, other.start, timed)}`;
-    return `${nameOf(spec, other)} (${other.outcome === 'info' ? 'never completed, ' : ''}${since})`;
+    return `${operationName(spec, other)} (${other.outcome === 'info' ? 'never completed, ' : ''}${since})`;
   });
   const more = others.length > STATES_SHOWN ? ` and ${others.length - STATES_SHOWN} more` : '';
   const count = unfinished.length > 0 ? `, ${unfinished.length} of which never completed` : '';
@@ -218,7 +218,7 @@ const operationIn = (part: Exclude<ExplanationPart, string>): Operation =>
   'nameOf' in part ? part.nameOf : 'invocationOf' in part ? part.invocationOf : part.completionOf;
 
 /** Names an operation for use in a sentence, for example `"read 3" of process 5 (event 12)`. */
-export function nameOf(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
+export function operationName(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
   const { f, name = f } = operation;
   return `"${spec.describeCall(operation).replace(f, name)}" of process ${operation.process} (event ${operation.start})`;
 }

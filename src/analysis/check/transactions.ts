@@ -8,7 +8,7 @@
 import type { Json } from '../history/history.js';
 import type { Transaction } from '../history/transaction.js';
 import type { Verdict } from '../verdict.js';
-import { forbiddenBy, implying, ruledOutBy, UNKNOWNS } from './transactions/anomalies.js';
+import { forbiddenBy, ruledOutBy, UNKNOWNS, withSpecialCases } from './transactions/anomalies.js';
 import { type CycleStep, explainCycle, explainSteps } from './transactions/explain.js';
 import {
   type Analysis,
@@ -93,7 +93,7 @@ export function checkTransactions(
   options: TransactionOptions,
 ): TransactionResult {
   const levels = options.levels ?? (options.anomalies === undefined ? ['strong-serializable' as const] : []);
-  const forbidden = new Set([...forbiddenBy(levels), ...implying(options.anomalies ?? [])]);
+  const forbidden = new Set([...forbiddenBy(levels), ...withSpecialCases(options.anomalies ?? [])]);
   const findings = createFindings();
   const edgeCollector = createEdgeCollector();
   const analysis = analyse(transactions, options, forbidden, edgeCollector, findings);

@@ -53,8 +53,8 @@ export function orderedVersions({ reports }: OrderRecord): readonly VersionsOfKe
   for (let at = 0; at < reports.length; ) {
     const key = reports[at]!;
     const end = at + 3 + (reports[at + 2] as number);
-    const known = keys.get(nameOf(key)) ?? { key, versions: new Map() };
-    keys.set(nameOf(key), known);
+    const known = keys.get(mapKeyOf(key)) ?? { key, versions: new Map() };
+    keys.set(mapKeyOf(key), known);
     add(known.versions, reports[at + 1]!, reports.slice(at + 3, end) as Rank);
     at = end;
   }
@@ -69,10 +69,10 @@ export function orderedVersions({ reports }: OrderRecord): readonly VersionsOfKe
 }
 
 function add(versions: Map<Json, Version>, value: Json, rank: Rank): void {
-  const before = versions.get(nameOf(value));
+  const before = versions.get(mapKeyOf(value));
   const later = before === undefined ? 1 : compareRanks(rank, before.rank);
   if (later !== 0)
-    versions.set(nameOf(value), {
+    versions.set(mapKeyOf(value), {
       value,
       rank: later > 0 ? rank : before!.rank,
       isTwice: before !== undefined,
@@ -80,7 +80,7 @@ function add(versions: Map<Json, Version>, value: Json, rank: Rank): void {
 }
 
 /** A key for maps: numbers and strings unchanged, lists and objects as JSON text with a prefix. */
-export const nameOf = (value: Json): Json =>
+export const mapKeyOf = (value: Json): Json =>
   typeof value === 'object' && value !== null ? `\0${JSON.stringify(value)}` : value;
 
 export function compareRanks(a: Rank, b: Rank): number {

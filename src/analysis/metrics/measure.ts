@@ -80,7 +80,7 @@ export type Measurable =
    */
   | { readonly kind: 'utilisation' | 'delayed' | 'queue' | 'in system' | 'dropped' };
 
-export interface What {
+export interface MetricSubject {
   readonly metric: Measurable;
   /** A client group, or the node group if `station` is set. */
   readonly of: string;
@@ -91,7 +91,7 @@ export interface What {
 }
 
 /** The p99 latency of all operations of a client group. */
-export const p99Of = (of: string): What => ({
+export const p99Of = (of: string): MetricSubject => ({
   metric: { kind: 'quantile', quantile: 0.99 },
   of,
   operation: undefined,
@@ -99,7 +99,7 @@ export const p99Of = (of: string): What => ({
   station: undefined,
 });
 
-export function measure(metrics: Metrics, what: What): Measure {
+export function measure(metrics: Metrics, what: MetricSubject): Measure {
   if (what.station !== undefined)
     return ifItExists(measureStation(metrics, what, what.station), momentsOf(metrics, what));
   const stats = statsOf(metrics, what.of, what.operation, what.during);
@@ -110,7 +110,7 @@ export function measure(metrics: Metrics, what: What): Measure {
  * Returns the tail index of the averaged quantity: moments of a lower order are finite. The mean exists if the index is
  * above 1, and the variance exists if it is above 2.
  */
-export function momentsOf(metrics: Metrics, { metric, of, station }: What): number {
+export function momentsOf(metrics: Metrics, { metric, of, station }: MetricSubject): number {
   const { kind } = metric;
   if (kind !== 'mean' && kind !== 'queue' && kind !== 'in system') return Infinity;
   if (station === undefined) return metrics.moments.get(of) ?? Infinity;
@@ -129,7 +129,7 @@ function ifItExists(measured: Measure, moments: number): Measure {
 export function measureStats(
   stats: OperationStats,
   timeNs: Duration,
-  what: What,
+  what: MetricSubject,
   moments = Infinity,
 ): Measure {
   const { metric } = what;
@@ -171,7 +171,7 @@ export function measureStats(
  * Computes a latency quantile without using the outcome counts, because time windows count outcomes by end time but
  * latencies by start time.
  */
-export function measureQuantile(latencies: Latencies, quantile: number, what: What): Measure {
+export function measureQuantile(latencies: Latencies, quantile: number, what: MetricSubject): Measure {
   const measured = measureTimes(latencies.latency, what, '');
   const total = countOf(latencies.latency);
   const open = total - finiteCountOf(latencies.latency);
@@ -203,7 +203,11 @@ function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile:
 export const withSuccessRate = (text: string, succeeded: number | undefined): string =>
   succeeded === undefined || succeeded === 1 ? text : `${text} (${formatRatio(succeeded)} succeeded)`;
 
-function measureStation(metrics: Metrics, what: What, { resource, statistic: metric }: StationOf): Measure {
+function measureStation(
+  metrics: Metrics,
+  what: MetricSubject,
+  { resource, statistic: metric }: StationOf,
+): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
   const noCustomers = `no request reached ${nameOf(what)}`;
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
@@ -243,9 +247,9 @@ function measureStation(metrics: Metrics, what: What, { resource, statistic: met
   }
 }
 
-type StationOf = NonNullable<What['station']>;
+type StationOf = NonNullable<MetricSubject['station']>;
 
-function measureTimes(latency: Histogram, what: What, nothing: string): Measure {
+function measureTimes(latency: Histogram, what: MetricSubject, nothing: string): Measure {
   const { metric } = what;
   const count = metric.kind === 'quantile' ? countOf(latency) : finiteCountOf(latency);
   if (count === 0) return { kind: 'nothing', reason: nothing };
@@ -269,7 +273,7 @@ function exact(value: number, checked: number, part: number | undefined): Measur
   return { kind: 'measured', value, bucket, checked, part, succeeded: undefined };
 }
 
-function nameOf({ of, operation, during }: What): string {
+function nameOf({ of, operation, during }: MetricSubject): string {
   const name = operation === undefined ? of : `${of}.${operation}`;
   return during === 'always' ? name : `${name} ${during}`;
 }

@@ -2,7 +2,7 @@
 import { sumOf } from '../../kernel/collect.js';
 import { groupsOf } from '../stats/batches.js';
 import { BATCHES, type Counts, type RunCounts } from '../stats/share-interval.js';
-import type { Measurable, What } from './measure.js';
+import type { Measurable, MetricSubject } from './measure.js';
 import {
   type Metrics,
   type OperationStats,
@@ -31,11 +31,14 @@ const OF_STATIONS: Counters<StationWindow> = {
 };
 
 /** Whether the metric is a fraction of operations or jobs. This excludes utilisation, which is a fraction of time. */
-export const isShare = ({ metric }: Pick<What, 'metric'>): boolean =>
+export const isShare = ({ metric }: Pick<MetricSubject, 'metric'>): boolean =>
   metric.kind in OF_CLIENTS || metric.kind in OF_STATIONS;
 
 /** The counts of a share in the time windows after the warm-up. */
-export function windowCounts(metrics: Metrics, { metric, of, operation, station }: What): readonly Counts[] {
+export function windowCounts(
+  metrics: Metrics,
+  { metric, of, operation, station }: MetricSubject,
+): readonly Counts[] {
   if (station === undefined)
     return wholeWindows(metrics, windowsOf(metrics, of, operation)).map(OF_CLIENTS[metric.kind]!);
   const windows = metrics.stations.get(stationKey(of, station.resource))?.windows ?? [];

@@ -77,7 +77,7 @@ export const determinismResult = record('Output of foretell determinism.', {
 
 export type Determinism = TypeOf<typeof determinismResult>;
 export type Comparison = Determinism['comparisons'][number];
-export type Against = Comparison['against'];
+export type ComparedVariation = Comparison['against'];
 export type Difference = NonNullable<Comparison['difference']>;
 export type EventDifference = TypeOf<typeof eventDifference>;
 export type RecordDifference = TypeOf<typeof recordDifference>;

@@ -22,7 +22,7 @@ import { generateNetwork } from './generate/network.js';
 import { generatePlaceFaults, roomBeside } from './generate/places.js';
 import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
-import { busier, forPrograms, generateWorkload, sparse, withBursts } from './generate/workload.js';
+import { forPrograms, generateWorkload, sparse, withBursts, withMoreLoad } from './generate/workload.js';
 import { type ProbeResults, probeResultsOf } from './probe.js';
 
 /** The input from which a hunt generates its scenarios. Plain data. */
@@ -117,7 +117,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
     chance(schedule, SPARSE);
   const workloadOf = (client: ClientGroup) => {
     const own = choose(`workload/${client.name}`);
-    const drawn = generateWorkload(own, runsPrograms ? busier(client, cluster) : client, cluster);
+    const drawn = generateWorkload(own, runsPrograms ? withMoreLoad(client, cluster) : client, cluster);
     const paced = isSparse ? sparse(own, drawn, observed ?? assumed) : drawn;
     const shaped = hasBursts ? withBursts(own, paced, client) : paced;
     const workload = runsPrograms ? forPrograms(own, shaped, client, cluster) : shaped;

@@ -2,7 +2,7 @@
 import { put } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../sim/faults/index.js';
-import { nameOf } from '../../sim/faults/message-names.js';
+import { messageName } from '../../sim/faults/message-names.js';
 import { type Models, simulate } from '../run/simulate.js';
 
 /** The names of messages, each with its weight in random choices. */
@@ -75,7 +75,7 @@ function countIn(counts: Counts, scenario: Scenario, models: Models, faults: rea
   const { record } = simulate({ ...scenario, faults, maxEvents, expect: [], observe: [] }, models, {
     seed: scenario.seed,
     onSend({ group, name: node }, message) {
-      const name = nameOf(message);
+      const name = messageName(message);
       const own = counts.get(group.name) ?? put(counts, group.name, new Map());
       const count = own.get(name) ?? put(own, name, { sent: 0, repeated: 0 });
       count.sent++;

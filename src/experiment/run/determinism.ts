@@ -3,7 +3,12 @@
  *
  * Records the first run, and compares each later one with it event by event until the first difference.
  */
-import type { Against, Comparison, Determinism, Difference } from '../../analysis/results/determinism.js';
+import type {
+  ComparedVariation,
+  Comparison,
+  Determinism,
+  Difference,
+} from '../../analysis/results/determinism.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { Comparing } from './determinism/compare.js';
@@ -13,12 +18,12 @@ import { type Models, type SimulateOptions, simulate } from './simulate.js';
 
 export interface CompareOptions {
   /** The ways to repeat the run. Each one takes a separate run, which is compared with the first run. */
-  readonly against?: readonly Against[];
+  readonly against?: readonly ComparedVariation[];
   /** The number of events to record in full. Later events are recorded as one digest per thousand events. */
   readonly eventsKeptMax?: number;
 }
 
-const OPTIONS: Readonly<Record<Against, Partial<SimulateOptions>>> = {
+const OPTIONS: Readonly<Record<ComparedVariation, Partial<SimulateOptions>>> = {
   again: {},
   heap: { queue: 'heap' },
   freeze: { freeze: true },

@@ -24,7 +24,7 @@ import { borrowingOf, withBorrowed } from './compare/borrowed.js';
 import { meteredRows, rowsWithMetered } from './compare/metered.js';
 
 /** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
-export type Both<T> = readonly [T, T];
+export type ScenarioPair<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly version: string;
@@ -38,7 +38,7 @@ export interface ComparisonOptions {
 
 export interface Comparison {
   /** Adds the next pair, in the order of seeds. */
-  take(pair: Both<RunOutcome>): void;
+  take(pair: ScenarioPair<RunOutcome>): void;
   /** The number of pairs that are known to be needed, if `untilCi` is set. */
   readonly wanted: number | undefined;
   /** Seeds of the complete pairs. */
@@ -47,7 +47,7 @@ export interface Comparison {
   readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
   /** Results of both sides; at least one pair must be complete. */
   result(): {
-    readonly results: Both<Result>;
+    readonly results: ScenarioPair<Result>;
     readonly rows: readonly ComparedRow[];
     /** The group sizes over time for each scenario, if either scenario has a group that changes size. */
     readonly courses: readonly SizeCourse[];
@@ -58,7 +58,7 @@ export interface Comparison {
 type PerRun = Map<string, Map<string, number>>;
 
 export function createComparison(
-  scenarios: Both<Scenario>,
+  scenarios: ScenarioPair<Scenario>,
   { version, untilCi, theories = [] }: ComparisonOptions,
 ): Comparison {
   const aggregates = scenarios.map((scenario, side) => createAggregate(scenario, version, theories[side]));
@@ -69,7 +69,7 @@ export function createComparison(
   const trackers = scenarios.map((scenario) =>
     untilCi === undefined ? undefined : trackPrecision(scenario, untilCi),
   );
-  const perRun: Both<PerRun> = [new Map(), new Map()];
+  const perRun: ScenarioPair<PerRun> = [new Map(), new Map()];
   const paired: string[] = [];
   let taken = 0;
   return {
@@ -149,8 +149,8 @@ const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
 
 /** Lists the rows of the first scenario in their order, followed by the rows that only the second scenario has. */
 function comparedRows(
-  results: Both<Result>,
-  perRun: Both<PerRun>,
+  results: ScenarioPair<Result>,
+  perRun: ScenarioPair<PerRun>,
   seeds: readonly string[],
 ): readonly ComparedRow[] {
   const [first = [], second = []] = rowsWithMetered(results);
@@ -179,7 +179,11 @@ function comparedRows(
 }
 
 /** Compares an infinite value with a finite value, based on which runs of each scenario have a value. */
-function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<ComparedRow, 'verdict'> {
+function byRuns(
+  row: Row,
+  perRun: ScenarioPair<PerRun>,
+  seeds: readonly string[],
+): Pick<ComparedRow, 'verdict'> {
   const [a, b] = perRun.map((side) => seeds.map((seed) => (side.get(keyOf(row))?.has(seed) ? 0 : 1)));
   return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
 }
@@ -197,7 +201,7 @@ function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<Compared
 function comparedRow(
   a: Row | undefined,
   b: Row | undefined,
-  perRun: Both<PerRun>,
+  perRun: ScenarioPair<PerRun>,
   seeds: readonly string[],
   isKept: (row: Row) => boolean,
 ): ComparedRow {

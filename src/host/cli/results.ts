@@ -45,10 +45,10 @@ const named = (contents: Contents): readonly (readonly [key: string, path: strin
 ];
 
 /** The folder for a scenario's results: `out/raft` for `scenarios/raft.yaml`. */
-export const homeOf = (out: string, file: string): string => join(out, nameOf(file));
+export const homeOf = (out: string, file: string): string => join(out, scenarioNameOf(file));
 
 /** The name of a scenario file without folder and extension: `raft` for `scenarios/raft.yaml`. */
-export const nameOf = (file: string): string => basename(file).replace(/\.ya?ml$/, '');
+export const scenarioNameOf = (file: string): string => basename(file).replace(/\.ya?ml$/, '');
 
 /** Output options of a command. */
 export interface OutputOptions {

@@ -17,11 +17,11 @@ import type { Advanced, RunRequest, WorkerReply } from './worker.js';
 /** A worker thread. Every request gets a reply, which is `Died` if the thread has exited. */
 export interface Thread {
   /** @param continues receives the simulated time of a long run; if it returns false, the thread is terminated */
-  run(job: Job, continues: (clock: RunClock) => boolean): Promise<WorkerReply | Died>;
+  run(job: Job, continues: (clock: RunClock) => boolean): Promise<WorkerReply | WorkerDeath>;
   end(): Promise<unknown>;
 }
 
-export interface Died {
+export interface WorkerDeath {
   readonly kind: 'died';
   readonly why: string;
 }
@@ -77,11 +77,11 @@ export function createPool(start: () => Promise<Thread>, concurrency: number): E
 
 /** Wraps a new worker. Call it before the worker sends its first message, or that message is lost. */
 function createThread(worker: Worker): Thread {
-  let died: Died | undefined;
+  let died: WorkerDeath | undefined;
   let why: string | undefined;
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
-  let settle = (_: WorkerReply | Died) => {};
+  let settle = (_: WorkerReply | WorkerDeath) => {};
   let continues = (_: RunClock) => true;
   worker.on('message', (message: WorkerReply | Advanced) => {
     if (message.kind !== 'advanced') settle(message);

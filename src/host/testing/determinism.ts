@@ -1,7 +1,7 @@
 /** A test of determinism: the same scenario and seed give the same run. */
 
 import { determinismText } from '../../../reports/pages/determinism-page.js';
-import type { Against } from '../../analysis/results/determinism.js';
+import type { ComparedVariation } from '../../analysis/results/determinism.js';
 import { compareRuns } from '../../experiment/run/determinism.js';
 import type { Runnable } from './run.js';
 
@@ -12,7 +12,7 @@ export interface DeterminismOptions {
    * How to repeat the run. `again` repeats it unchanged, `heap` uses another event queue, and `freeze` makes messages
    * and records immutable, so that a model throws if it modifies them. By default, all three are used.
    */
-  readonly against?: readonly Against[];
+  readonly against?: readonly ComparedVariation[];
 }
 
 /**

@@ -1,7 +1,7 @@
 /** What the traces show about a system: its services, their operations, and the calls between them. */
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { nameOf } from '../draft.js';
+import { toScenarioName } from '../draft.js';
 
 /**
  * The name under which the rare operations of a service are merged if it has many. Their own names usually contain ids.
@@ -18,7 +18,7 @@ export class Service {
   constructor(readonly name: string) {}
 
   operation(text: string): Operation {
-    const name = nameOf(text);
+    const name = toScenarioName(text);
     return this.operations.get(name) ?? put(this.operations, name, new Operation(this, name));
   }
 
@@ -126,7 +126,7 @@ export class System {
   waited: Duration = 0;
 
   service(text: string): Service {
-    const name = nameOf(text);
+    const name = toScenarioName(text);
     return this.services.get(name) ?? put(this.services, name, new Service(name));
   }
 

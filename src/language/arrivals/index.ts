@@ -4,7 +4,7 @@ import type { Stream } from '../../kernel/random.js';
 import { andThen, bind, type Call } from '../arguments.js';
 import { type Distribution, printDistribution, readDistribution } from '../distributions/index.js';
 import { fail, ok, parseExpression, show } from '../expression.js';
-import { type Keyword, keywordOf, type Own, readCall, withKeyword } from '../keyword.js';
+import { type CustomKeywordData, type Keyword, keywordOf, readCall, withKeyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import { type BatchSize, inBatches, isOne, printSize, readSize } from './batches.js';
@@ -33,7 +33,7 @@ export type Arrivals =
   | Daily
   | Profile
   | Trace
-  | Own<AnyProcess>
+  | CustomKeywordData<AnyProcess>
   | Closed;
 
 // biome-ignore-start lint/suspicious/noExplicitAny: each keyword has a different data type.

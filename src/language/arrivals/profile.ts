@@ -3,7 +3,7 @@ import { invariant } from '../../kernel/invariant.js';
 import { log1p } from '../../kernel/math.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
-import { all, andThen, type Call, quantityOf } from '../arguments.js';
+import { andThen, type Call, quantityOf, readEach } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
 import { durationNotation, notation } from '../quantity-format.js';
@@ -30,7 +30,7 @@ export const profile: ArrivalProcess<Profile> = {
 
 function read(call: Call): Read<Profile> {
   let [last, beforeLast] = [-1, -1];
-  const points = all(call.args, (argument) => {
+  const points = readEach(call.args, (argument) => {
     if (argument.label === undefined)
       return fail(argument, 'a time followed by a rate, such as 30s 500/s', show(argument.value), EXAMPLE);
     const { label } = argument;

@@ -6,7 +6,7 @@
  */
 import type { Call } from '../arguments.js';
 import type { Expression } from '../expression.js';
-import type { Keyword, Own } from '../keyword.js';
+import type { CustomKeywordData, Keyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import type { Law } from './law.js';
@@ -32,7 +32,7 @@ type Shape =
   | Mixture
   | Empirical
   | Shifted
-  | Own<AnyKeyword>;
+  | CustomKeywordData<AnyKeyword>;
 
 export interface Constant {
   readonly kind: 'constant';

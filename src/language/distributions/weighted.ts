@@ -1,5 +1,5 @@
 /** Parses arguments that are each preceded by a weight, as in `90% X, 10% Y`. */
-import { all, andThen, type Call, quantityOf } from '../arguments.js';
+import { andThen, type Call, quantityOf, readEach } from '../arguments.js';
 import { type Expression, fail, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
 import { notation, percentNotation } from '../quantity-format.js';
@@ -16,7 +16,7 @@ export function readWeighted<T>(
 ): Read<readonly { readonly weight: number; readonly value: T }[]> {
   if (call.args.length > BRANCHES_MAX)
     return fail(call, `at most ${BRANCHES_MAX} branches`, String(call.args.length));
-  const branches = all(call.args, ({ label, name, value, offset }) => {
+  const branches = readEach(call.args, ({ label, name, value, offset }) => {
     if (label === undefined || name !== undefined)
       return fail({ offset }, 'a weight such as 90% before each value', show(value), example);
     return andThen(quantityOf(label, 'ratio'), (weight) =>

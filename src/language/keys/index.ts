@@ -3,7 +3,7 @@
 import type { Stream } from '../../kernel/random.js';
 import { andThen } from '../arguments.js';
 import { ok, parseExpression } from '../expression.js';
-import { keywordOf, type Own, readCall, withKeyword } from '../keyword.js';
+import { type CustomKeywordData, keywordOf, readCall, withKeyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import { keysOfClass, type OneClass } from './classes.js';
@@ -27,7 +27,7 @@ type Distributed =
   | ScanKeys
   | TraceKeys
   | OwnKeys
-  | (Own<AnyKeyChoice> & { readonly count: number });
+  | (CustomKeywordData<AnyKeyChoice> & { readonly count: number });
 
 // biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyKeyChoice = KeyChoice<any>;

@@ -4,7 +4,7 @@
  * A trace can be binary, compressed and very large. The parser therefore requests an excerpt from `readFile`, with a name
  * such as `day.csv.zst?requests=1000&column=0`. Workers, hunts and the browser page receive it like any other data file.
  */
-import { all, andThen, bind, wholeOf } from '../arguments.js';
+import { andThen, bind, readEach, wholeOf } from '../arguments.js';
 import type { ReadFile } from '../data-file.js';
 import { type Expression, fail, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
@@ -44,7 +44,7 @@ export const trace: KeyChoice<TraceKeys> = {
     andThen(bind(call, ['file', 'first', 'column'], 1, EXAMPLE), (given) => {
       const whole = (name: string) =>
         given.has(name) ? wholeOf(given.get(name)!, name, 1, REQUESTS_MAX) : ok(0);
-      return andThen(all(['first', 'column'], whole), ([first, column]) =>
+      return andThen(readEach(['first', 'column'], whole), ([first, column]) =>
         keysOf(given.get('file')!, first || REQUESTS_MAX + 1, column!, readFile),
       );
     }),

@@ -3,7 +3,7 @@
  *
  *     split(X, Y), isolate(X), halves(X), minority(X), ring(X), bridge(X), one-way(from, to)
  */
-import { all, andThen, bind } from '../arguments.js';
+import { andThen, bind, readEach } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
 import type { Keyword } from '../keyword.js';
 import type { Read } from '../problem.js';
@@ -84,7 +84,7 @@ function partitionOf(expression: Expression): Read<Partition> {
   const names = name === 'split' ? ['left', 'right'] : name === 'one-way' ? ['from', 'to'] : ['of'];
   return andThen(bind(expression, names, names.length, example), (bound) =>
     andThen(
-      all(names, (argument) => selectorOf(bound.get(argument) as Expression)),
+      readEach(names, (argument) => selectorOf(bound.get(argument) as Expression)),
       (ends) => ok(shapeOf(name, ends)),
     ),
   );

@@ -11,7 +11,7 @@
  * This file only parses; `groups.ts` checks that the nodes exist.
  */
 
-import { all, andThen, bind, type Call, quantityOf, wholeOf } from '../arguments.js';
+import { andThen, bind, type Call, quantityOf, readEach, wholeOf } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
 import type { Keyword } from '../keyword.js';
 import type { Read } from '../problem.js';
@@ -89,7 +89,7 @@ export function selectorOf(expression: Expression): Read<Selector> {
     case 'list':
       return expression.items.length === 0
         ? fail(expression, 'at least one node', '[]')
-        : andThen(all(expression.items, selectorOf), (of) => ok({ kind: 'union', of }));
+        : andThen(readEach(expression.items, selectorOf), (of) => ok({ kind: 'union', of }));
     case 'call':
       return chosenOf(expression);
   }

@@ -18,7 +18,7 @@ import {
   tokenize,
 } from '../../language/expression.js';
 import { unknownKeyClass } from '../../language/keys/classes.js';
-import { type Keyword, keywordOf, type Own, withKeyword } from '../../language/keyword.js';
+import { type CustomKeywordData, type Keyword, keywordOf, withKeyword } from '../../language/keyword.js';
 import type { Outside } from '../../language/outside.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
@@ -70,7 +70,7 @@ export type Expectation =
   | DataOf<(typeof BUILT_IN)[number]>
   | Bound
   | Measured
-  | (Own<AnyExpectation> & { readonly text: string });
+  | (CustomKeywordData<AnyExpectation> & { readonly text: string });
 
 export const EXPECTATIONS: readonly Keyword[] = [
   ...EXPECTATION_KEYWORDS,

@@ -164,12 +164,12 @@ export interface BalancePort {
 }
 
 /** Returns the member that follows `member` in the list. Retries use this order. */
-export const after = (members: readonly NodeId[], member: NodeId): NodeId =>
+export const memberAfter = (members: readonly NodeId[], member: NodeId): NodeId =>
   members[(members.indexOf(member) + 1) % members.length]!;
 
 export function createBalancer(data: Exclude<Balance, PrimaryBalance>, port: BalancePort): Balancer {
   const { members, place, uniform } = port;
-  const next = (member: NodeId): NodeId => after(members, member);
+  const next = (member: NodeId): NodeId => memberAfter(members, member);
   const any = (): NodeId => members[Math.floor(uniform() * members.length)]!;
   switch (data.kind) {
     case 'sticky':
@@ -224,7 +224,7 @@ function sticky(members: readonly NodeId[], first: NodeId): Balancer {
     named: prefer,
     prefer,
     avoid(member) {
-      if (contact === member) contact = after(members, member);
+      if (contact === member) contact = memberAfter(members, member);
     },
   };
 }
@@ -242,7 +242,7 @@ function pickFirst(members: readonly NodeId[]): Balancer {
     failed(member, cause) {
       if (cause !== 'refused' || member !== current) return;
       // After a lost connection, the search starts at the top of the list.
-      current = isConnected && member !== members[0] ? members[0]! : after(members, member);
+      current = isConnected && member !== members[0] ? members[0]! : memberAfter(members, member);
       isConnected = false;
     },
   };
@@ -260,7 +260,7 @@ function roundRobin(members: readonly NodeId[], place: number): Balancer {
     // Vary the retry target. Otherwise the next member in the list would get all the load of a member that is down.
     second: (first) =>
       members[(members.indexOf(first) + 1 + (second++ % (members.length - 1))) % members.length]!,
-    next: (member) => after(members, member),
+    next: (member) => memberAfter(members, member),
     named: (member, { f }) => void leaders.set(f, member),
     avoid(member) {
       for (const [f, leader] of leaders) if (leader === member) leaders.delete(f);

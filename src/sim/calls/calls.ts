@@ -10,7 +10,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Reply, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
-import { type Engine, nothing, type Step, TIMEOUT } from './engine.js';
+import { type Engine, noReply, type Step, TIMEOUT } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
@@ -29,7 +29,7 @@ const HOPS_MAX = 1000;
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
 
-const RESET = { ...nothing('unknown', 'connection reset'), failure: { kind: 'reset' } };
+const RESET = { ...noReply('unknown', 'connection reset'), failure: { kind: 'reset' } };
 
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
@@ -161,7 +161,7 @@ export class Calls implements Engine {
     if (why === undefined) return;
     this.ledger.paused.add(operation);
     this.port.spans?.attemptRefused(operation, why);
-    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
+    this.later(operation.edge, 0, this.ended.bind(this, operation, noReply('fail', why), 'unsent'));
   }
 
   begin(operation: Operation): string | undefined {
@@ -204,7 +204,7 @@ export class Calls implements Engine {
     const { balancer } = edge;
     if (balancer.follows?.(attempt.to, to, outgoing.request, attempt.sentAt) === false) {
       const error = `${this.port.name(attempt.to)} is not the primary`;
-      this.failed(attempt, nothing('fail', error, 'not-primary'), 'error');
+      this.failed(attempt, noReply('fail', error, 'not-primary'), 'error');
       return;
     }
     this.waiting.remove(attempt);
@@ -266,7 +266,7 @@ export class Calls implements Engine {
   private timedOut(attempt: Attempt): void {
     if (attempt.over) return;
     this.sendCancel(attempt);
-    this.failed(attempt, nothing('unknown', TIMEOUT, 'timeout'), 'timeout');
+    this.failed(attempt, noReply('unknown', TIMEOUT, 'timeout'), 'timeout');
   }
 
   /** Cancels an attempt that is no longer needed. */

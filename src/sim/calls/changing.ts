@@ -8,7 +8,7 @@ interface Changing extends Balancer {
 }
 
 /** Passes the pending requests and a sticky caller's node on to the new balancer. Ejections are forgotten. */
-export function changing(old: Changing, next: Balancer, members: readonly NodeId[]): Changing {
+export function succeedBalancer(old: Changing, next: Balancer, members: readonly NodeId[]): Changing {
   const known = old.known ?? { pending: new Map<NodeId, number>(), preferred: undefined };
   const { pending, preferred } = known;
   if (preferred !== undefined && members.includes(preferred)) next.prefer?.(preferred);

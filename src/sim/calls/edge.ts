@@ -20,7 +20,7 @@ import type { Pauses } from './backoff.js';
 import { type BalancePort, type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
-import { changing, refusing } from './changing.js';
+import { refusing, succeedBalancer } from './changing.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
@@ -160,7 +160,11 @@ export class Edge {
     const balancing = { ...port, members, uniform: () => this.uniform() };
     const create = () => this.watched(balancerOf(shared, balancing));
     this.members = members.length === 0 ? port.members.slice(0, 1) : members;
-    this.balancer = changing(balancer, members.length === 0 ? refusing(this.members[0]!) : create(), members);
+    this.balancer = succeedBalancer(
+      balancer,
+      members.length === 0 ? refusing(this.members[0]!) : create(),
+      members,
+    );
     this.hasGates ||= members.length === 0;
   }
 

@@ -40,7 +40,7 @@ export const TIMEOUT = 'timeout';
 export const REFUSED = 'connection refused';
 
 /** Creates the outcome of a call that received no reply. */
-export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Response => ({
+export const noReply = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Response => ({
   status,
   value: null,
   error,

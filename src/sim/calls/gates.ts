@@ -5,7 +5,7 @@
 
 import type { Cause } from '../../model/policy.js';
 import type { Operation } from './edge.js';
-import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
+import { type Engine, noReply, REFUSED, TIMEOUT } from './engine.js';
 
 /** Starts the operation's next attempt when all gates are open, or fails it when its time limit expires. */
 export function passGates(engine: Engine, operation: Operation): void {
@@ -17,7 +17,7 @@ export function passGates(engine: Engine, operation: Operation): void {
     if (operation.over) return;
     engine.port.spans?.attemptRefused(operation, error);
     const code = cause === 'timeout' || cause === 'refused' ? cause : undefined;
-    engine.ended(operation, nothing('fail', error, code), cause);
+    engine.ended(operation, noReply('fail', error, code), cause);
   };
   const go = (): void => {
     if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;

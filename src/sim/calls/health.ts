@@ -8,7 +8,7 @@ import { type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
-import { after, type BalancePort, type Balancer } from './balance.js';
+import { type BalancePort, type Balancer, memberAfter } from './balance.js';
 import { createEjector } from './eject.js';
 
 export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: BalancePort): Balancer {
@@ -21,7 +21,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
   const isDown = (): boolean => members.every(isOut);
   const usableFrom = (first: NodeId): NodeId => {
     let member = first;
-    for (let i = 0; i < members.length && isOut(member); i++) member = after(members, member);
+    for (let i = 0; i < members.length && isOut(member); i++) member = memberAfter(members, member);
     return member;
   };
   const pick: Balancer['pick'] = (request) => {
@@ -32,7 +32,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
   };
   return {
     ...inner,
-    ...(!inner.isFinal && { next: (member) => usableFrom(after(members, member)) }),
+    ...(!inner.isFinal && { next: (member) => usableFrom(memberAfter(members, member)) }),
     isFinal: true,
     pick,
     isDown,

@@ -2,7 +2,7 @@
 import type { Duration } from '../../kernel/time.js';
 import { CONNECT, type NodeId, type Request, type RequestSpec } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
-import { after } from './balance.js';
+import { memberAfter } from './balance.js';
 import { type Attempt, type Edge, type Operation, underWay } from './edge.js';
 import { stepOf } from './identity.js';
 import type { OutgoingRequest } from './outgoing.js';
@@ -43,7 +43,7 @@ function chooseAnother(operation: Operation): NodeId {
     to = balancer.pick(outgoing.request);
   // A node that refuses connections always has the least load. Its neighbour must not get all the retries.
   if (taken(to)) to = balancer.among?.((id) => !taken(id)) ?? to;
-  for (let i = 1; i < members.length && taken(to); i++) to = after(members, to);
+  for (let i = 1; i < members.length && taken(to); i++) to = memberAfter(members, to);
   return to;
 }
 
@@ -51,7 +51,7 @@ function chooseAnother(operation: Operation): NodeId {
 export function chooseAfterRedirect({ operation, to }: Attempt): NodeId {
   const { edge, policy } = operation;
   if (usesPrimary(policy.balance)) return chooseAnother(operation);
-  return policy.balance.kind === 'pinned' ? to : after(edge.members, to);
+  return policy.balance.kind === 'pinned' ? to : memberAfter(edge.members, to);
 }
 
 /**
@@ -66,8 +66,8 @@ function spread(operation: Operation): NodeId | undefined {
     operation.firstTarget = lastTarget;
     return balancer.second(lastTarget);
   }
-  const next = after(members, lastTarget);
-  return next === firstTarget ? after(members, next) : next;
+  const next = memberAfter(members, lastTarget);
+  return next === firstTarget ? memberAfter(members, next) : next;
 }
 
 /** Creates the request message of an attempt. `left` is the time until the deadline, if the deadline is propagated. */

@@ -3,7 +3,7 @@ import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
 import { type Operation, resolveAgain } from './edge.js';
-import { type Engine, nothing, TIMEOUT } from './engine.js';
+import { type Engine, noReply, TIMEOUT } from './engine.js';
 import type { Response } from './outgoing.js';
 import { agreedPause } from './pushback.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
@@ -74,7 +74,7 @@ function scheduleRetry(engine: Engine, operation: Operation, response: Response,
   operation.paid = paid;
   const retry = (): void => {
     if (operation.over) return;
-    if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT, 'timeout'));
+    if (at >= until) engine.giveUp(operation, noReply('fail', TIMEOUT, 'timeout'));
     else if (edge.budget?.allows?.() === false) engine.giveUp(operation, response);
     else {
       engine.port.count(edge.caller, 'retries');

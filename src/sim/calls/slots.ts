@@ -5,7 +5,7 @@
  */
 import type { Duration } from '../../kernel/time.js';
 import { type Attempt, add, type Edge, remove } from './edge.js';
-import { type Engine, nothing } from './engine.js';
+import { type Engine, noReply } from './engine.js';
 
 const keyOf = ({ operation }: Attempt) => operation.outgoing.request.key;
 
@@ -59,9 +59,9 @@ export function endUnsent(engine: Engine, attempt: Attempt): void {
 function fail(engine: Engine, attempt: Attempt, why: string): void {
   const { operation, period } = attempt;
   operation.edge.breaker?.withdrawn(period);
-  engine.port.spans?.attemptEnded(attempt, nothing('fail', why));
+  engine.port.spans?.attemptEnded(attempt, noReply('fail', why));
   endUnsent(engine, attempt);
-  engine.ended(operation, nothing('fail', why), 'unsent');
+  engine.ended(operation, noReply('fail', why), 'unsent');
 }
 
 const endOfWait = (engine: Engine, { operation }: Attempt, queueTimeout: Duration) =>

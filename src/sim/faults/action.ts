@@ -9,7 +9,7 @@ export interface Action {
 }
 
 /** When a fault begins and how long it lasts. */
-export interface When {
+export interface FaultTiming {
   readonly at: Instant;
   /** The duration in ns. It is `undefined` if the fault lasts until the end of the run or is instantaneous. */
   readonly duration: Duration | undefined;

@@ -11,7 +11,7 @@ import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { NodeId, Reply, Request } from '../../model/message.js';
 import { ownSession } from '../world/node.js';
-import { existing, resolve } from '../world/selector.js';
+import { resolve, runningNodes } from '../world/selector.js';
 import type { World } from '../world/world.js';
 import type { Action, Active } from './action.js';
 
@@ -52,7 +52,7 @@ export function createAdministrator(world: World): Administrator {
   kernel.describe(retry, { describe: (id) => `the administrator retries request ${id}` });
   return {
     submit(action, draw) {
-      const first = existing(world, resolve(world, action.node, draw))[0];
+      const first = runningNodes(world, resolve(world, action.node, draw))[0];
       if (first === undefined) return undefined;
       const value = action.nodes === undefined ? action.value : resolve(world, action.nodes, draw);
       const id = requests.length + 1;
@@ -72,7 +72,7 @@ export function createAdministrator(world: World): Administrator {
           world.send(self, to, request);
         },
         () => kernel.schedule(kernel.now + RETRY_INTERVAL, retry, id, 0, undefined),
-        (last) => existing(world, resolve(world, action.node, draw))[0] ?? last,
+        (last) => runningNodes(world, resolve(world, action.node, draw))[0] ?? last,
       );
       requests.push(retried);
       retried.submit(first);

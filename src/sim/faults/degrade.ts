@@ -21,7 +21,7 @@ import { type FaultKeyword, printNodes } from './fault.js';
 import { generateLink, linkProperties } from './generate/links.js';
 import { generateTargets, groupOf } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-import { isNamed, nameOf } from './message-names.js';
+import { isNamed, messageName } from './message-names.js';
 import { constantOf, weightOfDraw } from './shrink/constants.js';
 import { weightOfSelector } from './shrink/selectors.js';
 
@@ -178,7 +178,7 @@ function inPeriods(
   const kinds = new Map<string, number>();
   return (from, to, message) => {
     if (!applies(from, to, message)) return false;
-    const name = nameOf(message);
+    const name = messageName(message);
     const kind = perKind ? (kinds.get(name) ?? put(kinds, name, mix(seed, hashOf(name)))) : seed;
     const link = mix(kind, from * 0x10000 + to);
     return drawFrom(link, Math.floor(kernel.now / period + drawFrom(link, -1))) < share;

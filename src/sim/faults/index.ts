@@ -4,11 +4,11 @@ import type { Choose } from '../../kernel/choose.js';
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
-import { type Keyword, keywordOf, type Own } from '../../language/keyword.js';
+import { type CustomKeywordData, type Keyword, keywordOf } from '../../language/keyword.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { World } from '../world/world.js';
-import type { Active, When } from './action.js';
+import type { Active, FaultTiming } from './action.js';
 import type { Administrator } from './administrator.js';
 import { clock } from './clock.js';
 import { crash } from './crash.js';
@@ -32,7 +32,7 @@ import { slow } from './slow.js';
 // biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyFault = FaultKeyword<any>;
 
-export interface Fault extends When {
+export interface Fault extends FaultTiming {
   /** Printed form: `partition isolate(leader(db)) at 10s for 10s`. */
   readonly text: string;
   readonly action: FaultAction;
@@ -93,7 +93,7 @@ export function faultsWith(keywords: readonly Keyword[] = []): readonly AnyFault
   ];
 }
 
-export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
+export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | CustomKeywordData<AnyFault>;
 type DataOf<W> = W extends FaultKeyword<infer A> ? A : never;
 
 /** Returns the key that names the fault's kind in a scenario file, including kinds that model families define. */

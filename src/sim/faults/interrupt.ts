@@ -29,7 +29,7 @@ import type { Cluster, Target } from './generate/cluster.js';
 import { groupOf } from './generate/nodes.js';
 import { generateTimeout, rounded } from './generate/times.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-import { isNamed, nameOf } from './message-names.js';
+import { isNamed, messageName } from './message-names.js';
 import { partition } from './partition.js';
 import { pause } from './pause.js';
 import { constantOf, weightOfDraw } from './shrink/constants.js';
@@ -274,7 +274,7 @@ function triggerOf(world: World, { sends, becomes }: Interrupt, draw: Stream) {
   };
   return {
     matches(node: NodeId, message: Message): boolean {
-      seen.add(nameOf(message));
+      seen.add(messageName(message));
       return (
         (becomes !== undefined && isNew(node, becomes)) || (sends !== undefined && isNamed(message, sends))
       );

@@ -8,7 +8,7 @@ import { resolve } from '../world/selector.js';
 import { type FaultKeyword, printNodes } from './fault.js';
 import { generateTargets } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-import { isNamed, nameOf } from './message-names.js';
+import { isNamed, messageName } from './message-names.js';
 
 export interface NextMessage<K extends string> extends OnNodes {
   readonly kind: K;
@@ -72,7 +72,7 @@ const ofReceivers = <K extends string>(name: K, action: 'drop' | 'hold', about: 
         blocks(sender, to, message) {
           if (message === undefined || rule.affected > 0 || !nodes.includes(to)) return false;
           if (senders?.includes(sender) === false) return false;
-          seen.add(nameOf(message));
+          seen.add(messageName(message));
           return (wanted === undefined || isNamed(message, wanted)) && ++matched > skip;
         },
         hitsOwn: wanted !== undefined && !copy,

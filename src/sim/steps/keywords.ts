@@ -13,7 +13,7 @@ import { ifFailed, ifMissing, ifNo } from './if.js';
 import { ifConcurrency } from './if-concurrency.js';
 import { repeat } from './repeat.js';
 import { respond } from './respond.js';
-import type { Inside, Step, StepKeyword } from './step.js';
+import type { NestedSteps, Step, StepKeyword } from './step.js';
 import { first, together } from './together.js';
 import { wait } from './wait.js';
 
@@ -70,5 +70,5 @@ export function keywordOf({ kind, keyword: own }: Step): AnyStep {
 }
 
 /** The nested steps. */
-export const insideOf = (step: Step): Inside =>
+export const insideOf = (step: Step): NestedSteps =>
   keywordOf(step).contains?.(step) ?? { how: 'in turn', ways: [] };

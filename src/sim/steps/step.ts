@@ -33,7 +33,7 @@ export interface Callee {
 }
 
 /** Nested steps, and how they run: in order, repeatedly, concurrently, or one branch of several. */
-export interface Inside {
+export interface NestedSteps {
   readonly how: 'in turn' | 'again' | 'at once' | 'one of';
   readonly ways: readonly (readonly Step[])[];
 }
@@ -48,7 +48,7 @@ export interface StepKeyword<S extends Step> extends Keyword {
   /** The callee, if the step itself calls one. */
   callee?(step: S): Callee;
   /** The nested steps; none if omitted. */
-  contains?(step: S): Inside;
+  contains?(step: S): NestedSteps;
   /** Whether the operation can end at this step. */
   mayEnd?(step: S): boolean;
   /** Whether it tests the result of the last call. */

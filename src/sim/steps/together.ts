@@ -9,7 +9,7 @@ import { demand } from '../../model/demand.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import { concurrently } from './concurrently.js';
 import { stepsIn } from './shared-syntax.js';
-import type { Inside, Step, StepKeyword } from './step.js';
+import type { NestedSteps, Step, StepKeyword } from './step.js';
 
 interface Together {
   readonly kind: 'together';
@@ -80,7 +80,7 @@ export const first: StepKeyword<First> = {
   },
 };
 
-function concurrentIn({ steps }: { readonly steps: readonly Step[] }): Inside {
+function concurrentIn({ steps }: { readonly steps: readonly Step[] }): NestedSteps {
   return { how: 'at once', ways: steps.map((step) => [step]) };
 }
 

@@ -29,7 +29,7 @@ import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
 import { clientPicker, type RegionMetrics, regionMetrics } from './regional.js';
 import { type Session, Sessions } from './sessions.js';
-import { type Keyspace, shown, type Transaction, Transactions } from './transactions.js';
+import { type Keyspace, recordedRequest, type Transaction, Transactions } from './transactions.js';
 
 /** Operation seeds are unique for up to this many client groups, with up to this many operations each. */
 const OPERATIONS_MAX = 2 ** 26;
@@ -212,7 +212,7 @@ class Driver {
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);
-    const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
+    const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
     this.regions?.began(client, session.number, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
       this.regions?.ended(client, intendedAt, false);
@@ -291,7 +291,7 @@ class Driver {
     const request = transactions.nextRequest(transaction);
     const recorded = recorder.invoke(
       session.number,
-      shown(request, transaction),
+      recordedRequest(request, transaction),
       kernel.now,
       transaction.intendedAt,
     );

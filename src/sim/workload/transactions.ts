@@ -107,5 +107,5 @@ export class Transactions {
 }
 
 /** Returns the request as it is recorded in a history. A transaction is recorded under its name, without a key. */
-export const shown = (request: RequestSpec, transaction: Transaction | undefined): RequestSpec =>
+export const recordedRequest = (request: RequestSpec, transaction: Transaction | undefined): RequestSpec =>
   transaction === undefined ? request : { f: transaction.name, key: undefined, value: request.value };

@@ -8,7 +8,7 @@ import { filtered } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Partition } from '../../language/selectors/partition.js';
 import type { NodeId } from '../../model/message.js';
-import { existing, modelNodes, resolve, shuffled } from './selector.js';
+import { modelNodes, resolve, runningNodes, shuffled } from './selector.js';
 import type { World } from './world.js';
 
 export interface Cut {
@@ -33,17 +33,17 @@ export function cut(world: World, shape: Partition, draw: Stream): Cut {
       );
     }
     case 'halves': {
-      const order = shuffled(existing(world, resolve(world, shape.of, draw)), draw);
+      const order = shuffled(runningNodes(world, resolve(world, shape.of, draw)), draw);
       const middle = Math.ceil(order.length / 2);
       return between(world, order.slice(0, middle), order.slice(middle));
     }
     case 'bridge': {
-      const order = shuffled(existing(world, resolve(world, shape.of, draw)), draw);
+      const order = shuffled(runningNodes(world, resolve(world, shape.of, draw)), draw);
       const side = Math.floor((order.length - 1) / 2);
       return between(world, order.slice(0, side), order.slice(side + 1));
     }
     case 'ring':
-      return ring(world, shuffled(existing(world, resolve(world, shape.of, draw)), draw));
+      return ring(world, shuffled(runningNodes(world, resolve(world, shape.of, draw)), draw));
     case 'one-way': {
       const from = marked(world, resolve(world, shape.from, draw));
       const to = marked(world, resolve(world, shape.to, draw));

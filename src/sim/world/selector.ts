@@ -23,12 +23,12 @@ export function resolve(world: World, selector: Selector, draw: Stream): readonl
     }
     case 'random': {
       const { count, share = 0 } = selector;
-      const of = existing(world, resolve(world, selector.of, draw));
+      const of = runningNodes(world, resolve(world, selector.of, draw));
       return sample(upFirst(world, of), Math.max(count, Math.round(share * of.length)), draw);
     }
     case 'majority':
     case 'minority': {
-      const of = existing(world, resolve(world, selector.of, draw));
+      const of = runningNodes(world, resolve(world, selector.of, draw));
       const majority = Math.floor(of.length / 2) + 1;
       return sample(of, selector.kind === 'majority' ? majority : of.length - majority, draw);
     }
@@ -91,7 +91,7 @@ function role(world: World, name: string, groupName: string): readonly NodeId[] 
 }
 
 /** The nodes on which an instance runs now. In a group of fixed size, all nodes qualify. */
-export const existing = (world: World, nodes: readonly NodeId[]) =>
+export const runningNodes = (world: World, nodes: readonly NodeId[]) =>
   nodes.filter((id) => world.nodes[id]!.exists);
 
 /** The nodes that are up, or all if none is: random selectors prefer nodes that are up. */

@@ -6,7 +6,7 @@
  * it never violates linearizability. Versions are ordered by the ranks of `ctx.version`. If a store reports no ranks,
  * they are ordered by the time at which they were first revealed.
  */
-import { compareRanks, nameOf, type Rank } from '../../analysis/history/version-order.js';
+import { compareRanks, mapKeyOf, type Rank } from '../../analysis/history/version-order.js';
 import type { Json } from '../../kernel/json.js';
 import type { Reply, Request } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
@@ -70,7 +70,7 @@ class Store {
   constructor(private readonly kinds: OperationKinds) {}
 
   valueOf(key: Json): Json {
-    const { versions, current, isList } = this.keys.get(nameOf(key)) ?? {};
+    const { versions, current, isList } = this.keys.get(mapKeyOf(key)) ?? {};
     if (current === undefined || !isList) return current?.value ?? null;
     const elements = [...versions!.values()];
     return elements.slice(0, elements.indexOf(current) + 1).map(({ value }) => value);
@@ -80,8 +80,8 @@ class Store {
   ranked(key: Json, value: Json, rank: Rank): void {
     this.hasRanks = true;
     const { versions } = this.keyOf(key);
-    const known = versions.get(nameOf(value));
-    if (known === undefined) versions.set(nameOf(value), { value, rank, session: undefined });
+    const known = versions.get(mapKeyOf(value));
+    if (known === undefined) versions.set(mapKeyOf(value), { value, rank, session: undefined });
     else if (compareRanks(rank, known.rank) > 0) known.rank = rank;
   }
 
@@ -108,7 +108,7 @@ class Store {
 
   private isRanked(key: Json, value: Json): boolean {
     return (
-      this.hasRanks && value !== null && this.keys.get(nameOf(key))?.versions.has(nameOf(value)) === true
+      this.hasRanks && value !== null && this.keys.get(mapKeyOf(key))?.versions.has(mapKeyOf(value)) === true
     );
   }
 
@@ -129,12 +129,12 @@ class Store {
 
   private reveal(key: Json, value: Json, session: number | undefined, isList: boolean): void {
     const entry = this.keyOf(key);
-    let version = entry.versions.get(nameOf(value));
+    let version = entry.versions.get(mapKeyOf(value));
     if (!this.hasRanks) {
       const isRewritten = session !== undefined && (version?.session ?? session) !== session;
       if (version === undefined || isRewritten) version = { value, rank: [this.revealed++], session };
       version.session ??= session;
-      entry.versions.set(nameOf(value), version);
+      entry.versions.set(mapKeyOf(value), version);
     }
     if (version === undefined) return;
     entry.isList ||= isList;
@@ -144,10 +144,10 @@ class Store {
   }
 
   private keyOf(key: Json): Key {
-    let entry = this.keys.get(nameOf(key));
+    let entry = this.keys.get(mapKeyOf(key));
     if (entry === undefined) {
       entry = { versions: new Map(), current: undefined, isList: false };
-      this.keys.set(nameOf(key), entry);
+      this.keys.set(mapKeyOf(key), entry);
     }
     return entry;
   }

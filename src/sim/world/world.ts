@@ -41,7 +41,7 @@ import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import { Processes } from './processes.js';
 import type { ProgramHooks } from './program-hooks.js';
-import type { Done } from './resource/job.js';
+import type { JobCompletion } from './resource/job.js';
 import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
 import { type Sync, startSync } from './sync.js';
@@ -130,9 +130,9 @@ export class World implements WorldCore {
     const stations = {
       kernel,
       spans: this.spans,
-      done: (node: Node, done: Done) =>
+      done: (node: Node, done: JobCompletion) =>
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
-      notify: (node: Node, done: Done) => {
+      notify: (node: Node, done: JobCompletion) => {
         const event = typeof done === 'function' ? this.event.callback : this.event.self;
         kernel.postNow(event, node.id, node.incarnation, done);
       },

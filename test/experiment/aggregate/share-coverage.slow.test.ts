@@ -1,7 +1,7 @@
 /** Intervals of availability contain the true value often enough, and are not much wider than Clopper-Pearson's. */
 
 import { describe, expect, test } from 'vitest';
-import type { What } from '../../../src/analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, entryOf, windowAt } from '../../../src/analysis/metrics/metrics.js';
 import { windowCount } from '../../../src/analysis/metrics/windows.js';
 import { shareInterval } from '../../../src/analysis/stats/share-interval.js';
@@ -15,7 +15,7 @@ import { effort } from '../../support/effort.js';
 
 const EXPERIMENTS = 1000;
 const TIMING = { duration: 20 * SECOND, warmUp: 0 };
-const AVAILABILITY: What = {
+const AVAILABILITY: MetricSubject = {
   metric: { kind: 'availability' },
   of: 'users',
   operation: undefined,

@@ -1,7 +1,7 @@
 /** Intervals of quantiles are computed from the tails of all runs, and barely change when runs are merged. */
 import { describe, expect, test } from 'vitest';
 import { createMetrics } from '../../../src/analysis/metrics/count.js';
-import type { What } from '../../../src/analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../src/analysis/metrics/measure.js';
 import { measure } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
@@ -9,7 +9,7 @@ import { exponential, stream, times } from '../../analysis/stats/experiments.js'
 import { once } from '../../support/once.js';
 
 const MS = 1e6;
-const p = (quantile: number): What => ({
+const p = (quantile: number): MetricSubject => ({
   metric: { kind: 'quantile', quantile },
   of: 'app',
   operation: undefined,

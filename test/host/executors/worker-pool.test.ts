@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import type { FinishedRun, Point } from '../../../src/experiment/run/job.js';
 import { runAll } from '../../../src/experiment/run/runs.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
-import { createPool, type Died, type Thread } from '../../../src/host/executors/worker-pool.js';
+import { createPool, type Thread, type WorkerDeath } from '../../../src/host/executors/worker-pool.js';
 import { listOf, runnerOf } from '../../support/runner.js';
 
 const finished = (seed: string) => ({ kind: 'finished', seed }) as FinishedRun;
-const died = (why: string): Died => ({ kind: 'died', why });
+const died = (why: string): WorkerDeath => ({ kind: 'died', why });
 
 /** Fake threads that respond as instructed. Counts how many were started and terminated. */
 function poolOf(

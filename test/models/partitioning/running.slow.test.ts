@@ -7,7 +7,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { anySlow } from '../../../models/partitioning/secondary-index.js';
-import { fresh, tabletOf } from '../../../models/partitioning/tablets/types.js';
+import { newTablet, tabletOf } from '../../../models/partitioning/tablets/types.js';
 import { tablets } from '../../../models/partitioning/tablets.js';
 import { measureAffected, oddsOf, type TenantStats } from '../../../models/partitioning/tenants/harm.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
@@ -164,7 +164,7 @@ describe('tablets', () => {
   });
 
   test('a key belongs to the last tablet that begins at or before it', () => {
-    const all = ['', 'g', 'p'].map((from, i) => fresh(from, i, 0));
+    const all = ['', 'g', 'p'].map((from, i) => newTablet(from, i, 0));
     expect(['', 'f', 'g', 'gz', 'p', 'zz'].map((key) => tabletOf(all, key).server)).toEqual([
       0, 0, 1, 1, 2, 2,
     ]);
@@ -174,7 +174,7 @@ describe('tablets', () => {
     const evaluate = (...froms: string[]) =>
       tablets.monitor!(watched(tablets).group).after(
         0,
-        { tablets: froms.map((from) => fresh(from, 1, 0)) },
+        { tablets: froms.map((from) => newTablet(from, 1, 0)) },
         0,
       )?.rule;
     expect(evaluate('', 'g', 'p')).toBeUndefined();

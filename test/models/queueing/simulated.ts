@@ -12,7 +12,7 @@ import { studentQuantile } from '../../../src/analysis/stats/student.js';
 import { compileParams } from '../../../src/experiment/run/simulate/params.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel, ParamSpec } from '../../../src/model/index.js';
-import type { Now, StationWatch } from '../../../src/sim/world/resource/watch.js';
+import type { StationWatch, TimeSource } from '../../../src/sim/world/resource/watch.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
 import { callers } from './callers.js';
@@ -121,7 +121,7 @@ class Recorder implements StationWatch {
   private present = 0;
   private busy = 0;
 
-  constructor(private readonly clock: Now) {}
+  constructor(private readonly clock: TimeSource) {}
 
   join(): void {}
 

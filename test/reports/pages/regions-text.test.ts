@@ -5,7 +5,7 @@ import { warningsOf } from '../../../reports/pages/hunt-text.js';
 import { costName, costUnit, WHOLE_SYSTEM } from '../../../src/analysis/cost.js';
 import type { Row } from '../../../src/analysis/results/result.js';
 import { createHunt } from '../../../src/experiment/hunt/tracker.js';
-import { outcomeOf, type Tried } from '../../../src/experiment/search/size/outcome.js';
+import { outcomeOf, type TestedValue } from '../../../src/experiment/search/size/outcome.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../../src/scenario/expectations/measured.js';
 import { run, scenarioOf } from '../../sim/places/support.js';
 
@@ -64,7 +64,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
     const tried = [
       { number: 1, evaluation: { verdict: 'fail', ...rest, warnings: ['rejected'] } },
       { number: 2, evaluation: { verdict: 'pass', ...rest, warnings } },
-    ] as unknown as Tried[];
+    ] as unknown as TestedValue[];
     const describe = (number: number) => ({ text: String(number), number });
     return outcomeOf(undefined, tried, describe, { goal: 'smallest', goalByDefault: 'smallest' }).notes;
   };

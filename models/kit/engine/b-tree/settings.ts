@@ -13,7 +13,7 @@ export interface Settings {
   readonly checkpointCompletionTarget: number;
 }
 
-export type All = CommonSettings & Settings;
+export type BTreeSettings = CommonSettings & Settings;
 
 export const KEYS = [
   'pageSize',

@@ -4,7 +4,7 @@
  * After n changes of random pages among P, the number of distinct pages is P (1 - exp(-n / P)) (Cardenas, CACM 18(5), 1975).
  */
 import { exp, SECOND } from '../../../../src/model/index.js';
-import type { All } from './settings.js';
+import type { BTreeSettings } from './settings.js';
 
 export interface Shape {
   readonly pages: number;
@@ -15,7 +15,7 @@ export interface Shape {
   readonly recordsMax: number;
 }
 
-export function shapeOf(settings: All): Shape {
+export function shapeOf(settings: BTreeSettings): Shape {
   const { stored, fillFactor, pageSize, cache, recordSize, maxWalSize } = settings;
   const pages = Math.ceil(stored / fillFactor / pageSize);
   const pagesPerRecord = Math.min(pages, Math.ceil(recordSize / pageSize));
@@ -32,7 +32,7 @@ export function shapeOf(settings: All): Shape {
 }
 
 /** The bytes of log and the page writes that a record causes, at these rates of writes and pool misses per second. */
-export function costOf(settings: All, shape: Shape, writes: number, misses: number) {
+export function costOf(settings: BTreeSettings, shape: Shape, writes: number, misses: number) {
   const { pages, poolPages, pagesPerRecord, recordsMax } = shape;
   const records = Math.min(recordsMax, (writes * settings.checkpointTimeout) / SECOND);
   const changes = (records * pagesPerRecord) / pages;
@@ -45,7 +45,7 @@ export function costOf(settings: All, shape: Shape, writes: number, misses: numb
 
 /** The I/O of a lookup, and of a write, which reads its page first. */
 export function transfersOf(
-  { pageSize }: All,
+  { pageSize }: BTreeSettings,
   shape: Shape,
   { logBytes, pageWrites }: ReturnType<typeof costOf>,
 ) {
@@ -56,7 +56,7 @@ export function transfersOf(
 
 /** The first change of a page after a checkpoint began adds the whole page to the log. */
 const logPerRecord = (
-  { recordSize, pageSize, fullPageWrites }: All,
+  { recordSize, pageSize, fullPageWrites }: BTreeSettings,
   { pages, pagesPerRecord }: Pick<Shape, 'pages' | 'pagesPerRecord'>,
   records: number,
 ): number =>

@@ -25,7 +25,7 @@ export function put(bag: Bag, value: Json, count: number): void {
 export const countOf = (bag: Bag, value: Json): number => bag.get(jsonKey(value))?.count ?? 0;
 
 /** The intersection of two multisets. */
-export const common = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => Math.min(here, there));
+export const intersection = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => Math.min(here, there));
 
 /** Subtracts each value's count in `b` from its count in `a`. */
 export const minus = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => here - there);

@@ -5,7 +5,7 @@
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { jsonKey, showJson } from '../objects/value.js';
-import { absentFrom, bagOf, common, entriesOf, minus, sizeOf, valuesOf } from './bag.js';
+import { absentFrom, bagOf, entriesOf, intersection, minus, sizeOf, valuesOf } from './bag.js';
 import {
   type CountingChecker,
   type CountingResult,
@@ -33,7 +33,7 @@ export const totalQueue: CountingChecker = {
     const attempts = bagOf(puts.map(({ input }) => input));
     const enqueues = bagOf(puts.filter(({ outcome }) => outcome === 'ok').map(({ input }) => input));
     const dequeues = bagOf(operations.flatMap(takenBy));
-    const ok = common(dequeues, attempts);
+    const ok = intersection(dequeues, attempts);
     const unexpected = absentFrom(dequeues, attempts);
     const duplicated = minus(minus(dequeues, attempts), unexpected);
     const lost = minus(enqueues, dequeues);

@@ -1,7 +1,7 @@
 /** Explains why there is no order of all operations: the longest order found, and the operations that cannot follow. */
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
-import { nameOf } from '../explain.js';
+import { operationName } from '../explain.js';
 import { ILLEGAL, type Specification } from '../objects/specification.js';
 import { showJson } from '../objects/value.js';
 import type { DeadEnd } from './search.js';
@@ -14,7 +14,7 @@ export function explainDeadEnd(
 ): Explanation {
   const reasons = next.slice(0, SHOWN).map((i) => {
     const on = operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
-    const [name, state] = [`${nameOf(spec, operations[i]!)}${on}`, states[key[i]!]!];
+    const [name, state] = [`${operationName(spec, operations[i]!)}${on}`, states[key[i]!]!];
     const held = spec.describeState(state);
     return spec.step(state, operations[i]!) === ILLEGAL
       ? `${name} is not possible in the state ${held}`

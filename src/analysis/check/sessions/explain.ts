@@ -2,7 +2,7 @@
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
-import { momentText, nameOf } from '../explain.js';
+import { momentText, operationName } from '../explain.js';
 import { listAppend } from '../objects/list-append.js';
 import { casRegister } from '../objects/register.js';
 import { showJson } from '../objects/value.js';
@@ -36,7 +36,7 @@ export function completionDescriber(object: string, timed: boolean): (operation:
   const model = object === 'list-append' ? listAppend() : casRegister();
   return (operation) => {
     const { key, node, completedAt, end, outcome } = operation;
-    const name = `${nameOf(model, operation)}${key === undefined ? '' : ` on key ${showJson(key)}`}`;
+    const name = `${operationName(model, operation)}${key === undefined ? '' : ` on key ${showJson(key)}`}`;
     if (outcome === 'fail') return `${name}, which failed at ${momentText(completedAt, end, timed)},`;
     if (outcome !== 'ok') return `${name}, which never completed,`;
     return `${name}, completed ${node === undefined ? '' : `by ${node} `}at ${momentText(completedAt, end, timed)},`;
@@ -59,7 +59,7 @@ export function createDescriber({ history, object }: Pick<Explaining, 'history' 
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const on = (i: number) =>
     operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
-  const name = (i: number) => `${nameOf(model, operations[i]!)}${on(i)}`;
+  const name = (i: number) => `${operationName(model, operations[i]!)}${on(i)}`;
   const describeCompletion = completionDescriber(object, timed);
   return {
     name,

@@ -97,7 +97,7 @@ export const ANOMALY_NAMES: readonly string[] = [
 ];
 
 /** The given anomalies and all their generalisations. */
-export function implied(anomalies: Iterable<string>): ReadonlySet<string> {
+export function withGeneralisations(anomalies: Iterable<string>): ReadonlySet<string> {
   const found = new Set(anomalies);
   // The loop also visits items added to the set during it.
   for (const anomaly of found) for (const other of casesOf(anomaly)) found.add(other);
@@ -105,20 +105,22 @@ export function implied(anomalies: Iterable<string>): ReadonlySet<string> {
 }
 
 /** The given anomalies and all their special cases. */
-export function implying(anomalies: Iterable<string>): ReadonlySet<string> {
+export function withSpecialCases(anomalies: Iterable<string>): ReadonlySet<string> {
   const wanted = new Set(anomalies);
   return new Set(
-    [...ANOMALY_NAMES, ...wanted].filter((each) => [...implied([each])].some((one) => wanted.has(one))),
+    [...ANOMALY_NAMES, ...wanted].filter((each) =>
+      [...withGeneralisations([each])].some((one) => wanted.has(one)),
+    ),
   );
 }
 
 /** All anomalies that these levels forbid. */
 export function forbiddenBy(levels: Iterable<IsolationLevel>): ReadonlySet<string> {
-  return implying([...withWeaker(levels)].flatMap((level) => FORBIDS[level] ?? []));
+  return withSpecialCases([...withWeaker(levels)].flatMap((level) => FORBIDS[level] ?? []));
 }
 
 /** All levels that these anomalies violate. */
 export function ruledOutBy(anomalies: Iterable<string>): ReadonlySet<IsolationLevel> {
-  const all = implied(anomalies);
+  const all = withGeneralisations(anomalies);
   return withStronger(LEVELS.filter((level) => FORBIDS[level]?.some((each) => all.has(each)) === true));
 }

@@ -134,7 +134,7 @@ export function buildGraph(nodes: number, edges: Edges, priority: readonly numbe
 }
 
 /** Extracts the subgraph that a set of nodes induces. */
-export function within(graph: Graph, members: readonly number[], numberOf: Int32Array): Graph {
+export function inducedSubgraph(graph: Graph, members: readonly number[], numberOf: Int32Array): Graph {
   for (const [at, n] of members.entries()) numberOf[n] = at;
   const chosen: number[] = [];
   const first = new Int32Array(members.length + 1);

@@ -4,8 +4,18 @@
  * The search goes from the most severe anomaly type to the mildest, and skips types implied by a type already found.
  */
 import { components, cyclicMembers } from '../components.js';
-import { implied, type Variant } from './anomalies.js';
-import { alternating, type Graph, type Marks, PROCESS, REALTIME, RW, WR, WW, within } from './graph.js';
+import { type Variant, withGeneralisations } from './anomalies.js';
+import {
+  alternating,
+  type Graph,
+  inducedSubgraph,
+  type Marks,
+  PROCESS,
+  REALTIME,
+  RW,
+  WR,
+  WW,
+} from './graph.js';
 import { type IsolationLevel, withStronger } from './levels.js';
 import { type Budget, shortestCycle } from './shortest.js';
 
@@ -50,7 +60,7 @@ const SEARCHES = [
 export function cyclicParts(graph: Graph): readonly Graph[] {
   const numberOf = new Int32Array(graph.nodes).fill(-1);
   return cyclicMembers(components(graph, graph.kinds, ALL | ORDERS)).map((members) =>
-    within(graph, members, numberOf),
+    inducedSubgraph(graph, members, numberOf),
   );
 }
 
@@ -69,7 +79,7 @@ function searchPart(
   notSearched: Set<string>,
 ): void {
   const present = part.kind.reduce((kinds, kind) => kinds | kind, 0);
-  let known = implied([]);
+  let known = withGeneralisations([]);
   for (const orders of (present & ORDERS) === 0 ? [0] : [0, present & ORDERS]) {
     for (const { name, closing, plain, alternate } of SEARCHES) {
       const wanted = name + variantOf(orders);
@@ -97,7 +107,7 @@ function searchPart(
       const links = merged(linksOf(graph, result.cycle, alternate ? part : undefined), transactions);
       const type = typeOf(links);
       cycles.push({ type, links, componentSize: part.nodes });
-      known = implied([...known, type]);
+      known = withGeneralisations([...known, type]);
     }
   }
 }

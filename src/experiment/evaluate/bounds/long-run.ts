@@ -12,7 +12,7 @@ import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { unitOf } from '../../../scenario/expectations/units.js';
-import type { Together } from '../statistics/statistics.js';
+import type { PooledRuns } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
 import { isOfQueues, whyUnreliable } from '../statistics/trust.js';
 import type { Finding, Test } from './finding.js';
@@ -28,7 +28,7 @@ export function inSteadyState(
   bound: Bound,
   found: Finding,
   intervalAt: (confidence: number) => Interval | undefined,
-  all: Together,
+  all: PooledRuns,
 ): Finding {
   const why = whyUnreliable(bound, all.steadiness);
   const { value = Infinity, test } = found;
@@ -59,7 +59,7 @@ function roughRangeOf(
   bound: Bound,
   value: number,
   confidence: number,
-  { steadiness, merged }: Together,
+  { steadiness, merged }: PooledRuns,
 ): Interval {
   const { metric, of, operation, station } = bound;
   // Utilisation and throughput rise while a station fills, so the observed value is only a lower bound.

@@ -31,7 +31,7 @@ import { evaluateMeasured, metricsIn, sharesByRun } from '../../../scenario/expe
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isAbsolute, isSteady, sampleOfMeasure } from '../statistics/shares.js';
-import type { PerRun, Together } from '../statistics/statistics.js';
+import type { PerRun, PooledRuns } from '../statistics/statistics.js';
 import { FEW_RUNS, intervalOf } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
 import { whyUnreliable } from '../statistics/trust.js';
@@ -73,7 +73,7 @@ export function findPooled(
   bound: Bound,
   bySeed: readonly SeedEvaluation[],
   exceedances: readonly Exceedance[],
-  all: Together,
+  all: PooledRuns,
 ): Finding {
   const measured = measure(all.merged, bound);
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
@@ -124,7 +124,7 @@ export function findMaximum(
   bound: Bound,
   bySeed: readonly SeedEvaluation[],
   exceedances: readonly Exceedance[],
-  { merged }: Together,
+  { merged }: PooledRuns,
 ): Finding | undefined {
   const byValue = bySeed.map(({ seed, evaluation }): SeedEvaluation => {
     const isMet = bySeed.length > 1 && holds(bound, evaluation.value ?? Infinity);
@@ -154,7 +154,7 @@ export function findMeasured(
   bound: Measured,
   bySeed: readonly SeedEvaluation[],
   measures: readonly (readonly MeasureRecord[])[],
-  { steadiness }: Together,
+  { steadiness }: PooledRuns,
   isOpenLoop = false,
 ): Finding {
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };

@@ -14,7 +14,7 @@ import {
   meanOf,
   quantileOf,
 } from '../../../analysis/metrics/histogram.js';
-import type { What } from '../../../analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../analysis/metrics/measure.js';
 import {
   type Metrics,
   type OperationStats,
@@ -44,7 +44,7 @@ export interface OneRun {
 }
 
 /** The interval in the metric's unit: ns, ratio, count or per second. */
-export function intervalOfOneRun(what: What, value: number, run: OneRun): Interval | undefined {
+export function intervalOfOneRun(what: MetricSubject, value: number, run: OneRun): Interval | undefined {
   const { merged, tails, independent, confidence } = run;
   const options = { longEnough: independent !== undefined, confidence };
   const { metric, station } = what;
@@ -59,7 +59,11 @@ const intervalOf = (found: BatchedInterval | undefined): Interval | undefined =>
   found?.kind === 'independent' ? found.interval : undefined;
 
 /** Computes the interval of a client metric. For a quantile it uses the mean, only to test the windows for independence. */
-function ofClients(metrics: Metrics, what: What, options: BatchOptions): BatchedInterval | undefined {
+function ofClients(
+  metrics: Metrics,
+  what: MetricSubject,
+  options: BatchOptions,
+): BatchedInterval | undefined {
   const windows = wholeWindows(metrics, windowsOf(metrics, what.of, what.operation));
   if (windows.reduce((sum, stats) => sum + requestsOf(stats), 0) < OBSERVATIONS_MIN) return undefined;
   const seconds = metrics.step / 1e9;
@@ -77,7 +81,7 @@ function ofClients(metrics: Metrics, what: What, options: BatchOptions): Batched
 
 function ofStation(
   metrics: Metrics,
-  { metric, of, operation, station }: What,
+  { metric, of, operation, station }: MetricSubject,
   options: BatchOptions,
 ): BatchedInterval | undefined {
   const measured = station && metrics.stations.get(stationKey(of, station.resource));
@@ -103,7 +107,7 @@ function ofStation(
 
 /** Computes the interval as if the run were a sample of `independent` independent customers. */
 function asIndependent(
-  what: What,
+  what: MetricSubject,
   value: number,
   { merged, independent, confidence }: OneRun,
 ): Interval | undefined {

@@ -5,7 +5,7 @@
  * scenarios with different numbers of runs are comparable.
  */
 
-import type { What } from '../../../analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../analysis/metrics/measure.js';
 import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../../analysis/metrics/metrics.js';
 import type { MetricResult, Row } from '../../../analysis/results/result.js';
 import { isRowOf } from '../../../analysis/results/subject.js';
@@ -63,7 +63,7 @@ export function rowsOf(estimates: readonly Estimate[], runs: readonly RunMetrics
   return [...measured, ...countRows(runs.map(({ counts }) => counts))];
 }
 
-const operationOf = ({ of, operation }: What): string => JSON.stringify([of, operation ?? null]);
+const operationOf = ({ of, operation }: MetricSubject): string => JSON.stringify([of, operation ?? null]);
 
 /** The counts of one run: outcomes by client and operation, events, and counters by node group. */
 export function countsOf(

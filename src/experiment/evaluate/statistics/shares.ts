@@ -1,6 +1,6 @@
 /** Counts the metrics that are shares, such as an error rate, by run and time window. */
 
-import { measure, type What } from '../../../analysis/metrics/measure.js';
+import { type MetricSubject, measure } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { Sample } from '../../../analysis/metrics/sample.js';
 import { countsOfValues, isShare, windowCounts } from '../../../analysis/metrics/share-counts.js';
@@ -18,7 +18,7 @@ export interface Shares {
   /** Adds the next run. */
   add(metrics: Metrics): void;
   /** Returns the counts of all runs, or `undefined` if the metric is not a share or there were no operations. */
-  sample(what: What, isSteady: boolean): ShareSample | undefined;
+  sample(what: MetricSubject, isSteady: boolean): ShareSample | undefined;
 }
 
 /** Whether the system behaves the same throughout a run: it has no faults, load changes or growing backlog. */
@@ -30,7 +30,7 @@ export const changesByDesign = ({ steadiness }: SteadinessTracker): boolean =>
   steadiness.kind === 'changing' || (steadiness.kind === 'unclear' && steadiness.why !== undefined);
 
 /** Collects counts for each of the `metrics` that is a share. */
-export function createShares(metrics: readonly What[]): Shares {
+export function createShares(metrics: readonly MetricSubject[]): Shares {
   const all = new Map(
     metrics.filter(isShare).map((what) => [keyOf(what), { what, runs: [] as RunCounts[] }]),
   );
@@ -63,5 +63,5 @@ function sampleOf(runs: readonly RunCounts[], isSteady: boolean): ShareSample | 
   return shareSample(isSteady ? runs : runs.map((run) => ({ ...run, windows: [] })));
 }
 
-const keyOf = ({ metric, of, operation, during, station }: What): string =>
+const keyOf = ({ metric, of, operation, during, station }: MetricSubject): string =>
   JSON.stringify([metric.kind, of, operation, during, station?.resource]);

@@ -7,10 +7,10 @@
 import {
   type Measurable,
   type Measure,
+  type MetricSubject,
   measure,
   measureStats,
   momentsOf,
-  type What,
 } from '../../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, statsOf, timeOf } from '../../../analysis/metrics/metrics.js';
 import type { StationMetrics } from '../../../analysis/metrics/station.js';
@@ -28,7 +28,7 @@ import type { Tails } from './tails.js';
 import { whyUnreliable } from './trust.js';
 
 export interface Metric {
-  readonly what: What;
+  readonly what: MetricSubject;
   /** Name of the metric in rows. */
   readonly metric: string;
   /** The subject shown in the row: `what.of`, plus the resource's name if the group has several resources. */
@@ -106,7 +106,7 @@ export type Reading = number | Missing | undefined;
 /** Values of all statistics, from the data of one run or of merged runs. */
 export function readMetrics(statistics: readonly Metric[], metrics: Metrics): readonly Reading[] {
   const cache = new Map<string, OperationStats>();
-  const ofClients = (what: What) => {
+  const ofClients = (what: MetricSubject) => {
     const { of, operation, during } = what;
     const key = JSON.stringify([of, operation ?? null, during]);
     const stats = cache.get(key) ?? statsOf(metrics, of, operation, during);
@@ -129,7 +129,7 @@ export function readMetrics(statistics: readonly Metric[], metrics: Metrics): re
 export function estimate(
   metrics: readonly Metric[],
   runs: readonly { readonly statistics: readonly Reading[] }[],
-  all: Together,
+  all: PooledRuns,
 ): readonly Estimate[] {
   return readMetrics(metrics, all.merged).map((value, i): Estimate => {
     const metric = metrics[i]!;
@@ -150,7 +150,7 @@ export function estimate(
 }
 
 /** Data of all runs together. */
-export interface Together {
+export interface PooledRuns {
   readonly merged: Metrics;
   readonly tails: Tails;
   readonly shares: Shares;
@@ -169,10 +169,10 @@ export interface PerRun {
  * their skewness, provided that every run has one. A single run is split into time windows. Maxima have no interval.
  */
 export function intervalOf(
-  what: What,
+  what: MetricSubject,
   value: number,
   { runs, values }: PerRun,
-  { merged, tails, shares, steadiness }: Together,
+  { merged, tails, shares, steadiness }: PooledRuns,
   confidence = CONFIDENCE,
 ): Interval | undefined {
   const { metric } = what;

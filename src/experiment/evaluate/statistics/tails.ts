@@ -13,7 +13,7 @@ import {
   type Histogram,
   mergeHistogram,
 } from '../../../analysis/metrics/histogram.js';
-import type { What } from '../../../analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../analysis/metrics/measure.js';
 import { type Metrics, statsOf, windowsOf } from '../../../analysis/metrics/metrics.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
@@ -33,11 +33,16 @@ export interface Tails {
    * Returns the confidence interval of a quantile over all runs, in ns, or `undefined` if there are too few values.
    * Unless `longEnough` is set, it first checks that the values above a high quantile come from many different runs.
    */
-  interval(what: What, quantile: number, longEnough?: boolean, confidence?: number): Interval | undefined;
+  interval(
+    what: MetricSubject,
+    quantile: number,
+    longEnough?: boolean,
+    confidence?: number,
+  ): Interval | undefined;
 }
 
 /** `quantities` lists the quantities whose quantiles will be requested. Their `metric` field is ignored. */
-export function createTails(quantities: readonly What[]): Tails {
+export function createTails(quantities: readonly MetricSubject[]): Tails {
   const kinds = new Map(quantities.map((what) => [keyOf(what), what]));
   let groups: (readonly Histogram[])[] = [];
   /** The merged histograms of the group that is still being filled. */
@@ -47,7 +52,7 @@ export function createTails(quantities: readonly What[]): Tails {
   let only: Metrics | undefined;
   /** Cached results by quantity, cleared by a new run. */
   let cached = new Map<string, Merged>();
-  const merge = (what: What): Merged => {
+  const merge = (what: MetricSubject): Merged => {
     const key = keyOf(what);
     const index = [...kinds.keys()].indexOf(key);
     const all = open === undefined ? groups : [...groups, open];
@@ -121,7 +126,7 @@ function reachedByMany(
 }
 
 /** Splits a single run into parts, each made of consecutive time windows after the warm-up. */
-function partsOf(metrics: Metrics, { of, operation }: What): readonly Histogram[] {
+function partsOf(metrics: Metrics, { of, operation }: MetricSubject): readonly Histogram[] {
   return groupsOf(wholeWindows(metrics, windowsOf(metrics, of, operation))).map((windows) => {
     const all = createHistogram();
     for (const { latency } of windows) mergeHistogram(all, latency);
@@ -129,13 +134,13 @@ function partsOf(metrics: Metrics, { of, operation }: What): readonly Histogram[
   });
 }
 
-const keyOf = ({ of, operation, during, station }: What): string =>
+const keyOf = ({ of, operation, during, station }: MetricSubject): string =>
   JSON.stringify([of, operation ?? null, during, station ?? null]);
 
 const NOTHING = createHistogram();
 
 /** Returns the histogram from which the metric's quantiles are computed. */
-export function timesOf(metrics: Metrics, { of, operation, during, station }: What): Histogram {
+export function timesOf(metrics: Metrics, { of, operation, during, station }: MetricSubject): Histogram {
   if (station === undefined) return statsOf(metrics, of, operation, during).latency;
   const { all, classes } = metrics.stations.get(stationKey(of, station.resource)) ?? {};
   const stats = operation === undefined ? all : classes?.get(operation);

@@ -1,21 +1,27 @@
 /** Decides whether the runs are sufficient to report a metric, and otherwise what to report instead. */
-import type { What } from '../../../analysis/metrics/measure.js';
+import type { MetricSubject } from '../../../analysis/metrics/measure.js';
 import type { NoValue } from '../../../analysis/results/result.js';
 import { observationsFor } from '../../../analysis/stats/correlation.js';
 import type { SteadinessTracker } from '../steadiness/types.js';
 
 /** Metrics that depend on queue lengths. Rates and shares of outcomes converge much sooner. */
-const OF_QUEUES: readonly What['metric']['kind'][] = ['quantile', 'mean', 'delayed', 'queue', 'in system'];
+const OF_QUEUES: readonly MetricSubject['metric']['kind'][] = [
+  'quantile',
+  'mean',
+  'delayed',
+  'queue',
+  'in system',
+];
 /** Station metrics that are underestimated until the station has filled to its steady-state level. */
-const OF_FILLING: readonly What['metric']['kind'][] = ['in system', 'throughput', 'utilisation'];
+const OF_FILLING: readonly MetricSubject['metric']['kind'][] = ['in system', 'throughput', 'utilisation'];
 
-export const isOfQueues = ({ metric }: What): boolean => OF_QUEUES.includes(metric.kind);
+export const isOfQueues = ({ metric }: MetricSubject): boolean => OF_QUEUES.includes(metric.kind);
 /** The highest quantile for which a run length is recommended. */
 const HIGH_QUANTILE = 0.99;
 
 /** The text to report in place of a value, or `undefined` if the value is reliable. */
 export function whyUnreliable(
-  what: What,
+  what: MetricSubject,
   runs: SteadinessTracker,
 ): Extract<NoValue, 'too short' | 'too few' | 'growing'> | undefined {
   const { metric, of, operation, station } = what;

@@ -4,7 +4,7 @@ import type { Instant } from '../../../kernel/time.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';
-import { nameOf } from '../../../sim/faults/message-names.js';
+import { messageName } from '../../../sim/faults/message-names.js';
 import { inOrder } from '../candidates/plans.js';
 import { withText } from '../candidates/refer.js';
 import { WRITE } from './programs.js';
@@ -19,7 +19,7 @@ export const nodeNamed = (name: string): Selector => ({
   index: numberOf(name),
 });
 
-export const lasting = (at: Instant, end: Instant, action: FaultAction): Fault =>
+export const faultBetween = (at: Instant, end: Instant, action: FaultAction): Fault =>
   withText({ at, duration: end - at, action });
 
 /** Each fault begins at the instant at which its message is sent. */
@@ -36,19 +36,19 @@ export function withMessageFaults({ scenario, messages, isOrdered }: Steered): S
       const only = (passed.get(`${node} ${at}`) ?? 0) + 1;
       if (until === undefined)
         for (const end of ends) passed.set(`${end} ${at}`, (passed.get(`${end} ${at}`) ?? 0) + 1);
-      else faults.push(lasting(at, at + 1, { kind: 'reset', nodes: nodeNamed(node!), share: 1, only }));
+      else faults.push(faultBetween(at, at + 1, { kind: 'reset', nodes: nodeNamed(node!), share: 1, only }));
       continue;
     }
     const key = `${sent.channel} ${at}`;
     const skip = passed.get(key) ?? 0;
-    const next = { nodes: to, from, message: nameOf(sent.message), ...(skip > 0 && { skip }) };
+    const next = { nodes: to, from, message: messageName(sent.message), ...(skip > 0 && { skip }) };
     if (copyUntil !== undefined)
-      faults.push(lasting(at, copyUntil, { kind: 'hold-next', ...next, copy: true }));
+      faults.push(faultBetween(at, copyUntil, { kind: 'hold-next', ...next, copy: true }));
     if (until === undefined) passed.set(key, skip + 1);
-    else if (until === LOST) faults.push(lasting(at, at + 1, { kind: 'drop-next', ...next }));
+    else if (until === LOST) faults.push(faultBetween(at, at + 1, { kind: 'drop-next', ...next }));
     else if (isOrdered)
-      faults.push(lasting(at, until, { kind: 'hold', shape: { kind: 'one-way', from, to } }));
-    else faults.push(lasting(at, until, { kind: 'hold-next', ...next }));
+      faults.push(faultBetween(at, until, { kind: 'hold', shape: { kind: 'one-way', from, to } }));
+    else faults.push(faultBetween(at, until, { kind: 'hold-next', ...next }));
   }
   return { ...scenario, faults: inOrder(faults) };
 }

@@ -8,7 +8,7 @@
 import { groupedBy, put } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Message } from '../../../model/message.js';
-import { nameOf } from '../../../sim/faults/message-names.js';
+import { messageName } from '../../../sim/faults/message-names.js';
 import type { Sent } from './steered.js';
 
 /**
@@ -23,7 +23,7 @@ export type Matching = 'content' | 'time' | 'order' | 'operation';
 
 /** A channel consists of all messages with the same sender, receiver and name. */
 export const channelOf = (from: string, to: string, message: Message): string =>
-  `${from} ${to} ${nameOf(message)}`;
+  `${from} ${to} ${messageName(message)}`;
 
 export function matcher(
   messages: readonly Sent[],

@@ -5,9 +5,9 @@ import type { Instant } from '../../../kernel/time.js';
 import { type Partition, printPartition } from '../../../language/selectors/partition.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Fault } from '../../../sim/faults/index.js';
-import { nameOf } from '../../../sim/faults/message-names.js';
+import { messageName } from '../../../sim/faults/message-names.js';
 import { inOrder } from '../candidates/plans.js';
-import { groupOf, lasting, nodeNamed } from './faults.js';
+import { faultBetween, groupOf, nodeNamed } from './faults.js';
 import { WRITE } from './programs.js';
 import { removeChunks, type Search } from './search.js';
 import { isAltered, LOST, type Sent, type Steered } from './steered.js';
@@ -31,7 +31,7 @@ export function fewerFates(search: Search): void {
   removeChunks(search, duplicated, (chunk) =>
     search.smaller(changed(search.best, chunk, { copyUntil: undefined })),
   );
-  for (const keyOf of [({ message }: Sent) => nameOf(message), ({ from, to }: Sent) => `${from} ${to}`])
+  for (const keyOf of [({ message }: Sent) => messageName(message), ({ from, to }: Sent) => `${from} ${to}`])
     for (const key of groupedBy(alteredIn(search.best), keyOf).keys()) {
       const alike = alteredIn(search.best).filter((sent) => keyOf(sent) === key);
       if (alike.length > 1) search.smaller(passing(search.best, alike));
@@ -84,9 +84,9 @@ function spanning({ isLossy }: Steered, run: readonly Sent[], shape: Partition):
   const [{ at }, last] = [run[0]!, run.at(-1)!];
   const releases = run.flatMap(({ until }) => (until === LOST ? [] : until!));
   return [
-    ...(isLossy ? [lasting(at, last.at + 1, { kind: 'partition', shape })] : []),
+    ...(isLossy ? [faultBetween(at, last.at + 1, { kind: 'partition', shape })] : []),
     ...(releases.length > 0
-      ? [lasting(at, Math.max(last.at + 1, ...releases), { kind: 'hold', shape })]
+      ? [faultBetween(at, Math.max(last.at + 1, ...releases), { kind: 'hold', shape })]
       : []),
   ];
 }
@@ -143,7 +143,7 @@ export function longerPartitions(search: Search): void {
     const before = alteredIn(best).filter((sent) => sent.at < at);
     const after = alteredIn(best).filter((sent) => sent.at >= at + duration);
     const extended = (time: Instant) =>
-      lasting(Math.min(at, time), Math.max(at + duration, time + 1), action);
+      faultBetween(Math.min(at, time), Math.max(at + duration, time + 1), action);
     const near = [...before.slice(-NEIGHBOURS), ...after.slice(0, NEIGHBOURS)];
     if (near.some((sent) => search.smaller(withFaults(best, faults.with(i, extended(sent.at)))))) i--;
   }

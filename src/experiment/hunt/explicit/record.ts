@@ -11,7 +11,7 @@ import type { TracedMessage } from '../../../sim/world/trace.js';
 import { type Models, simulate } from '../../run/simulate.js';
 import { inOrder } from '../candidates/plans.js';
 import type { CaseOptions } from '../case.js';
-import { lasting, nodeNamed } from './faults.js';
+import { faultBetween, nodeNamed } from './faults.js';
 import { channelOf } from './match.js';
 import { writeOf } from './programs.js';
 import { type Routes, watchAttempts, withSchedule } from './record-clients.js';
@@ -111,7 +111,7 @@ function timed(fault: Fault, { from, to, nodes, affected }: FaultRecord, later: 
     pause: { kind: 'pause', nodes: node },
     isolate: { kind: 'partition', shape: { kind: 'isolate', of: node } },
   } as const;
-  return from + later < to ? [lasting(from + later, to, effects[action.with])] : [];
+  return from + later < to ? [faultBetween(from + later, to, effects[action.with])] : [];
 }
 
 const arrivalOf = ({ receivedAt, missedAt }: TracedMessage) => receivedAt ?? missedAt;

@@ -5,7 +5,7 @@
  */
 
 import { cached } from '../../../kernel/cached.js';
-import { type Choose, chance, oneOf, some, weighted } from '../../../kernel/choose.js';
+import { type Choose, chance, oneOf, randomSubset, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped } from '../../../kernel/collect.js';
 import type { Hunting } from '../../../scenario/scenario.js';
 import { crash } from '../../../sim/faults/crash.js';
@@ -77,7 +77,7 @@ export function generateScheduledFaults(
   cluster: HuntedCluster,
   { min, max }: Hunting['faults'],
 ): readonly Fault[] | undefined {
-  const scheduled = mapped(some(choose, generateSchedules(choose, cluster), max), withText);
+  const scheduled = mapped(randomSubset(choose, generateSchedules(choose, cluster), max), withText);
   if (scheduled.length === 0) return undefined;
   const room = { min: Math.max(0, min - scheduled.length), max: max - scheduled.length };
   const timed = room.min > 0 || chance(choose, MIXED) ? generateFaults(choose, cluster, room) : [];

@@ -5,7 +5,7 @@
  * timeouts, which the probe has observed. Messages are chosen by kind, so that a rare kind is hit as often as heartbeats.
  */
 
-import { type Choose, chance, oneOf, some, spread, weighted } from '../../../kernel/choose.js';
+import { type Choose, chance, oneOf, randomSubset, spread, weighted } from '../../../kernel/choose.js';
 import { numbersFrom } from '../../../kernel/collect.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Distribution } from '../../../language/distributions/index.js';
@@ -140,7 +140,7 @@ const badKinds: Schedule = {
     const { choose, cluster, group } = setting;
     const [mayLose, mayDelay] = [Number(allows(cluster, 'loss')), Number(allows(cluster, 'latency'))];
     const affected = spread(choose, 0.4, 0.9);
-    const kinds = some(choose, group.sends, KINDS_MAX).filter(() => chance(choose, affected));
+    const kinds = randomSubset(choose, group.sends, KINDS_MAX).filter(() => chance(choose, affected));
     return kinds.map(([, message]) => {
       const fate = weighted(choose, [
         [2 * mayLose, 'often'],

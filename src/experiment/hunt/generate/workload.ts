@@ -138,7 +138,7 @@ const OPERATIONS_MIN = 120;
 /**
  * Raises a low rate. Races need overlapping operations, and with few operations program start-up dominates the cost.
  */
-export function busier(client: ClientGroup, { duration }: Cluster): ClientGroup {
+export function withMoreLoad(client: ClientGroup, { duration }: Cluster): ClientGroup {
   const { arrivals, from, until } = client;
   if (arrivals.kind !== 'poisson' && arrivals.kind !== 'constant') return client;
   const least = Math.ceil(

@@ -3,7 +3,7 @@ import type { EstimatedResource } from '../../../analysis/results/estimate.js';
 import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { MOST_NODES } from '../../../language/selectors/selector.js';
 import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
-import { type Awaited, nameOf, type Source, type Visit } from './visit.js';
+import { type Awaited, resourceKeyOf, type Source, type Visit } from './visit.js';
 
 /** Absorbs rounding errors in comparisons. */
 const SLACK = 1 + 1e-9;
@@ -22,7 +22,7 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
 
 export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
   const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
-  const loaded = [...groupedBy(all, nameOf).values()].map((uses): Loaded => {
+  const loaded = [...groupedBy(all, resourceKeyOf).values()].map((uses): Loaded => {
     const { group, resource, capacity, unit, per, growsWith } = uses[0]!;
     const { nodes } = group;
     const isShared = per === 'group' || per === 'key';

@@ -34,7 +34,7 @@ import {
   totalOf,
 } from './spread.js';
 import { type Awaited, emptyTally, merged, NOTHING, type Outcome, type Source, type Visit } from './visit.js';
-import { type At, noteRoughSpread, type Surroundings, timeUntil, use, walk } from './walk.js';
+import { type DemandPosition, noteRoughSpread, type Surroundings, timeUntil, use, walk } from './walk.js';
 
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
@@ -134,7 +134,7 @@ export class System implements Surroundings {
     };
   }
 
-  call(node: Call, at: At): Outcome {
+  call(node: Call, at: DemandPosition): Outcome {
     const { source, group: from, tally } = at.visit;
     const to = this.member(node.group);
     const operation = node.operation ?? at.visit.operation;
@@ -190,7 +190,7 @@ export class System implements Surroundings {
     return { time: total, going: 1, missing, needs: required };
   }
 
-  replicate(bytes: number, at: At): void {
+  replicate(bytes: number, at: DemandPosition): void {
     const { group } = at.visit;
     if (group.nodes > 1) this.send(bytes, at, group, group, spreadOf('every replica', 0));
   }
@@ -198,7 +198,7 @@ export class System implements Surroundings {
   /** Counts a message to each of the `receivers`, and returns the time that it takes. `billed` is its billable size. */
   private send(
     bytes: number,
-    at: At,
+    at: DemandPosition,
     from: Member,
     to: Member,
     receivers: Spread,
@@ -228,7 +228,7 @@ export class System implements Surroundings {
   /** A call holds a place in each pool of its caller until the response arrives (Little's law). */
   private applyPolicy(
     { limit, keyLimit, attempts, hedge }: Policy,
-    at: At,
+    at: DemandPosition,
     to: Member,
     time: number,
     waitsFor: Awaited,

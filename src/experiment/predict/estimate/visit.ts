@@ -38,7 +38,7 @@ export interface Tally {
   readonly caches: (Extract<DemandNode, { kind: 'cache' }> & { readonly times: number })[];
 }
 
-/** The resources (named by {@link nameOf}) and the requests that a piece of work waits for. */
+/** The resources (named by {@link resourceKeyOf}) and the requests that a piece of work waits for. */
 export type Awaited = (string | Visit | Awaited)[];
 
 /** Amounts of data, in bytes. */
@@ -91,7 +91,7 @@ export const NOTHING: Outcome = { time: 0, going: 1, needs: [] };
 
 export const emptyTally = (): Tally => ({ calls: [], uses: [], sums: [], awaited: [], caches: [] });
 
-export const nameOf = ({ group, resource }: Pick<Usage, 'group' | 'resource'>): string =>
+export const resourceKeyOf = ({ group, resource }: Pick<Usage, 'group' | 'resource'>): string =>
   `${group.name} ${resource}`;
 
 /** Merges lists of needs. `combine` takes the larger share for parts of one request, and the sum for alternatives. */

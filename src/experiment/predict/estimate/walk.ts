@@ -9,15 +9,15 @@ import {
   type Awaited,
   merged,
   NOTHING,
-  nameOf,
   type Outcome,
+  resourceKeyOf,
   type Usage,
   type Visit,
   withShare,
 } from './visit.js';
 
 /** A position in the demand of a visit. */
-export interface At {
+export interface DemandPosition {
   readonly visit: Visit;
   /** How often one request reaches this position. */
   readonly times: number;
@@ -36,12 +36,12 @@ export interface At {
 export interface Surroundings {
   member(name: string): Member;
   load(visit: Visit): Load;
-  call(node: Extract<DemandNode, { kind: 'call' }>, at: At): Outcome;
-  replicate(bytes: number, at: At): void;
+  call(node: Extract<DemandNode, { kind: 'call' }>, at: DemandPosition): Outcome;
+  replicate(bytes: number, at: DemandPosition): void;
   ignore(what: string, group: string): void;
 }
 
-export function walk(node: Demand, at: At): Outcome {
+export function walk(node: Demand, at: DemandPosition): Outcome {
   if (node === false) return NOTHING;
   if (!('kind' in node)) return inOrder(flat(node), at);
   const { visit, system, times, spread, items } = at;
@@ -113,7 +113,7 @@ export function walk(node: Demand, at: At): Outcome {
 
 type NodeOf<Kind> = Extract<DemandNode, { kind: Kind }>;
 
-function walkUse(node: NodeOf<'use'>, at: At): Outcome {
+function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
   const { visit, system, items } = at;
   const { group, tally } = visit;
   const tallied = () => tally.uses.length + tally.calls.length;
@@ -138,7 +138,7 @@ function walkUse(node: NodeOf<'use'>, at: At): Outcome {
   return { ...inner, time };
 }
 
-function walkTogether(node: NodeOf<'together'>, at: At): Outcome {
+function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
   const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
   const { need = parts.length } = node;
   const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
@@ -148,7 +148,7 @@ function walkTogether(node: NodeOf<'together'>, at: At): Outcome {
   return { ...(awaited.at(-1) ?? NOTHING), going: 1, needs: merged(needs, Math.max) };
 }
 
-function walkBatch(node: NodeOf<'batch'>, at: At): Outcome {
+function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
   const { visit, system, times, spread, items } = at;
   const { group } = visit;
   const perNs = (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
@@ -160,7 +160,7 @@ function walkBatch(node: NodeOf<'batch'>, at: At): Outcome {
 }
 
 /** A sticky caller moves to the next node when it is rejected, so the limits of all nodes are available to it. */
-function afterRejections(at: At, capacity: number): At {
+function afterRejections(at: DemandPosition, capacity: number): DemandPosition {
   const { busiest, spread, times, visit, system } = at;
   if (busiest?.affinity !== 'sticky') return at;
   const { name, nodes } = visit.group;
@@ -173,7 +173,7 @@ function afterRejections(at: At, capacity: number): At {
 
 /** Reports that the keys are too few for the assumption that they fall evenly on the nodes of the group. */
 export function noteRoughSpread(
-  { visit, times, system }: At,
+  { visit, times, system }: DemandPosition,
   { name, nodes }: Member,
   hash?: Parameters<Load['keys']['spreadOver']>[1],
 ): void {
@@ -183,19 +183,19 @@ export function noteRoughSpread(
 
 /** Tallies one use of a resource. Unlimited resources are left out. */
 export function use(
-  { visit, times, spread, busiest, awaited }: At,
+  { visit, times, spread, busiest, awaited }: DemandPosition,
   usage: Omit<Usage, 'times' | 'spread'>,
 ): void {
   const share = usage.per === 'key' || usage.per === 'key at node' ? visit.source.hottest : 1;
   if (!(usage.capacity < Infinity && times > 0)) return;
   visit.tally.uses.push({ ...usage, spread, busiest, times: times * share });
-  awaited.push(nameOf(usage));
+  awaited.push(resourceKeyOf(usage));
 }
 
 const flat = (node: Demand): readonly DemandNode[] =>
   node === false ? [] : 'kind' in node ? [node] : node.flatMap(flat);
 
-function inOrder(nodes: readonly DemandNode[], at: At): Outcome {
+function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
   let all = NOTHING;
   for (const [i, node] of nodes.entries()) {
     const { going } = all;
@@ -219,7 +219,7 @@ function inOrder(nodes: readonly DemandNode[], at: At): Outcome {
 }
 
 /** Finds the `if failed` step that handles a failure of the node at `index`. A handler that always fails is ignored. */
-function handlerAfter(nodes: readonly DemandNode[], index: number, at: At): DemandNode | false {
+function handlerAfter(nodes: readonly DemandNode[], index: number, at: DemandPosition): DemandNode | false {
   for (const next of nodes.slice(index + 1)) {
     if (next.kind === 'if' && next.last === 'failed')
       return walk(next.each, { ...at, times: 0 }).fails !== 1 && next;
@@ -228,7 +228,7 @@ function handlerAfter(nodes: readonly DemandNode[], index: number, at: At): Dema
   return false;
 }
 
-function oneOf(ways: readonly (readonly [number, Demand])[], at: At): Outcome {
+function oneOf(ways: readonly (readonly [number, Demand])[], at: DemandPosition): Outcome {
   const parts = ways.flatMap(([share, each]) =>
     share > 0 ? { share, ...walk(each, { ...at, times: at.times * share }) } : [],
   );

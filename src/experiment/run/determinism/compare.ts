@@ -9,7 +9,7 @@ import type {
 } from '../../../analysis/results/determinism.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { WatchedEvent } from '../../../kernel/watched.js';
-import { type RecordedEvent, type Recording, readEvent, STRETCH, seen } from './recording.js';
+import { describeEvent, type RecordedEvent, type Recording, readEvent, STRETCH } from './recording.js';
 
 export class Comparing {
   /** The first difference, if one was found. */
@@ -83,12 +83,14 @@ export class Comparing {
   /** The event with that number, which is the same in both runs, or `null` if the number is before the first event. */
   private earlierEvent(number: number): EventSeen | null {
     const event = this.first.event(number - 1);
-    return event === undefined || this.first.kernel === undefined ? null : seen(this.first.kernel, event);
+    return event === undefined || this.first.kernel === undefined
+      ? null
+      : describeEvent(this.first.kernel, event);
   }
 
   private caused(kernel: Kernel | undefined, event: RecordedEvent | undefined): EventCaused | null {
     if (kernel === undefined || event === undefined) return null;
-    return { ...seen(kernel, event), by: this.earlierEvent(event.by) };
+    return { ...describeEvent(kernel, event), by: this.earlierEvent(event.by) };
   }
 
   private stretch(): Difference {

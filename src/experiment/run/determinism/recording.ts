@@ -63,7 +63,7 @@ export function readEvent(index: number, event: WatchedEvent, kernel: Kernel): R
 }
 
 /** Describes the event in readable text. */
-export function seen(kernel: Kernel, { index, at, what, a, b, kind }: RecordedEvent): EventSeen {
+export function describeEvent(kernel: Kernel, { index, at, what, a, b, kind }: RecordedEvent): EventSeen {
   const text = kernel.describerOf(what)?.describe(a, b, kind) ?? `event of kind ${what} (${a}, ${b})`;
   return { number: index + 1, at, text };
 }

@@ -4,14 +4,19 @@ import type { Slices } from '../../../analysis/metrics/slices.js';
 import type { Visit } from '../../../analysis/metrics/station/recorder.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { isOfMeasure } from '../../../scenario/expectations/metrics.js';
-import type { Now, StationWatch } from '../../../sim/world/resource/watch.js';
+import type { StationWatch, TimeSource } from '../../../sim/world/resource/watch.js';
 
 export interface StationFeed extends StationWatch {
   /** Called at the end of the run. */
   finish(): void;
 }
 
-export function stationFeed(watch: StationWatch, clock: Now, bound: Bound, slices: Slices): StationFeed {
+export function stationFeed(
+  watch: StationWatch,
+  clock: TimeSource,
+  bound: Bound,
+  slices: Slices,
+): StationFeed {
   const { metric, operation, station } = bound;
   const { kind } = metric;
   const isLevel = kind === 'utilisation' || kind === 'queue';

@@ -7,11 +7,11 @@ import { firstFew } from '../../../kernel/text.js';
 import { estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { decidingBound, lengthNote, step, type Tried } from '../size/outcome.js';
+import { decidingBound, lengthNote, step, type TestedValue } from '../size/outcome.js';
 import type { GridAxis } from './grid.js';
 import type { Design, DesignSearch, Exclusion, Trial } from './search.js';
 
-export interface DesignTrial extends Trial, Tried {
+export interface DesignTrial extends Trial, TestedValue {
   /** The total cost of each run. */
   readonly costs: readonly number[];
   /** The zone or region that was lost in these runs. */
@@ -32,7 +32,7 @@ const valuesOf = (axes: readonly GridAxis[], { at }: Design): string[] =>
   axes.map(({ describe, numbers }, i) => describe(numbers[at[i]!]!).text);
 
 /** Names a design: `api count = 3, cores = 2`. */
-export const nameOf = (axes: readonly GridAxis[], design: Design): string =>
+export const designName = (axes: readonly GridAxis[], design: Design): string =>
   valuesOf(axes, design)
     .map((text, i) => `${axes[i]!.parameter.label} = ${text}`)
     .join(', ');
@@ -44,7 +44,7 @@ export function outcomeOf(searched: Searched) {
   const nearest = greatest(cheaper, ({ cost }) => cost);
   const deciding = decidingBound(nearest, trials);
   const { text, metric } = trials[0]!.evaluation.bounds[deciding]!;
-  const describe = (number: number) => ({ number, text: nameOf(axes, designs[number]!) });
+  const describe = (number: number) => ({ number, text: designName(axes, designs[number]!) });
   const tested = (trial: DesignTrial): TestedDesign => {
     const { number: _, ...rest } = step(trial, deciding, describe);
     const { interval } = estimateCost(trial.costs);
@@ -89,7 +89,7 @@ export function outcomeOf(searched: Searched) {
 function doubtsOf({ scenario, axes, trials, search }: Searched): string[] {
   const best = search.best();
   const format = formatCost(currencyIn(scenario.nodes)!);
-  const name = ({ design, cost }: DesignTrial) => `${nameOf(axes, design)} (${format(cost)})`;
+  const name = ({ design, cost }: DesignTrial) => `${designName(axes, design)} (${format(cost)})`;
   const named = (lead: string, those: readonly DesignTrial[]) =>
     those.length === 0
       ? []

@@ -16,7 +16,7 @@ import { overBudget, unevaluatedIn } from '../size/outcome.js';
 import { durationSettings, type Loss, RUNS_MAX, rerunOf, type Sizing, TOLERANCE } from '../size/run.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
-import { type DesignTrial, nameOf, outcomeOf } from './outcome.js';
+import { type DesignTrial, designName, outcomeOf } from './outcome.js';
 import { createDesignSearch, type Design } from './search.js';
 
 export interface CheapestSearch extends Pick<Sizing, 'source' | 'fixed' | 'request'> {
@@ -39,7 +39,7 @@ export async function findCheapest(
 
   const designs = designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf);
-  const { run, end } = createValueRuns(file, base, (index) => nameOf(axes, designs[index]!), runner);
+  const { run, end } = createValueRuns(file, base, (index) => designName(axes, designs[index]!), runner);
   const trials: DesignTrial[] = [];
   const evaluation = { seeds, confidence, tolerance, isCostApart: true, run };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;

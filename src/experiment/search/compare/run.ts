@@ -16,7 +16,7 @@ import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import { type Collector, type Plan, runVariants } from '../../run/variants.js';
-import { type Both, type Comparison, createComparison } from '../compare.js';
+import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
@@ -25,7 +25,7 @@ const RUNS_DEFAULT = 3;
 
 /** Runs the comparison. Returns `undefined` if it was interrupted before the first pair of runs was complete. */
 export async function compareScenarios(
-  sides: Both<Side>,
+  sides: ScenarioPair<Side>,
   options: SeedOptions & { readonly report?: boolean },
   runner: Runner,
 ): Promise<ComparisonResult | undefined> {
@@ -130,7 +130,7 @@ async function runPairs(
 
 /** The command that repeats the comparison. */
 function rerunOf(
-  [a, b]: Both<Side>,
+  [a, b]: ScenarioPair<Side>,
   seeds: readonly string[],
   { untilCi }: SeedOptions,
   { shuffleTies = false }: RunOptions,

@@ -4,7 +4,7 @@ import { resizerOf } from '../../../scenario/resized.js';
 import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { type Load, loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
-import { axisOf, near } from '../size/axis.js';
+import { axisNear, axisOf } from '../size/axis.js';
 import { runSizing, type Sizing } from '../size/run.js';
 
 /** The search tries at most this multiple of the node count that linear scaling predicts. */
@@ -32,7 +32,11 @@ export async function needsOf(
   if (nodes === undefined || highest.load < fails) return undefined;
   const estimate = Math.ceil((nodes.count * highest.load) / held);
   const range = { from: nodes.count, to: BEYOND * estimate, whole: true, open: false };
-  const axis = near(axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }), estimate, 1.1);
+  const axis = axisNear(
+    axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }),
+    estimate,
+    1.1,
+  );
   const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
   if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
   const sized = await runSizing(

@@ -27,7 +27,7 @@ import { loadAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
-import type { Tried } from '../size/outcome.js';
+import type { TestedValue } from '../size/outcome.js';
 import { verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { needsOf } from './needs.js';
@@ -71,7 +71,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
   const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
   let wasSpent = false;
-  const isSpent = (tried: readonly Tried[]) => (wasSpent ||= exceedsBudget(tried, request));
+  const isSpent = (tried: readonly TestedValue[]) => (wasSpent ||= exceedsBudget(tried, request));
   const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless, isSpent }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
@@ -201,7 +201,7 @@ const NARROW = 2.5;
  */
 const farthestFor =
   (precision: number) =>
-  (evaluated: SizeEvaluation, tried: readonly Tried[]): number => {
+  (evaluated: SizeEvaluation, tried: readonly TestedValue[]): number => {
     const withVerdict = (wanted: string) =>
       verdictsOf(tried).flatMap(({ number, verdict }) => (verdict === wanted ? number : []));
     const isBracketed = withVerdict('pass').some((passed) =>
@@ -212,7 +212,7 @@ const farthestFor =
   };
 
 /** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
-function isEndless(tried: readonly Tried[]): boolean {
+function isEndless(tried: readonly TestedValue[]): boolean {
   const { evaluation: evaluated, isForShares, requestedDuration, duration } = tried.at(-1)!;
   const operations = operationsPerRun(evaluated) * (isForShares ? requestedDuration / duration : 1);
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
@@ -223,7 +223,7 @@ const BUDGET = { events: 5_000_000, runs: 12, precision: 0.03 };
 
 /** The budget grows with the effort that the options ask for. */
 function exceedsBudget(
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   { runs = RUNS_MAX, precision = 0 }: Sizing['request'],
 ): boolean {
   if (!isCostly(tried)) return false;

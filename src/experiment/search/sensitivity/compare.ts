@@ -6,13 +6,13 @@ import type { ComparisonResult } from '../../../analysis/results/sweep.js';
 import { formatResult, UNITS } from '../../../scenario/expectations/units.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
-import type { Both } from '../compare.js';
+import type { ScenarioPair } from '../compare.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 import { type Design, inputsIn, type VariedInput } from './inputs.js';
 import { distance, rankInputs } from './ranking.js';
 
 export async function sensitivityOfComparison(
-  designs: Both<Design>,
+  designs: ScenarioPair<Design>,
   { a, b, seeds }: ComparisonResult,
   runner: Runner,
 ): Promise<Sensitivity> {
@@ -47,7 +47,7 @@ export async function sensitivityOfComparison(
 }
 
 async function inputsOfBoth(
-  designs: Both<Design>,
+  designs: ScenarioPair<Design>,
 ): Promise<readonly (VariedInput & { readonly side?: string })[]> {
   const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
   const isShared = (input: VariedInput) =>

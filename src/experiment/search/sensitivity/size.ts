@@ -3,7 +3,7 @@ import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.
 import { percentNotation } from '../../../language/quantity-format.js';
 import { ifMistake } from '../../../scenario/source.js';
 import type { Runner } from '../../run/runs.js';
-import { near } from '../size/axis.js';
+import { axisNear } from '../size/axis.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
 import { inputsIn } from './inputs.js';
 import { distance, rankInputs } from './ranking.js';
@@ -22,7 +22,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
   const precision = axis.range.whole ? (sizing.request.precision ?? 0) : coarse;
   const search = {
     source,
-    axis: near(axis, chosen.number, 1 + 0.9 * coarse),
+    axis: axisNear(axis, chosen.number, 1 + 0.9 * coarse),
     request: { ...sizing.request, goal, precision },
     isFollowUp: true as const,
   };

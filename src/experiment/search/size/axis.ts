@@ -10,7 +10,7 @@ import { textOf, type Varied } from '../../../scenario/vary.js';
 import type { Load } from '../../run/load.js';
 import { labelsOf } from '../sweep.js';
 import type { Describe } from './outcome.js';
-import { between, type Range } from './search.js';
+import { type Range, valueBetween } from './search.js';
 
 export interface Axis {
   readonly parameter: SizingResult['parameter'];
@@ -48,7 +48,7 @@ export function lastValid(
 ): number {
   if (isValid(end)) return end;
   for (let [valid, invalid, tries] = [inside, end, 0]; ; tries++) {
-    const middle = between(
+    const middle = valueBetween(
       { whole, precision: whole ? 0 : 0.01 },
       Math.min(valid, invalid),
       Math.max(valid, invalid),
@@ -62,7 +62,7 @@ export function lastValid(
 /**
  * Returns the axis with its search starting at `value`, an estimate of the answer. `stride` is the first step's factor.
  */
-export const near = (axis: Axis, value: number, stride: number): Axis => ({
+export const axisNear = (axis: Axis, value: number, stride: number): Axis => ({
   ...axis,
   range: { ...axis.range, near: { value, stride } },
 });
@@ -85,5 +85,5 @@ export function loadAxis({ unit, stated, groups, settingsAt }: Load): Axis {
     settingsAt,
     describe: (number) => ({ text: `${written(number)}${whole ? '' : '/s'}`, number }),
   };
-  return near(axis, stated, 2);
+  return axisNear(axis, stated, 2);
 }

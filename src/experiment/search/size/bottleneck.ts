@@ -13,7 +13,7 @@ import { addsCapacity, type Candidate } from '../../explain/interventions/candid
 import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Runner } from '../../run/runs.js';
 import type { SizeEvaluation } from './evaluate.js';
-import type { Tried } from './outcome.js';
+import type { TestedValue } from './outcome.js';
 import type { Sized, Sizing } from './run.js';
 import { isLoad } from './slo.js';
 
@@ -58,8 +58,8 @@ export async function bottleneckOf(
 }
 
 /** The first value beyond the answer that fails or, without an answer, the most favourable one. */
-function nearestFailure({ tried, chosen, result }: Sized): Tried | undefined {
-  const ease = ({ number }: Tried) => (result.goal === 'smallest' ? number : -number);
+function nearestFailure({ tried, chosen, result }: Sized): TestedValue | undefined {
+  const ease = ({ number }: TestedValue) => (result.goal === 'smallest' ? number : -number);
   const beyond = tried.filter((each) => chosen === undefined || ease(each) < ease(chosen));
   return greatest(
     beyond.filter(({ evaluation }) => evaluation.verdict === 'fail'),

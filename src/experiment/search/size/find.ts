@@ -11,28 +11,28 @@ import { valuesLeft } from './bracket.js';
 import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
 import { createSizeEvaluator } from './evaluate.js';
 import { guideOf, isCostly } from './guide.js';
-import { type Describe, outcomeOf, type SizingOutcome, type Tried, verdictsOf } from './outcome.js';
+import { type Describe, outcomeOf, type SizingOutcome, type TestedValue, verdictsOf } from './outcome.js';
 import { scoutValue } from './scout.js';
 import type { Found } from './search.js';
 import {
   bestSoFar,
-  between,
   cheapestFirst,
   type Goal,
   type Range,
   resumeSearch,
   searchSize,
+  valueBetween,
 } from './search.js';
 import type { RunValue, Values } from './value-runs.js';
 
 /** Limits on the effort of a search. */
 export interface EffortLimits {
   /** Returns the maximum factor by which the runs of a value may be lengthened, given the earlier values. */
-  readonly farthest?: (evaluated: SizeEvaluation, tried: readonly Tried[]) => number;
+  readonly farthest?: (evaluated: SizeEvaluation, tried: readonly TestedValue[]) => number;
   /** Returns true if further values should get few runs of their original length, and a wider bracket suffices. */
-  readonly isSpent?: (tried: readonly Tried[]) => boolean;
+  readonly isSpent?: (tried: readonly TestedValue[]) => boolean;
   /** Returns true if the search should stop early. It is called only while no value has failed. */
-  readonly isEndless?: (tried: readonly Tried[]) => boolean;
+  readonly isEndless?: (tried: readonly TestedValue[]) => boolean;
 }
 
 export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'mayLengthen'>, EffortLimits {
@@ -52,7 +52,7 @@ export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'may
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
   /** Predicts the value at which the busiest resource saturates. */
-  readonly saturationOf?: (tried: Tried) => number | undefined;
+  readonly saturationOf?: (tried: TestedValue) => number | undefined;
   readonly describe: Describe;
 }
 
@@ -60,7 +60,7 @@ export interface SizingOptions extends Omit<SizeEvaluatorOptions, 'loads' | 'may
 const FARTHEST = 100;
 export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const { range, goal, goalByDefault, describe } = options;
-  const tried: Tried[] = [];
+  const tried: TestedValue[] = [];
   const guide = guideOf(tried, options.saturationOf);
   let found = await follow(searchSize(range, goal, goalByDefault, guide), tried, options, true);
   while (found !== undefined) {
@@ -86,7 +86,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     if (value !== undefined) tried.push(value);
   }
   // A scouted value is reported only if its runs suffice for a verdict, and must not become an unconfirmed answer.
-  const isReported = ({ leaning, evaluation }: Tried) =>
+  const isReported = ({ leaning, evaluation }: TestedValue) =>
     leaning === undefined ||
     (leaning === evaluation.verdict &&
       (found !== undefined || leaning === 'fail') &&
@@ -101,7 +101,7 @@ const hasConfidence = ({ runs, isGrowing, bounds }: SizeEvaluation): boolean =>
 /** Tries the values that a search yields, and adds them to `tried`. Returns `undefined` if it is interrupted. */
 async function follow(
   search: ReturnType<typeof searchSize>,
-  tried: Tried[],
+  tried: TestedValue[],
   options: SizingOptions,
   mayScout: boolean,
 ): Promise<Found | undefined> {
@@ -121,7 +121,10 @@ async function follow(
 }
 
 /** A value on which the result rests, and which has only been scouted. */
-function scoutedEnd({ goal, answer, nextCheaper }: Found, tried: readonly Tried[]): Tried | undefined {
+function scoutedEnd(
+  { goal, answer, nextCheaper }: Found,
+  tried: readonly TestedValue[],
+): TestedValue | undefined {
   const sorted = cheapestFirst(goal, verdictsOf(tried));
   const cheaper =
     answer === null
@@ -142,7 +145,7 @@ const FAILURE_PRECISION = 0.2;
 /** A load between the inconclusive ones and a distant failure. Without it, the result would not show where the limit is. */
 function nearerFailure(
   { goal, answer }: Found,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   { whole, precision, near }: Range,
 ): number | undefined {
   if (answer === null || goal !== 'largest' || near === undefined) return undefined;
@@ -150,7 +153,7 @@ function nearerFailure(
   const at = above.findIndex(({ verdict }) => verdict === 'fail');
   return at < 1
     ? undefined
-    : between(
+    : valueBetween(
         { whole, precision: Math.max(precision, FAILURE_PRECISION) },
         above[at - 1]!.number,
         above[at]!.number,
@@ -168,7 +171,7 @@ const SPENT = { gap: 4, runs: 6 };
 /** Whether large runs have come close to an inconclusive value or to saturation, where each value takes the most runs. */
 function isBlurred(
   { answer, nextCheaper }: Found,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   { range, isSpent }: SizingOptions,
 ): boolean {
   const verdicts = verdictsOf(tried);
@@ -197,7 +200,7 @@ function isBlurred(
  */
 function isWithinTolerance(
   { answer, nextCheaper }: Found,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   { range, tolerance = 0 }: SizingOptions,
 ): boolean {
   const [met, missed] = [answer, nextCheaper].map(
@@ -227,7 +230,7 @@ const SAMPLE = 1 / 4;
  */
 async function isSuspect(
   number: number,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   { scenarioAt, run, seeds }: SizingOptions,
 ): Promise<boolean> {
   if (tried.some((each) => each.number === number)) return false;
@@ -247,7 +250,7 @@ async function isSuspect(
   return trial?.values[0] === true;
 }
 
-function positionOf(number: number, tried: readonly Tried[], options: SizingOptions) {
+function positionOf(number: number, tried: readonly TestedValue[], options: SizingOptions) {
   const left = valuesLeft(bestSoFar(verdictsOf(tried), options.goal, options.goalByDefault), options.range);
   return { number, tried: tried.length, left: Math.max(0, left - 1) };
 }
@@ -255,9 +258,9 @@ function positionOf(number: number, tried: readonly Tried[], options: SizingOpti
 /** Evaluates a value, with longer runs if these are too short. Returns `undefined` if interrupted. */
 export async function evaluateValue(
   value: { readonly number: number } & Values,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   options: Omit<SizingOptions, 'range' | 'goal' | 'goalByDefault' | 'describe'>,
-): Promise<Tried | undefined> {
+): Promise<TestedValue | undefined> {
   const { scenarioAt, run, loadsOf } = options;
   const isSpent = options.isSpent?.(tried) === true;
   const all = isSpent ? options.seeds.slice(0, SPENT.runs) : options.seeds;

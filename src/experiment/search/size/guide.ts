@@ -14,7 +14,7 @@ import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import type { Axis } from './axis.js';
-import type { Tried } from './outcome.js';
+import type { TestedValue } from './outcome.js';
 import type { Goal, Guide, Range } from './search.js';
 
 /** A run with this many events takes a noticeable part of a second. */
@@ -24,11 +24,14 @@ const NEAR_BOUND = 0.5;
 /** Runs whose values differ by a larger share, or whose metrics by a larger factor, say little about those between. */
 const INTERPOLATED_MAX = { values: 0.3, metrics: 8 };
 
-export const isCostly = (tried: readonly Tried[]): boolean =>
+export const isCostly = (tried: readonly TestedValue[]): boolean =>
   tried.some(({ evaluation }) => evaluation.events >= COSTLY_EVENTS);
 
 /** `tried` grows as the search goes on. */
-export function guideOf(tried: readonly Tried[], saturation?: (value: Tried) => number | undefined): Guide {
+export function guideOf(
+  tried: readonly TestedValue[],
+  saturation?: (value: TestedValue) => number | undefined,
+): Guide {
   const at = (value: number) => tried.find(({ number }) => number === value)!;
   return {
     saturation: (value) => saturation?.(at(value)),
@@ -38,7 +41,7 @@ export function guideOf(tried: readonly Tried[], saturation?: (value: Tried) => 
 }
 
 /** Interpolates the logarithm of each metric, because queues make it rise ever faster. */
-function crossingOf(passed: Tried, failed: Tried): number | undefined {
+function crossingOf(passed: TestedValue, failed: TestedValue): number | undefined {
   const { isGrowing, reasons } = failed.evaluation;
   const isWide = Math.abs(failed.number - passed.number) > INTERPOLATED_MAX.values * passed.number;
   if (isWide || isGrowing || reasons.some(isOfInvalidRun)) return undefined;
@@ -57,7 +60,7 @@ function crossingOf(passed: Tried, failed: Tried): number | undefined {
 export function saturationOf(
   { path, unit }: Axis['parameter'],
   scenario: Scenario,
-  { number, evaluation: { load, busiest, bounds, verdict, metrics }, leaning }: Tried,
+  { number, evaluation: { load, busiest, bounds, verdict, metrics }, leaning }: TestedValue,
 ): number | undefined {
   // A design that is near its bound may be limited by its busiest period, such as that of a fault.
   const isNear = (leaning ?? verdict) === 'pass' && bounds.some((each) => usedBy(each) >= NEAR_BOUND);

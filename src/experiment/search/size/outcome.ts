@@ -26,11 +26,11 @@ export type SizingOutcome = Pick<
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
   /** All values that were tried, in the order of `steps`, and the value that is the answer. */
-  readonly tried: readonly Tried[];
-  readonly chosen: Tried | undefined;
+  readonly tried: readonly TestedValue[];
+  readonly chosen: TestedValue | undefined;
 };
 
-export interface Tried {
+export interface TestedValue {
   readonly number: number;
   readonly evaluation: SizeEvaluation;
   /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */
@@ -48,7 +48,7 @@ export type Describe = (number: number) => { readonly text: string; readonly num
 /** Builds the outcome; `finished` is `undefined` if the search was interrupted. */
 export function outcomeOf(
   finished: Found | undefined,
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   describe: Describe,
   goals: { readonly goal: Goal | undefined; readonly goalByDefault: Goal },
 ): SizingOutcome {
@@ -58,7 +58,7 @@ export function outcomeOf(
   const deciding = decidingBound(telling(at(found.nextCheaper), goal, tried), tried);
   const { bounds = [], budget = [] } = tried[0]?.evaluation ?? {};
   const { text, metric } = bounds[deciding] ?? {};
-  const stepOf = (one: Tried | undefined) => (one === undefined ? null : step(one, deciding, describe));
+  const stepOf = (one: TestedValue | undefined) => (one === undefined ? null : step(one, deciding, describe));
   const smallest = at(found.answer);
   const isAffordable = smallest === undefined || overBudget(smallest.evaluation).length === 0;
   const answer = isAffordable ? smallest : undefined;
@@ -87,19 +87,23 @@ export function outcomeOf(
   };
 }
 
-export const verdictsOf = (tried: readonly Tried[]) =>
+export const verdictsOf = (tried: readonly TestedValue[]) =>
   tried.map(({ number, evaluation, leaning }) => ({ number, verdict: leaning ?? evaluation.verdict }));
 
 /** Runs that were too short leave all bounds undecided. The nearest failure beyond them then shows which bound decides. */
-function telling(next: Tried | undefined, goal: Goal, tried: readonly Tried[]): Tried | undefined {
+function telling(
+  next: TestedValue | undefined,
+  goal: Goal,
+  tried: readonly TestedValue[],
+): TestedValue | undefined {
   if (next?.evaluation.longer === undefined) return next;
-  const beyond = ({ number }: Tried) => (goal === 'largest' ? 1 : -1) * (number - next.number);
+  const beyond = ({ number }: TestedValue) => (goal === 'largest' ? 1 : -1) * (number - next.number);
   const failed = tried.filter((each) => each.evaluation.verdict === 'fail' && beyond(each) > 0);
   return greatest(failed, (each) => -beyond(each));
 }
 
 /** The index of the bound that the next cheaper value violates or, if it violates none, of the bound that changes most. */
-export function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
+export function decidingBound(nextCheaper: TestedValue | undefined, tried: readonly TestedValue[]): number {
   const failed = tried.filter(({ evaluation }) => evaluation.verdict === 'fail');
   const failing =
     nextCheaper ?? failed.find(({ evaluation }) => !evaluation.isGrowing) ?? failed[0] ?? tried[0];
@@ -127,14 +131,14 @@ export const overBudget = ({ budget }: SizeEvaluation): readonly BoundResult[] =
   budget.filter(({ verdict, metric }) => verdict === 'fail' || isViolated(metric));
 
 /** The expectations that had no verdict at the answer, each with its checker's explanation. */
-export const unevaluatedIn = (answer: Tried | undefined): readonly string[] =>
+export const unevaluatedIn = (answer: TestedValue | undefined): readonly string[] =>
   answer?.evaluation.unevaluated.map(
     ({ text, reason, observed }) =>
       `${text}: ${reason && 'explanation' in reason ? reason.explanation : observed}`,
   ) ?? [];
 
 export function step(
-  { number, evaluation, duration, requestedDuration }: Tried,
+  { number, evaluation, duration, requestedDuration }: TestedValue,
   deciding: number,
   describe: Describe,
 ): SizingStep {
@@ -172,7 +176,7 @@ const shownMetric = (
     ? { ...metric, value: null, ciLow: null, ciHigh: null, missing: 'growing' }
     : metric;
 
-function notesOf(goal: Goal, tried: readonly Tried[], describe: Describe): readonly string[] {
+function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe): readonly string[] {
   const notes: string[] = [];
   const clash = contradiction(goal, verdictsOf(tried));
   if (clash !== undefined) {
@@ -185,8 +189,8 @@ function notesOf(goal: Goal, tried: readonly Tried[], describe: Describe): reado
 }
 
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
-export function lengthNote(tried: readonly Tried[], describe: Describe): readonly string[] {
-  const longest = tried.reduce<Tried | undefined>(
+export function lengthNote(tried: readonly TestedValue[], describe: Describe): readonly string[] {
+  const longest = tried.reduce<TestedValue | undefined>(
     (most, each) => (each.duration > (most?.duration ?? each.requestedDuration) ? each : most),
     undefined,
   );

@@ -13,7 +13,7 @@ import type { RunOutcome } from '../../run/job.js';
 import { needsPilots } from '../../run/warm-up.js';
 import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
 import { createSizeEvaluator } from './evaluate.js';
-import type { Tried } from './outcome.js';
+import type { TestedValue } from './outcome.js';
 import type { RunValue, Values } from './value-runs.js';
 
 /** One run suffices if the tightest metric uses less or more of its bound than this. */
@@ -27,7 +27,7 @@ export async function scoutValue(
     readonly run: RunValue;
     loadsOf?(scenario: Scenario): SizeEvaluatorOptions['loads'];
   },
-): Promise<Tried | undefined> {
+): Promise<TestedValue | undefined> {
   const { scenarioAt, run, seeds, loadsOf } = options;
   const scenario = scenarioAt(value.number);
   const variant = { ...scenario, stopsIfHopeless: !needsPilots(scenario) };

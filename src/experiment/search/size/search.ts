@@ -141,7 +141,7 @@ function* ladder(range: Range, { isCostly }: Guide): Generator<number, void, voi
   const { from, to, open } = range;
   for (let value = from; value < to; value = open ? value * 2 : to) yield value;
   // Bisection needs the middle in any case, and its verdict may make the far end unnecessary.
-  const middle = !open && isCostly?.() ? between(range, from, to) : undefined;
+  const middle = !open && isCostly?.() ? valueBetween(range, from, to) : undefined;
   if (middle !== undefined) yield middle;
   yield to;
 }
@@ -179,7 +179,7 @@ function* bisect(
 ): Generator<number, Found, SizeVerdict> {
   for (let steps = 1; answer !== null && nextCheaper !== null; steps++) {
     const [low, high] = [Math.min(answer, nextCheaper), Math.max(answer, nextCheaper)];
-    const middle = between(range, low, high);
+    const middle = valueBetween(range, low, high);
     if (middle === undefined) break;
     const crossing = steps % GUESSES_PER_HALVING === 0 ? undefined : request.crossing?.(answer, nextCheaper);
     const value: number = (crossing !== undefined && beside(range, crossing, low, high)) || middle;
@@ -234,7 +234,7 @@ function* fromOverload(range: Range, request: Probe): Generator<number, Found | 
   const around = { ...range, to: Math.min(to, 2 * value) };
   const found = yield* fromEstimate(around, { value, stride: ACROSS }, request, 'smallest');
   if (found.answer === null) return undefined;
-  return { ...found, distant: between(range, found.answer, Math.min(to, found.answer * WIDE)) };
+  return { ...found, distant: valueBetween(range, found.answer, Math.min(to, found.answer * WIDE)) };
 }
 
 /** Finds the largest load. It raises the load until the predicted saturation is within reach, and continues there. */
@@ -316,7 +316,7 @@ function* largest(range: Range, request: Probe): Generator<number, Found, SizeVe
   // Even if no value has passed so far, a value between the lower end and the first failure may pass.
   let low = answer ?? ((yield* request(range.from)) === 'fail' ? null : range.from);
   while (low !== null && above !== null) {
-    const middle = between(range, low, above);
+    const middle = valueBetween(range, low, above);
     if (middle === undefined) break;
     const verdict = yield* request(middle);
     if (verdict === 'pass') [low, answer] = [middle, middle];
@@ -337,9 +337,9 @@ function* probeAround(
   const [low, high] = goal === 'smallest' ? [nextCheaper, safe] : [safe, nextCheaper];
   const far = (value: number) => (open ? Math.min(to, value * WIDE) : to);
   const probes = [
-    low === null ? undefined : between(range, from, low),
-    high === null ? undefined : between(range, high, far(high)),
-    answer === null && !open ? between(range, from, to) : undefined,
+    low === null ? undefined : valueBetween(range, from, low),
+    high === null ? undefined : valueBetween(range, high, far(high)),
+    answer === null && !open ? valueBetween(range, from, to) : undefined,
   ];
   for (const probe of probes) if (probe !== undefined) yield* request(probe);
 }
@@ -348,7 +348,7 @@ function* probeAround(
 const WIDE = 4;
 
 /** A value strictly between two others, or `undefined` if they are neighbours. */
-export function between(
+export function valueBetween(
   { whole, precision }: Pick<Range, 'whole' | 'precision'>,
   low: number,
   high: number,

@@ -2,11 +2,11 @@
 
 import { listed } from '../../../kernel/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Tried } from './outcome.js';
+import type { TestedValue } from './outcome.js';
 
 /** Returns at most one warning, and none unless every tested value fails. */
 export function survivalNotes(
-  tried: readonly Tried[],
+  tried: readonly TestedValue[],
   scenarioAt: (number: number) => Scenario,
 ): readonly string[] {
   if (tried.some(({ evaluation }) => evaluation.verdict !== 'fail')) return [];

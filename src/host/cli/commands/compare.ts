@@ -9,7 +9,7 @@ import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
 import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
-import type { Both } from '../../../experiment/search/compare.js';
+import type { ScenarioPair } from '../../../experiment/search/compare.js';
 import { labelsOf } from '../../../experiment/search/sweep.js';
 import { combineDigests } from '../../../kernel/digest.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
@@ -18,7 +18,7 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
-import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
+import { homeOf, keepAndPrint, type OutputOptions, scenarioNameOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -36,12 +36,12 @@ export async function compare(a: string, b: string | undefined, options: Compare
     throw new UsageError(
       `compare takes two files, or one file and a change: compare ${a} --set nodes.db.count=5`,
     );
-  const files: Both<string> = [a, b ?? a];
+  const files: ScenarioPair<string> = [a, b ?? a];
   const designs = [
     { source: openScenario(a), settings: [] },
     { source: openScenario(files[1]), settings },
   ] as const;
-  const loaded: Both<LoadedScenario> = [
+  const loaded: ScenarioPair<LoadedScenario> = [
     await designs[0].source.load(),
     await designs[1].source.load(settings),
   ];
@@ -79,7 +79,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
 }
 
 /** The assumptions of both designs. An assumption that applies to only one design is marked with its letter. */
-function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
+function assumptionsOfBoth(loaded: ScenarioPair<LoadedScenario>): Assumption[] {
   const [a, b] = [assumptionsOf(loaded[0]), assumptionsOf(loaded[1])];
   const isIn = (all: readonly Assumption[], { topic, text, settings }: Assumption) =>
     all.some((each) => each.topic === topic && each.text === text && each.settings === settings);
@@ -95,14 +95,14 @@ function assumptionsOfBoth(loaded: Both<LoadedScenario>): Assumption[] {
  * equal, the file names.
  */
 function namesOf(
-  files: Both<string>,
-  loaded: Both<LoadedScenario>,
+  files: ScenarioPair<string>,
+  loaded: ScenarioPair<LoadedScenario>,
   settings: readonly Setting[],
-): Both<string> {
+): ScenarioPair<string> {
   const labels = labelsOf(settings.map(({ path }) => path));
   const set = settings.map(({ value }, i) => `${labels[i]} ${value}`).join(', ');
   if (files[0] === files[1]) return ['baseline', set];
   const [a, b] = loaded.map(({ scenario }) => scenario.name) as [string, string];
-  const names: Both<string> = a === b ? [nameOf(files[0]), nameOf(files[1])] : [a, b];
+  const names: ScenarioPair<string> = a === b ? [scenarioNameOf(files[0]), scenarioNameOf(files[1])] : [a, b];
   return [names[0], set === '' ? names[1] : `${names[1]}, ${set}`];
 }

@@ -1,7 +1,7 @@
 /** `foretell determinism`: checks that a scenario and seed always give the same run, or finds the first difference. */
 
 import { determinismText } from '../../../../reports/pages/determinism-page.js';
-import type { Against } from '../../../analysis/results/determinism.js';
+import type { ComparedVariation } from '../../../analysis/results/determinism.js';
 import { compareRuns } from '../../../experiment/run/determinism.js';
 import { loadScenario } from '../../files/scenario-file.js';
 import { EXIT } from '../exit.js';
@@ -11,7 +11,7 @@ import { settingsOf } from '../settings.js';
 export interface DeterminismOptions {
   readonly seed?: string;
   readonly set?: readonly string[];
-  readonly against?: Against;
+  readonly against?: ComparedVariation;
   readonly json?: boolean;
 }
 

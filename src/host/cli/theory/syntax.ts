@@ -1,7 +1,7 @@
 /** Parsers for the option values of `foretell theory`: times, distributions, and compound values such as `web:100/s`. */
 import { SERVERS_MAX } from '../../../analysis/stats/theory.js';
 import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
-import { all, andThen } from '../../../language/arguments.js';
+import { andThen, readEach } from '../../../language/arguments.js';
 import {
   type Distribution,
   inSeconds,
@@ -58,7 +58,7 @@ export function readParts<const S extends ArgumentSpecs>(
 ): Read<ValuesOf<S>> {
   const match = pattern.exec(text);
   if (match === null) return fail(WHOLE, expected, text);
-  const entries = all([...Object.entries(parts).entries()], ([i, [name, spec]]) =>
+  const entries = readEach([...Object.entries(parts).entries()], ([i, [name, spec]]) =>
     andThen(readValue(match[i + 1] ?? spec.byDefault!, spec, { name }), (value) =>
       ok([name, value] as const),
     ),

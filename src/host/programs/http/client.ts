@@ -7,6 +7,7 @@ import type { HostClient } from '../runtime/host.js';
 import { serveModel } from './models.js';
 import type { ProcessPort } from './port.js';
 import {
+  bodyForLog,
   bytesOf,
   type Head,
   type HeaderList,
@@ -14,7 +15,6 @@ import {
   parserOf,
   type Receiver,
   requestBytes,
-  shown,
 } from './wire.js';
 
 const CONNECT_TIMEOUT = 10 * SECOND;
@@ -56,7 +56,7 @@ export class HttpClient implements HostClient {
     const exchange = new Exchange(this, id, method, url.host + target, address.kind === 'program');
     if (machine.isLogging)
       machine.log({
-        text: `sends ${exchange.name}${shown(body)}`,
+        text: `sends ${exchange.name}${bodyForLog(body)}`,
         level: address.kind === 'model' && method !== 'GET' ? 'normal' : 'detail',
         isMessage: true,
       });
@@ -152,7 +152,7 @@ class Exchange implements SocketEvents, Receiver {
     this.bytes = '';
     if (isComplete) this.close();
     if (arrived !== undefined && machine.isLogging) {
-      const text = `gets ${arrived.status}${shown(bytes)} for ${this.name}`;
+      const text = `gets ${arrived.status}${bodyForLog(bytes)} for ${this.name}`;
       const isDriver = machine.isDriver && arrived.status < 400;
       machine.log({ text, level: isDriver ? 'detail' : 'normal', from: this.responder ?? this.socket.peer });
     }

@@ -4,6 +4,7 @@ import type { HostServer } from '../runtime/host.js';
 import { retryHeader, STATUS_OF_FAILURE } from './models.js';
 import type { ProcessPort } from './port.js';
 import {
+  bodyForLog,
   bytesOf,
   chunkOf,
   dateOf,
@@ -12,7 +13,6 @@ import {
   headerOf,
   messageParser,
   responseHead,
-  shown,
 } from './wire.js';
 
 interface Pending {
@@ -45,7 +45,7 @@ export class HttpServer implements HostServer {
     const { socket, head } = pending;
     if (machine.isLogging)
       machine.log({
-        text: `receives ${head.method} ${head.target}${shown(body)}`,
+        text: `receives ${head.method} ${head.target}${bodyForLog(body)}`,
         level: 'detail',
         from: socket.peer,
       });
@@ -81,7 +81,7 @@ export class HttpServer implements HostServer {
     const length = declared !== undefined ? Number(declared) : isStreamed ? undefined : body.length;
     if (process.machine.isLogging)
       process.machine.log({
-        text: `responds ${status}${shown(body)} to ${head.method} ${head.target}`,
+        text: `responds ${status}${bodyForLog(body)} to ${head.method} ${head.target}`,
         level: 'detail',
         isMessage: true,
         origin: pending.origin,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../model/message.js';
 import type { Machine } from '../../../model/program.js';
-import { type Head, headerOf, messageParser, type Parser, shown } from './wire.js';
+import { bodyForLog, type Head, headerOf, messageParser, type Parser } from './wire.js';
 
 const REQUEST_LINE = /^[A-Z-]+ \S+ HTTP\/1/;
 
@@ -52,12 +52,12 @@ export class Tap {
     const { origin } = machine;
     const name = `${method} ${isClient ? (headerOf(headers, 'host') ?? '') : ''}${target}`;
     const level = this.isToModel && method !== 'GET' ? 'normal' : 'detail';
-    if (isClient) machine.log({ text: `sends ${name}${shown(body)}`, level, isMessage: true });
-    else machine.log({ text: `receives ${name}${shown(body)}`, level, from: this.peer() });
+    if (isClient) machine.log({ text: `sends ${name}${bodyForLog(body)}`, level, isMessage: true });
+    else machine.log({ text: `receives ${name}${bodyForLog(body)}`, level, from: this.peer() });
     const respond = ({ status }: Head, bytes: string) => {
       if (status < 200) return;
       this.pending.shift();
-      const what = `${status}${shown(bytes)}`;
+      const what = `${status}${bodyForLog(bytes)}`;
       if (!isClient) machine.log({ text: `responds ${what} to ${name}`, level, isMessage: true, origin });
       else {
         const isRoutine = machine.isDriver && status < 400;

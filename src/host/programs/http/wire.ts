@@ -189,4 +189,4 @@ export function clipped(text: string): string {
 }
 
 /** A body for the log, with a leading space unless it is empty. */
-export const shown = (bytes: string): string => (bytes === '' ? '' : ` ${clipped(textOf(bytes))}`);
+export const bodyForLog = (bytes: string): string => (bytes === '' ? '' : ` ${clipped(textOf(bytes))}`);

@@ -7,7 +7,7 @@
 import { type Choose, chance, spread } from '../../../kernel/choose.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Selector } from '../../../language/selectors/selector.js';
-import type { Action, When } from '../action.js';
+import type { Action, FaultTiming } from '../action.js';
 import type { OnNodes } from '../hits-nodes.js';
 import type { Moment, Target } from './cluster.js';
 import { mayHit } from './nodes.js';
@@ -29,7 +29,7 @@ const PPM = 1e-6;
 export function generateDrift(
   choose: Choose,
   group: Target,
-  when: When & { readonly nodes: Selector },
+  when: FaultTiming & { readonly nodes: Selector },
   others: Moment['others'],
 ): number {
   if (group.driftMax === Infinity) return signed(choose, Math.round(spread(choose, 100, DRIFT_MAX_PPM)));
@@ -44,7 +44,12 @@ export function generateDrift(
 const signed = (choose: Choose, ppm: number): number => (chance(choose, 0.5) ? ppm : -ppm) / 1e6;
 
 /** Returns how much more this node's clock may drift, in ppm, after subtracting overlapping drift faults. */
-function leftFor({ name, driftMax }: Target, index: number, when: When, others: Moment['others']): number {
+function leftFor(
+  { name, driftMax }: Target,
+  index: number,
+  when: FaultTiming,
+  others: Moment['others'],
+): number {
   let left = Math.floor(driftMax / PPM + 1e-6);
   for (const other of others) {
     const { action } = other;

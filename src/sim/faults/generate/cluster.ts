@@ -3,7 +3,7 @@
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { AdminRequest, FaultKind } from '../../../model/model.js';
-import type { Action, When } from '../action.js';
+import type { Action, FaultTiming } from '../action.js';
 
 /** A node group that faults may hit. */
 export interface Target {
@@ -76,10 +76,10 @@ export interface Cluster {
 }
 
 /** The timing of the fault to generate, and the other faults in the plan. */
-export interface Moment extends When {
+export interface Moment extends FaultTiming {
   /** Nodes to hit; any if `undefined`. */
   readonly nodes: Selector | undefined;
-  readonly others: readonly (When & { readonly action: Action })[];
+  readonly others: readonly (FaultTiming & { readonly action: Action })[];
   /** For clock faults: whether to generate a jump close to a timeout or lease of the models. */
   readonly jumps?: boolean;
 }

@@ -4,7 +4,7 @@
  * Used for the network of a whole run and for links that degrade for a while.
  */
 
-import { type Choose, chance, oneOf, some, spread, weighted } from '../../../kernel/choose.js';
+import { type Choose, chance, oneOf, randomSubset, spread, weighted } from '../../../kernel/choose.js';
 import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { type Distribution, lognormalFromPercentiles } from '../../../language/distributions/index.js';
 import type { Link } from '../../../language/links/link.js';
@@ -85,7 +85,7 @@ export function linkProperties({ never, inOrder, healedAt }: Cluster): readonly 
 
 export function generateLink(choose: Choose, cluster: Cluster): Partial<Link> {
   const properties = linkProperties(cluster);
-  const picked = some(choose, properties, chance(choose, 0.6) ? 1 : 2);
+  const picked = randomSubset(choose, properties, chance(choose, 0.6) ? 1 : 2);
   return Object.assign(
     {},
     ...LINK_ORDER.filter((key) => picked.includes(key)).map((key) => drawProperty(choose, key, cluster)),

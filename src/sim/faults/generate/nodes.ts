@@ -3,7 +3,7 @@
  *
  * Prefers roles such as the leader, which matter most in most protocols.
  */
-import { type Choose, chance, oneOf, some, weighted } from '../../../kernel/choose.js';
+import { type Choose, chance, oneOf, randomSubset, weighted } from '../../../kernel/choose.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Moment, Target } from './cluster.js';
 
@@ -88,7 +88,7 @@ export function generateAnchor(choose: Choose, group: Named): Selector {
 /** Generates a selector that names `count` nodes. */
 export function generateMembers(choose: Choose, group: Named, count: number): Selector {
   const all = Array.from({ length: group.count }, (_, i) => i + 1);
-  return union(some(choose, all, count).map((index) => nodeOf(group, index)));
+  return union(randomSubset(choose, all, count).map((index) => nodeOf(group, index)));
 }
 
 /** Whether resolving the selector twice at the same instant can give different nodes. */

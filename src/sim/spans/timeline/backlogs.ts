@@ -77,7 +77,7 @@ export function backlogsOf(
       peak,
       from,
       to,
-      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}`,
+      text: `A backlog builds up at ${resourcePhrase(resource)}, with ${size}. ${ratesOf(resource, step, period, { from, to })}`,
     };
   });
 }
@@ -104,7 +104,7 @@ export function joinInputs(backlogs: readonly Sized[]): readonly Sized[] {
   return [...backlogs.filter(({ resource }) => !resource.isInput), ...joined];
 }
 
-export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name} of ${group}`;
+export const resourcePhrase = ({ name, group }: ResourceMetrics): string => `the ${name} of ${group}`;
 
 /**
  * Describes the arrival and completion rates from the start of a period until the overload ends. Over a whole run, the

@@ -4,7 +4,7 @@ import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/r
 import { sumOf } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Period, ratio } from '../series.js';
-import { type Backlog, nameOf, rangesAbove } from './backlogs.js';
+import { type Backlog, rangesAbove, resourcePhrase } from './backlogs.js';
 
 /** The smallest share of rejected work that is reported. */
 const REJECTED_MIN = 0.01;
@@ -29,7 +29,7 @@ export function rejectionsOf(resource: ResourceMetrics, step: Duration, end: Ins
     return {
       from: first * step,
       to: last === windows.length - 1 ? Infinity : (last + 1) * step,
-      text: `The limit of ${isRate ? formatRate(capacity) : formatCount(capacity)} for ${nameOf(resource)} is reached, and ${share} of the requests are rejected there.`,
+      text: `The limit of ${isRate ? formatRate(capacity) : formatCount(capacity)} for ${resourcePhrase(resource)} is reached, and ${share} of the requests are rejected there.`,
     };
   });
 }
@@ -55,7 +55,7 @@ export function contentionOf(resource: ResourceMetrics, step: Duration, period: 
     return {
       from: first * step,
       to: last === windows.length - 1 ? Infinity : (last + 1) * step,
-      text: `Requests queue for ${nameOf(resource)}, with ${waiting} waiting on average. Its utilisation over the run is ${formatRatio(utilisation, 2)}.`,
+      text: `Requests queue for ${resourcePhrase(resource)}, with ${waiting} waiting on average. Its utilisation over the run is ${formatRatio(utilisation, 2)}.`,
     };
   });
 }

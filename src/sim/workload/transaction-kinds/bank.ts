@@ -1,11 +1,18 @@
 /** `transfer` and `audit`: Jepsen's bank test. Accounts start at 0 and have credit, so stores need no initial data. */
-import { type By, by, distinctKeys, read, some, type TransactionKeyword } from './keyword.js';
+import {
+  countParameter,
+  distinctKeys,
+  read,
+  type TransactionKeyword,
+  type UpdateMethod,
+  updateMethodParameter,
+} from './keyword.js';
 
 export interface Transfer {
   readonly kind: 'transfer';
   readonly most: number;
   readonly credit: number;
-  readonly by: By;
+  readonly by: UpdateMethod;
 }
 
 export interface Audit {
@@ -17,7 +24,11 @@ export const transfer: TransactionKeyword<Transfer> = {
   about:
     'Moves an amount between 1 and `most` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write`, the application reads the balances and writes new ones. With `by=for-update`, it also locks the rows that it reads. With `by=add`, the store updates the balances in place.',
   example: 'transfer(20, by=for-update)',
-  arguments: { most: some(5), credit: some(100), by: by('read-write') },
+  arguments: {
+    most: countParameter(5),
+    credit: countParameter(100),
+    by: updateMethodParameter('read-write'),
+  },
   data: () => 'numbers',
   draw(kind, source) {
     const [from, to] = distinctKeys(2, source) as [number, number];

@@ -1,11 +1,18 @@
 /** Transactions that add one to a counter. A counter k with n rows uses the keys k × n to k × n + n - 1. */
 import type { MicroOp } from '../../../model/transaction.js';
-import { type By, by, read, some, type TransactionKeyword, tooLong } from './keyword.js';
+import {
+  countParameter,
+  read,
+  type TransactionKeyword,
+  tooLong,
+  type UpdateMethod,
+  updateMethodParameter,
+} from './keyword.js';
 
 export interface Increment {
   readonly kind: 'increment';
   readonly rows: number;
-  readonly by: By;
+  readonly by: UpdateMethod;
 }
 
 export interface IncrementAll {
@@ -22,7 +29,7 @@ export const increment: TransactionKeyword<Increment> = {
   name: 'increment',
   about: 'Adds one to a random row of a counter. The argument `by` works as for `transfer`.',
   example: 'increment(8)',
-  arguments: { rows: some(1), by: by('add') },
+  arguments: { rows: countParameter(1), by: updateMethodParameter('add') },
   data: () => 'numbers',
   draw(kind, source) {
     const row = source.key() * kind.rows + Math.floor(source.uniform() * kind.rows);
@@ -49,7 +56,11 @@ export const reserve: TransactionKeyword<Reserve> = {
   about:
     'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row. Write skew is therefore possible if `rows` is above 1. The argument `by` works as for `transfer`.',
   example: 'reserve(5000, by=add)',
-  arguments: { stock: { is: 'count', positive: true }, rows: some(1), by: by('read-write') },
+  arguments: {
+    stock: { is: 'count', positive: true },
+    rows: countParameter(1),
+    by: updateMethodParameter('read-write'),
+  },
   data: () => 'numbers',
   misfit: ({ rows }) => tooLong(rows),
   draw(kind, source): readonly MicroOp[] {

@@ -1,5 +1,5 @@
 /** The `exactly` transaction, whose operations are listed in the scenario file. */
-import { all, andThen, type Call, wholeOf } from '../../../language/arguments.js';
+import { andThen, type Call, readEach, wholeOf } from '../../../language/arguments.js';
 import { type Expression, fail, ok, show } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
 import type { Access } from '../../../model/transaction.js';
@@ -43,7 +43,7 @@ export const exactly: TransactionKeyword<Exactly> = {
 
 export function readExactly(call: Expression): Read<Exactly> {
   if (call.kind !== 'call' || call.args.length === 0) return fail(call, exactly.example, show(call));
-  return andThen(all(call.args, readOp), (ops) => ok({ kind: 'exactly', ops }));
+  return andThen(readEach(call.args, readOp), (ops) => ok({ kind: 'exactly', ops }));
 }
 
 export const printExactly = ({ ops }: Exactly): string =>

@@ -31,15 +31,15 @@ export interface TransactionKeyword<K> extends Variant {
 }
 
 /** How a transaction updates a number: by a read and a write, by a locking read and a write, or by an atomic add. */
-export type By = 'read-write' | 'for-update' | 'add';
+export type UpdateMethod = 'read-write' | 'for-update' | 'add';
 
 const OPERATIONS_MAX = 10_000;
 /** The maximum number of random draws to find an unused key. After that, the next key in order is used. */
 const DRAWS_MAX = 8;
 
-export const some = (byDefault: number) =>
+export const countParameter = (byDefault: number) =>
   ({ is: 'count', positive: true, byDefault: `${byDefault}` }) as const;
-export const by = (byDefault: By) =>
+export const updateMethodParameter = (byDefault: UpdateMethod) =>
   ({ is: 'name', options: ['read-write', 'for-update', 'add'], byDefault }) as const;
 export const forUpdate = { is: 'flag', byDefault: 'false' } as const;
 

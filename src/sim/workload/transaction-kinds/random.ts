@@ -1,6 +1,6 @@
 /** Transactions of random reads and writes: the workloads of Elle (Kingsbury and Alvaro, VLDB 2020). */
 import type { Access } from '../../../model/transaction.js';
-import { forUpdate, read, some, type TransactionKeyword, tooLong } from './keyword.js';
+import { countParameter, forUpdate, read, type TransactionKeyword, tooLong } from './keyword.js';
 
 export interface Random {
   readonly kind: 'list-append' | 'registers';
@@ -18,7 +18,7 @@ const random = (name: Random['kind'], write: 'append' | 'w', about: string): Tra
   name,
   about,
   example: `${name}(6, reads=80%)`,
-  arguments: { length: some(4), reads: { is: 'ratio', byDefault: '50%' }, forUpdate },
+  arguments: { length: countParameter(4), reads: { is: 'ratio', byDefault: '50%' }, forUpdate },
   data: () => (write === 'w' ? 'registers' : 'lists'),
   misfit: ({ length }) => tooLong(length),
   draw(kind, source) {
@@ -43,7 +43,7 @@ export const readOnly: TransactionKeyword<ReadOnly> = {
   name: 'read-only',
   about: 'Reads the given number of random keys.',
   example: 'read-only(10)',
-  arguments: { length: some(4) },
+  arguments: { length: countParameter(4) },
   data: () => undefined,
   misfit: ({ length }) => tooLong(length),
   draw: ({ length }, source) => Array.from({ length }, () => read(source.key())),

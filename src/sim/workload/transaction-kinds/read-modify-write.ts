@@ -2,7 +2,14 @@
  * The `read-modify-write` transaction, which can expose lost updates and write skew (Berenson et al., 1995: P4, A5B).
  */
 import type { Access } from '../../../model/transaction.js';
-import { distinctKeys, forUpdate, read, some, type TransactionKeyword, tooLong } from './keyword.js';
+import {
+  countParameter,
+  distinctKeys,
+  forUpdate,
+  read,
+  type TransactionKeyword,
+  tooLong,
+} from './keyword.js';
 
 export interface ReadModifyWrite {
   readonly kind: 'read-modify-write';
@@ -15,7 +22,7 @@ export const readModifyWrite: TransactionKeyword<ReadModifyWrite> = {
   name: 'read-modify-write',
   about: 'Reads several distinct registers, then writes some of them.',
   example: 'read-modify-write(3, 2, forUpdate=true)',
-  arguments: { reads: some(2), writes: some(1), forUpdate },
+  arguments: { reads: countParameter(2), writes: countParameter(1), forUpdate },
   data: () => 'registers',
   misfit: ({ reads, writes }) => (writes > reads ? 'no more writes than reads' : tooLong(reads)),
   draw(kind, source) {

@@ -10,7 +10,7 @@ import { invariant } from '../../../kernel/invariant.js';
 import { addProduct, addTo, difference, EXACT, SUM_CELLS } from '../../../kernel/sum.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Job } from './job.js';
-import type { Now } from './watch.js';
+import type { TimeSource } from './watch.js';
 
 export type StationAudit = RunRecord['audits'][number];
 
@@ -46,7 +46,7 @@ export class Counters {
   private busyAtEnd = 0;
   private before = { busy: 0, present: 0 };
 
-  constructor(private readonly clock: Now) {}
+  constructor(private readonly clock: TimeSource) {}
 
   /** The time integrals of the numbers of busy servers and of jobs, including the warm-up. */
   totals(): { busy: number; present: number } {

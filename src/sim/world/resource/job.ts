@@ -11,7 +11,7 @@ import type { ServeOptions, Ticket, WorkOptions } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 
 /** A message to the node itself, or a function that resumes a process. */
-export type Done = Message | ((how?: 'shed') => void);
+export type JobCompletion = Message | ((how?: 'shed') => void);
 
 /** The methods of a resource that can be called through one of its jobs. */
 export interface JobOwner {
@@ -20,7 +20,7 @@ export interface JobOwner {
   /** Continues a job whose event occurred during a pause. */
   catchUp(job: Job): void;
   /** Overload control drops a waiting job. */
-  shed(job: Job, notice: Done | undefined): void;
+  shed(job: Job, notice: JobCompletion | undefined): void;
 }
 
 /**
@@ -69,9 +69,9 @@ const MAX_USES = 2 ** 28;
 export class Job {
   phase = FREE;
   uses = 0;
-  done: Done | undefined = undefined;
+  done: JobCompletion | undefined = undefined;
   /** Called or delivered when its service begins. */
-  started: Done | undefined = undefined;
+  started: JobCompletion | undefined = undefined;
   /** Whether any of `class`, `priority`, `key`, `weight` and `dropped` is set. */
   hasOptions = false;
   class: string | undefined = undefined;
@@ -171,7 +171,7 @@ export class Jobs {
  */
 export function shed(job: Job): void {
   const resume = job.done ?? job.started;
-  const notice: Done | undefined = typeof resume === 'function' ? () => resume('shed') : job.dropped;
+  const notice: JobCompletion | undefined = typeof resume === 'function' ? () => resume('shed') : job.dropped;
   job.station.shed(job, notice);
 }
 

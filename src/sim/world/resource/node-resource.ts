@@ -4,7 +4,7 @@ import type { ResourceUsage } from '../../../model/control-plane.js';
 import type { Occupancy, ServeOptions, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Counters } from './counters.js';
-import type { Done } from './job.js';
+import type { JobCompletion } from './job.js';
 
 export type JobOptions = ServeOptions<Message>;
 
@@ -17,9 +17,9 @@ export interface NodeResource {
   /** The argument `started` takes precedence over `options.started`. */
   serve(
     work: Duration,
-    done: Done | undefined,
+    done: JobCompletion | undefined,
     options: JobOptions | undefined,
-    started?: Done,
+    started?: JobCompletion,
   ): Ticket | undefined;
   release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   recordRejection(why: string): void;

@@ -3,7 +3,7 @@ import type { Kernel } from '../../../kernel/kernel.js';
 import type { Stream } from '../../../kernel/random.js';
 import type { Node } from '../node.js';
 import type { Observer } from '../observer.js';
-import type { Done } from './job.js';
+import type { JobCompletion } from './job.js';
 
 export interface StationPort {
   readonly kernel: Kernel;
@@ -14,9 +14,9 @@ export interface StationPort {
    */
   readonly event: number;
   /** Delivers a job's completion now. */
-  readonly done: (node: Node, done: Done) => void;
+  readonly done: (node: Node, done: JobCompletion) => void;
   /** Delivers a notification in a separate event, after the current one. */
-  readonly notify: (node: Node, done: Done) => void;
+  readonly notify: (node: Node, done: JobCompletion) => void;
   readonly stream: (purpose: string) => Stream;
   /** Runs the model's code in the context of the node. */
   readonly asNode: <T>(node: Node, run: () => T) => T;

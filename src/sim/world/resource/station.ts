@@ -19,8 +19,8 @@ import {
   AWAY,
   applyOptions,
   checkOptions,
-  type Done,
   type Job,
+  type JobCompletion,
   type JobOwner,
   type JobQueue,
   Jobs,
@@ -88,9 +88,9 @@ export class Station implements NodeResource, JobOwner {
 
   serve(
     work: Duration,
-    done: Done | undefined,
+    done: JobCompletion | undefined,
     options: JobOptions | undefined,
-    started?: Done,
+    started?: JobCompletion,
   ): Ticket | undefined {
     if (!(work >= 0)) throw new Error(`${this.name} was given ${work} ns of work`);
     if (options !== undefined) checkOptions(this.name, options);
@@ -160,7 +160,7 @@ export class Station implements NodeResource, JobOwner {
     } else if (this.servers.onEvent(job)) this.complete(job);
   }
 
-  shed(job: Job, notice: Done | undefined): void {
+  shed(job: Job, notice: JobCompletion | undefined): void {
     this.leaveQueue(job, 'shed');
     if (notice !== undefined) this.port.notify(this.node, notice);
   }

@@ -26,13 +26,13 @@ export interface StationWatch {
 }
 
 /** Provides the current time. Passing the time as an argument of each call would allocate memory. */
-export interface Now {
+export interface TimeSource {
   readonly now: Instant;
 }
 
 /** Creates the statistics collector for a group's resource. Called once for each resource. */
 export type WatchFor = (
-  clock: Now,
+  clock: TimeSource,
   group: string,
   members: readonly NodeId[],
   resource: string,

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import {
   ANOMALY_NAMES,
   forbiddenBy,
-  implied,
   ruledOutBy,
+  withGeneralisations,
 } from '../../../../src/analysis/check/transactions/anomalies.js';
 import {
   LEVELS,
@@ -301,6 +301,6 @@ describe('levels', () => {
           forbidden.has(anomaly),
         ]);
     }
-    expect(implied(['G0']).has('G1c-realtime')).toBe(true);
+    expect(withGeneralisations(['G0']).has('G1c-realtime')).toBe(true);
   });
 });

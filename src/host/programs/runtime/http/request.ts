@@ -2,7 +2,7 @@
 import type { Head } from '../../http/wire.js';
 import { system, unsupported } from '../border.js';
 import { nextTick } from '../loop.js';
-import { Buffer, coded, type Listener, Stream, within } from '../net/shared.js';
+import { Buffer, coded, type Listener, runInStore, Stream } from '../net/shared.js';
 import type { SocketOptions } from '../net/socket.js';
 import type { Agent, Created } from './agent.js';
 import { fieldsOf, type GivenHeaders } from './headers.js';
@@ -93,7 +93,7 @@ export class ClientRequest extends OutgoingMessage {
 
   onSocket(socket: HttpSocket | undefined, error?: Error | null): void {
     const start = () => (this.destroyed || error ? this.#giveUp(socket, error) : this.#attach(socket!));
-    nextTick(() => within(this.#store, start));
+    nextTick(() => runInStore(this.#store, start));
   }
 
   #giveUp(socket: HttpSocket | undefined, cause: Error | null | undefined): void {

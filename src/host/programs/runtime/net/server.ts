@@ -2,7 +2,7 @@
 import { system, unsupported } from '../border.js';
 import { listeners } from '../connections.js';
 import { nextTick } from '../loop.js';
-import { type Callback, coded, EventEmitter, type Listener, systemError, within } from './shared.js';
+import { type Callback, coded, EventEmitter, type Listener, runInStore, systemError } from './shared.js';
 import { endpointOf, Socket, type SocketOptions } from './socket.js';
 
 export interface ServerOptions {
@@ -52,7 +52,7 @@ export class Server extends EventEmitter {
     this.#address = { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port };
     const store = system.store();
     listeners.set(port, (id, from) =>
-      within(store, () => this.#accept(id, from.address, from.clientPort, port)),
+      runInStore(store, () => this.#accept(id, from.address, from.clientPort, port)),
     );
     nextTick(() => this.listening && this.emit('listening'));
     return this;

@@ -47,7 +47,7 @@ export const lengthOf = (chunk: Chunk, encoding?: string | null): number =>
   typeof chunk === 'string' ? native.Buffer.byteLength(chunk, encoding as BufferEncoding) : chunk.byteLength;
 
 /** Runs a callback with the `AsyncLocalStorage` stores that an object saved earlier. */
-export const within = (store: unknown, run: () => void): void =>
+export const runInStore = (store: unknown, run: () => void): void =>
   store === undefined ? run() : system.withStore(store, run);
 
 /** Node's classes are plain functions, so programs may call them without `new`. */

@@ -12,8 +12,8 @@ import {
   Duplex,
   type Listener,
   lengthOf,
+  runInStore,
   systemError,
-  within,
 } from './shared.js';
 
 export interface SocketOptions {
@@ -116,7 +116,7 @@ export class Socket extends Duplex {
     this._store = system.store();
     this.#isReading = true;
     this.#hasEnded = this.#isReset = false;
-    connections.set(id, (event) => within(this._store, () => this.#handle(event)));
+    connections.set(id, (event) => runInStore(this._store, () => this.#handle(event)));
   }
 
   _name(remoteAddress: string, remotePort: number, localPort: number): void {

@@ -8,12 +8,12 @@
 import type { Json } from '../../../../kernel/json.js';
 import type { Access, ScanPurpose } from '../../../../model/transaction.js';
 import { printRows } from '../script.js';
-import { matches, type Query, type Where } from './sql.js';
+import { matches, type Query, type WhereClause } from './sql.js';
 
 /** A micro-operation for the history. A `scan` is a read of a row that did not match `where`. */
 export interface Step {
   readonly op: Access;
-  readonly where?: Where | undefined;
+  readonly where?: WhereClause | undefined;
 }
 
 export const DUPLICATE = 'duplicate key';

@@ -14,7 +14,7 @@ const COMPARISONS = {
 };
 
 /** A condition that compares a column, optionally modulo a number, with any of `numbers`. */
-export interface Where {
+export interface WhereClause {
   readonly column: 'id' | 'value';
   readonly modulo: number | undefined;
   readonly comparison: keyof typeof COMPARISONS;
@@ -23,14 +23,14 @@ export interface Where {
 
 export type Query =
   | { readonly verb: 'insert'; readonly rows: readonly (readonly [id: number, value: number])[] }
-  | { readonly verb: 'select'; readonly where: Where | undefined; readonly forUpdate: boolean }
+  | { readonly verb: 'select'; readonly where: WhereClause | undefined; readonly forUpdate: boolean }
   | {
       readonly verb: 'update';
-      readonly where: Where | undefined;
+      readonly where: WhereClause | undefined;
       readonly adds: boolean;
       readonly value: number;
     }
-  | { readonly verb: 'delete'; readonly where: Where | undefined };
+  | { readonly verb: 'delete'; readonly where: WhereClause | undefined };
 
 export type Statement =
   | Query
@@ -98,7 +98,7 @@ export function parseStatement(sql: string, offset: number): Read<Statement> {
   });
 }
 
-function parseWhere(text: string | undefined, offset: number): Read<Where | undefined> {
+function parseWhere(text: string | undefined, offset: number): Read<WhereClause | undefined> {
   if (text === undefined) return ok(undefined);
   const match = /^(id|value)(?:%([1-9]\d*))?(?:(=|<>|[<>]=?)(-?\d+)| in\((-?\d+(?:,-?\d+)*)\))$/.exec(text);
   if (match === null)
@@ -109,11 +109,11 @@ function parseWhere(text: string | undefined, offset: number): Read<Where | unde
     modulo: modulo && Number(modulo),
     comparison,
     numbers: numbersIn(one ?? several!),
-  } as Where);
+  } as WhereClause);
 }
 
 /** Whether the row exists and meets the condition. */
-export function matches(where: Where | undefined, id: number, value: number | undefined): boolean {
+export function matches(where: WhereClause | undefined, id: number, value: number | undefined): boolean {
   if (value === undefined || where === undefined) return value !== undefined;
   const left = (where.column === 'id' ? id : value) % (where.modulo ?? Infinity);
   return where.numbers.some((number) => COMPARISONS[where.comparison](left, number));
