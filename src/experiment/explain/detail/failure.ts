@@ -10,6 +10,7 @@ import type { Failure, Result, RunDetail } from '../../../analysis/results/resul
 import { isOvershadowed } from '../../../analysis/results/subject.js';
 import { isIdle, type RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
 import { isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { circumstances } from './circumstances.js';
@@ -53,7 +54,7 @@ export function failureOf(
   const thrown = record.violations.find(({ rule }) => rule === 'no-exception');
   const isProved = (evaluation?.window.length ?? 0) > 0;
   if (evaluation !== undefined && (isProved || thrown === undefined))
-    return ofHistory(scenario.expect[broken]!.text, evaluation, record, replay);
+    return ofHistory(scenario.expect[broken]!, evaluation, record, replay);
   const violation = thrown ?? record.violations[0];
   if (violation !== undefined) {
     const { group, rule, node, at, explanation } = violation;
@@ -93,14 +94,14 @@ export function evidenceOf(scenario: Scenario, record: RunRecord, options: Failu
   const failure = failureOf(scenario, record, options);
   const evaluations = [...options.evaluations, ...options.informational];
   const witnessed = [...scenario.expect, ...scenario.observe]
-    .map(({ text }, i) => ({ text, evaluation: evaluations[i]! }))
+    .map((expectation, i) => ({ expectation, evaluation: evaluations[i]! }))
     .filter(({ evaluation }) => hasWitness(evaluation));
-  const own = witnessed.find(({ text }) => text === failure?.expectation);
+  const own = witnessed.find(({ expectation }) => expectation.text === failure?.expectation);
   const violated: NonNullable<RunDetail['violated']> = witnessed
     .filter((each) => each !== own)
     .slice(0, VIOLATED_MAX)
-    .map(({ text, evaluation }) => ({
-      ...ofHistory(text, evaluation, record, options.replay),
+    .map(({ expectation, evaluation }) => ({
+      ...ofHistory(expectation, evaluation, record, options.replay),
       rows: operationRows(record, evaluation.window, scenario.duration).rows.filter(({ failing }) => failing),
     }));
   return { failure, failing: own?.evaluation.window ?? [], violated };
@@ -119,13 +120,18 @@ function ofObserved(
   { informational, replay }: FailureOptions,
 ): Failure | undefined {
   const at = informational.findIndex(hasWitness);
-  return at < 0 ? undefined : ofHistory(observe[at]!.text, informational[at]!, record, replay);
+  return at < 0 ? undefined : ofHistory(observe[at]!, informational[at]!, record, replay);
 }
 
 /**
  * Explains an impossible history, a violated rule that an expectation names, or replicas that did not converge in time.
  */
-function ofHistory(text: string, evaluation: Evaluation, record: RunRecord, replay: string): Failure {
+function ofHistory(
+  { kind, text }: Expectation,
+  evaluation: Evaluation,
+  record: RunRecord,
+  replay: string,
+): Failure {
   const { window, reason, culprit, observed, at, steps } = evaluation;
   const violation = window.length === 0 && at === undefined ? record.violations[0] : undefined;
   const { context, isStale } = contextOf(record, {
@@ -134,7 +140,7 @@ function ofHistory(text: string, evaluation: Evaluation, record: RunRecord, repl
     node: violation?.node,
     culprit,
   });
-  const isLost = !isStale && text.startsWith('no-lost-updates');
+  const isLost = !isStale && kind === 'no-lost-updates';
   const found = (culprit === undefined ? reason : reason?.slice(0, -culprit.length).trimEnd()) ?? observed;
   return {
     title: isStale ? `${text}: a stale read` : isLost ? `${text}: a lost update` : text,
