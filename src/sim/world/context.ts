@@ -3,7 +3,6 @@
  *
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
-
 import { reportVersion } from '../../analysis/history/version-order.js';
 import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
@@ -27,16 +26,15 @@ import type {
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
-import type { Call, Process } from '../../model/process.js';
+import type { Call, Process, Resumed, Wait } from '../../model/process.js';
 import type { Callers } from './callers.js';
 import { Connections } from './connections.js';
-import { ContextDisk } from './context-disk.js';
 import type { WorldCore } from './core.js';
+import type { NodeDisk } from './disk.js';
 import { type ContextWithTimers, deepCopy, deepFreeze, type Node, releaseHeld } from './node.js';
 import { NodeTimers } from './node-timers.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
-import { waitFor } from './single-wait.js';
 import { track } from './track.js';
 
 /** What a `ctx` needs from the world. */
@@ -397,3 +395,86 @@ export class NodeContext implements ContextWithTimers {
     return this.lastStation;
   }
 }
+
+/** Implements `ctx.disk`: the part of a node's disk that its model may use. */
+class ContextDisk implements Disk<Message> {
+  constructor(
+    private readonly world: Pick<WorldCore, 'nodes' | 'freeze' | 'sync'>,
+    private readonly id: NodeId,
+  ) {}
+
+  write(name: string, value: unknown): void {
+    this.disk().write(name, this.kept(value));
+  }
+
+  read(name: string): unknown {
+    return this.disk().read(name);
+  }
+
+  append(name: string, record: unknown): void {
+    this.disk().append(name, this.kept(record));
+  }
+
+  truncate(name: string, length: number): void {
+    this.disk().truncate(name, length);
+  }
+
+  discard(name: string, records: number): void {
+    this.disk().discard(name, records);
+  }
+
+  free(name: string, records: number): void {
+    this.disk().free(name, records);
+  }
+
+  get mayFree(): boolean {
+    return this.disk().mayFree;
+  }
+
+  log(name: string): readonly unknown[] {
+    return this.disk().log(name);
+  }
+
+  sync(done: Message, isGroupCommit = false): void {
+    this.world.sync(this.id, signed(done, this.id), isGroupCommit);
+  }
+
+  private disk(): NodeDisk {
+    return this.world.nodes[this.id]!.disk;
+  }
+
+  private kept(value: unknown): unknown {
+    return this.world.freeze === true ? deepFreeze(value) : value;
+  }
+}
+
+/** The process is its own iterator result, so it allocates nothing else. */
+class SingleWait {
+  done = false;
+  private isWaiting = false;
+
+  constructor(public value: unknown) {}
+
+  next(result?: Resumed): this {
+    if (this.isWaiting) return this.return(result);
+    this.isWaiting = true;
+    return this;
+  }
+
+  return(value: unknown): this {
+    this.done = true;
+    this.value = value;
+    return this;
+  }
+
+  throw(error: unknown): never {
+    throw error;
+  }
+
+  [Symbol.iterator](): this {
+    return this;
+  }
+}
+
+/** A process that waits once and returns what it is resumed with. It costs a fraction of a generator. */
+const waitFor = <Result>(wait: Wait): Process<Result> => new SingleWait(wait) as Process<Result>;

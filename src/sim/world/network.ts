@@ -6,7 +6,6 @@
  * so that nodes do not affect each other's random numbers. Only links with limited bandwidth or ordered delivery need
  * memory for each pair of nodes.
  */
-
 import { cached } from '../../kernel/cached.js';
 import { copyOf, objectList, put, sumOf } from '../../kernel/collect.js';
 import type { Kernel } from '../../kernel/kernel.js';
@@ -16,7 +15,6 @@ import type { Link } from '../../language/links/link.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import type { Topology } from '../places/regions.js';
-import { corrupted } from './corrupted.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
@@ -356,4 +354,23 @@ export class Network {
     this.senders[from] = sender;
     return sender;
   }
+}
+
+/**
+ * A copy of the message with one of its numbers, strings or booleans changed; unchanged if it has none. Sender and kind
+ * are never changed.
+ */
+function corrupted(message: Message, draw: Stream): Message {
+  const fields = Object.entries(message).filter(
+    ([key, value]) =>
+      key !== 'kind' && key !== 'from' && ['number', 'string', 'boolean'].includes(typeof value),
+  );
+  if (fields.length === 0) return message;
+  const [key, value] = fields[Math.floor(draw() * fields.length)]!;
+  return { ...message, [key]: altered(value, draw) };
+}
+
+function altered(value: unknown, draw: Stream): unknown {
+  if (typeof value === 'number') return value + 1 + Math.floor(draw() * 8);
+  return typeof value === 'boolean' ? !value : `${String(value)}\u0000`;
 }

@@ -4,20 +4,17 @@
  * A process is resumed when the event that it waits for occurs. A crash drops all processes. The calls of a process
  * derive their identities from the request that it handles (see `calls/identity.ts`).
  */
-
 import { put } from '../../kernel/collect.js';
 import { mix } from '../../kernel/hash.js';
 import { invariant } from '../../kernel/invariant.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Ticket, WorkOptions } from '../../model/job.js';
-import type { CallResult, Request } from '../../model/message.js';
+import { type CallResult, type Relayed, type Request, unknownOutcome } from '../../model/message.js';
 import type { Batching, Call, Process, Resumed, Wait } from '../../model/process.js';
 import type { Edge, Operation } from '../calls/edge.js';
 import { type Identity, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
-import { setAlarm } from './alarm.js';
 import { Batcher, type BatcherPort } from './batcher.js';
-import { IN_PROGRESS, relayedOf, resultOf } from './call-results.js';
 import type { WorldCore } from './core.js';
 import { type Node, type NodeProcesses, ownSession } from './node.js';
 import type { NodeResource } from './resource/node-resource.js';
@@ -387,4 +384,44 @@ function identityOf(running: Running, request: Request, target: number): Identit
   while (count !== undefined && count.step !== step) count = count.next;
   if (count === undefined) running.calls = count = { step, round: 0, next: running.calls };
   return stepOf(request, step, ++count.round);
+}
+
+/** Calls `ring` once: when the wall clock shows `at`, or when it jumps or changes its rate. A crash cancels the alarm. */
+function setAlarm(
+  world: Pick<WorldCore, 'kernel' | 'later'>,
+  node: Node,
+  at: Instant,
+  ring: () => void,
+): void {
+  const { clock, incarnation } = node;
+  clock.watchers ??= new Set();
+  const { watchers } = clock;
+  const wake = () => watchers.delete(onChange) && ring();
+  const onChange = () => node.incarnation === incarnation && world.later(node, 0, wake);
+  watchers.add(onChange);
+  world.later(node, Math.max(0, at - clock.wall(world.kernel.now)), wake);
+}
+
+/** The placeholder result for a call that had not finished when the process continued. */
+const IN_PROGRESS: CallResult = {
+  ok: false,
+  status: 'unknown',
+  error: unknownOutcome('still in progress'),
+};
+
+function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {
+  if (status === 'ok') return { ok: true, value, degraded: degraded === true };
+  if (status === 'unknown') return { ok: false, status, error: unknownOutcome(error), code };
+  return { ok: false, status: status === 'no' ? status : 'failed', error, code };
+}
+
+function relayedOf(response: Response): Relayed {
+  const timedOut = response.status === 'unknown' && response.from === undefined;
+  const kind = response.failure?.kind;
+  const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
+  if (broken !== undefined) return Object.assign(resultOf(response), { broken } as const);
+  const { failure, meta } = response;
+  return (failure ?? meta) === undefined
+    ? resultOf(response)
+    : Object.assign(resultOf(response), { failure, meta });
 }

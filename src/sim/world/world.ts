@@ -4,7 +4,6 @@
  * Every event is hashed into the run's digest, with its time, kind, nodes and handler. The contents of messages are not
  * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
  */
-
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
 import { numbersFrom, objectList } from '../../kernel/collect.js';
@@ -26,14 +25,13 @@ import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
-import { describeEvents } from './events.js';
 import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
 import { handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
 import { MeasureRegistry } from './measures.js';
-import { Meters } from './meters.js';
+import { DISK, Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node, type NodeProcesses } from './node.js';
@@ -42,9 +40,9 @@ import type { WorldOptions } from './options.js';
 import { Processes } from './processes.js';
 import type { ProgramHooks } from './program-hooks.js';
 import type { JobCompletion } from './resource/job.js';
+import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
-import { type Sync, startSync } from './sync.js';
 import type { Tracer } from './trace.js';
 import { monitored } from './watched.js';
 
@@ -393,4 +391,58 @@ export class World implements WorldCore {
     node.disk.completeSync(upTo);
     this.deliver(node, node.id, done);
   }
+}
+
+/** Numbers of the world's event handlers. */
+interface Events {
+  readonly deliver: number;
+  readonly self: number;
+  readonly timer: number;
+  readonly synced: number;
+  readonly callback: number;
+}
+
+/** Describes the simulator's events in words, for tools that inspect a run event by event. */
+function describeEvents(kernel: Kernel, event: Events, nodes: readonly Node[]): void {
+  const name = (id: number) => nodes[id]!.name;
+  kernel.describe(event.deliver, {
+    carries: (_to, _from, message) => message,
+    describe: (to, from, kind) => `delivery of ${kind} from ${name(from)} to ${name(to)}`,
+  });
+  kernel.describe(event.self, {
+    carries: (_id, _incarnation, message) => message,
+    describe: (id, _incarnation, kind) => `${kind} of ${name(id)} to itself`,
+  });
+  kernel.describe(event.timer, {
+    carries: (id, index) => nodes[id]!.ctx.timers.message(index),
+    describe: (id, _index, kind) => `timer ${kind} of ${name(id)}`,
+  });
+  kernel.describe(event.synced, {
+    carries: (_id, _incarnation, sync) => (sync as { readonly done: Message }).done,
+    describe: (id, _incarnation, kind) => `sync of ${name(id)} is complete (${kind})`,
+  });
+  kernel.describe(event.callback, { describe: (id) => `a process of ${name(id)} resumes` });
+}
+
+/** The payload of the event at which a sync is complete. */
+interface Sync {
+  /** The number of writes that the sync covers. */
+  readonly upTo: number;
+  readonly done: Message;
+}
+
+/** Starts a sync, and posts `event` for the time at which it is complete. */
+function startSync(
+  { kernel, meters, freeze }: Pick<WorldCore, 'kernel' | 'meters' | 'freeze'>,
+  node: Node,
+  done: Message,
+  isGroupCommit: boolean,
+  event: number,
+): void {
+  if (freeze === true) deepFreeze(done);
+  const at = node.disk.startSync(kernel.now, node.slowness);
+  if (at === Infinity) return;
+  if (!isGroupCommit && node.disk.busyUntil > kernel.now) meters.of(node, DISK).scheduled(at);
+  if (node.slowness !== 1) noteSlowed(node);
+  kernel.post(at, event, node.id, node.incarnation, { upTo: node.disk.writes(), done });
 }
