@@ -4,7 +4,16 @@
  * Each request is a write. The node timestamps it, waits if the clock requires it, responds, and notifies a random peer.
  * Receiving a notification is also an event. Some pairs of events are therefore causally related, and others are concurrent.
  */
-import type { AnyModel, Model, Request } from '../../src/model/index.js';
+import type {
+  AnyModel,
+  Instant,
+  Model,
+  Monitor,
+  MonitoredGroup,
+  NodeId,
+  Request,
+  Violation,
+} from '../../src/model/index.js';
 import {
   bytesOf,
   type Clock,
@@ -12,11 +21,13 @@ import {
   clockNamed,
   type Reading,
   RULES,
+  type Rule,
   type Stamp,
 } from './stamps/clocks.js';
-import { monitor } from './stamps/monitor.js';
 import { params } from './stamps/params.js';
+import { type Known, TESTS, type Test } from './stamps/rules.js';
 import { assumes, sometimes } from './stamps/testing.js';
+import { createTruth, type TrueEvent } from './stamps/truth.js';
 import { type Ctx, type Event, type EventId, measures, type Stamps, type State } from './stamps/types.js';
 
 /** Creates the model with the given clock implementations. */
@@ -58,6 +69,76 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
   sometimes,
   monitor: monitor(clockOf),
 });
+
+/** To find concurrent pairs, each new event is compared with this many recent events. */
+const RECENT_MAX = 32;
+
+type Name = (node: NodeId) => string;
+
+/** Checks each clock's invariants against the true order of events, and records the measures. */
+const monitor =
+  (clockOf: ClockOf) =>
+  ({ members, name, check, measure }: MonitoredGroup<Stamps>): Monitor<Stamps> => {
+    const truth = createTruth(members);
+    const responses = new Map<NodeId, number>();
+    let known: Known = { truth, recent: [], acknowledged: undefined, maxAcknowledged: undefined };
+
+    function evaluate(clock: Clock<Stamp>, it: TrueEvent): Violation<Rule> | undefined {
+      let found: Violation<Rule> | undefined;
+      for (const rule of clock.keeps)
+        for (const test of TESTS[rule](clock, it, known))
+          found ??= check(rule, test.holds, () => explain(it, test, name));
+      return found;
+    }
+
+    function checkResponse(clock: Clock<Stamp>, write: TrueEvent, state: State, now: Instant): void {
+      const { maxAcknowledged = write } = known;
+      const isLater = clock.isBefore(maxAcknowledged.event.stamp, write.event.stamp);
+      known = { ...known, acknowledged: write, maxAcknowledged: isLater ? write : maxAcknowledged };
+      // The commit wait is twice the uncertainty, ignoring the nanosecond that makes a timestamp unique.
+      const theory = state.clock === 'true-time' ? 2 * state.uncertainty : 0;
+      measure('wait', now - write.at, { theory });
+    }
+
+    return {
+      after(node, state, now) {
+        const clock = clockOf(state.clock);
+        const it = state.last && truth.take(state.last, now);
+        const violation = it && evaluate(clock, it);
+        if (it !== undefined) {
+          measureEvent(measure, clock, it, known);
+          known = { ...known, recent: [...known.recent, it].slice(-RECENT_MAX) };
+        }
+        if (state.acknowledged > 0 && responses.get(node) !== state.acknowledged) {
+          responses.set(node, state.acknowledged);
+          checkResponse(clock, truth.find({ node, number: state.acknowledged })!, state, now);
+        }
+        return violation;
+      },
+    };
+  };
+
+function explain(it: TrueEvent, { other, should }: Test, name: Name): string {
+  const describe = ({ event }: TrueEvent) =>
+    `${name(event.node)}’s event ${event.number}, stamped ${JSON.stringify(event.stamp)}`;
+  return other === undefined ? `${describe(it)}: ${should}` : `${describe(it)}: ${should} ${describe(other)}`;
+}
+
+/** Records the measures of each timestamp, such as its size and its offset from true time. */
+function measureEvent(
+  measure: MonitoredGroup<Stamps>['measure'],
+  clock: Clock<Stamp>,
+  it: TrueEvent,
+  { truth, acknowledged }: Known,
+): void {
+  const { stamp, cause } = it.event;
+  const isAfter = (first: TrueEvent) => clock.isBefore(first.event.stamp, stamp);
+  if (cause !== undefined) measure('inverted', !isAfter(truth.find(cause)!));
+  else if (acknowledged !== undefined) measure('misordered', !isAfter(acknowledged));
+  if (clock.timeOf !== undefined) measure('offset', Math.abs(clock.timeOf(stamp) - it.at));
+  if (typeof stamp === 'object' && 'count' in stamp) measure('count', stamp.count);
+  measure('bytes', bytesOf(stamp));
+}
 
 export const stamps: AnyModel = stampsWith(clockNamed);
 

@@ -4,27 +4,68 @@
  * It combines the transaction engine of `transactions/store` with the protocol of `replication/leader-follower`. The
  * defaults follow PostgreSQL, with Patroni for failovers. See docs/how-to/databases.md.
  */
-
-import { delivers, type Model, type NodeView, type ParamsOf } from '../../src/model/index.js';
+import {
+  type Demand,
+  delivers,
+  demand,
+  type Load,
+  type MeansOf,
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  type NodeView,
+  type ParamsOf,
+} from '../../src/model/index.js';
 import { CAPACITY_APPLIES, capacityResources, servesItemsAt } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
-import { RULES } from '../kit/leader-follower/types.js';
+import { lagView, monitor as protocolMonitor } from '../kit/leader-follower/monitor.js';
+import { type LeaderFollower, RULES } from '../kit/leader-follower/types.js';
+import { majorityOf } from '../kit/majority.js';
 import { replayResources } from '../kit/replay.js';
+import { withLag } from '../kit/replayed-log.js';
+import { callOneOf } from '../kit/routing-demand.js';
+import { acksOf, connected, executed, replicated, transacted } from '../kit/store-demand.js';
 import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
 import { OPERATIONS } from '../kit/transactions/requests.js';
 import { broker } from '../messaging/api.js';
 import { recordsIn, rowsOf } from './database/contents.js';
-import { databaseDemand } from './database/demand.js';
-import { monitor } from './database/monitor.js';
 import { checkParams, measures, params, sometimes } from './database/params.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
 import { onAdmitted, onRequest, onServed, publishes } from './database/requests.js';
 import { start } from './database/start.js';
-import { bytes, streamingHandlers } from './database/streaming.js';
+import { bytes, StreamingLog, streamingHandlers } from './database/streaming.js';
 import type { Database, State } from './database/types.js';
 
 const WITH_OUTBOX = { outbox: ['poll', 'cdc'] } as const;
+
+/** The demand of a request to `database`. The caller's `balance` decides which node serves a read. */
+const databaseDemand = (p: MeansOf<typeof params>, load: Load): Demand => [
+  // How many connections a pool keeps open depends on its bursts. With a connection queue, idle ones do not count.
+  p.queueLimit === 0 &&
+    load.pooledConnections() > p.maxConnections &&
+    demand.ignores('idle pool connections that count towards maxConnections'),
+  served(p, load),
+];
+
+function served(p: MeansOf<typeof params>, load: Load): Demand {
+  const { nodes } = load;
+  if (load.isRead && p.failover !== 'restore')
+    return [p.failover === 'automatic' && demand.needs(1), connected(load, executed(load))];
+  const acks = acksOf(p, load);
+  const elects = p.failover === 'automatic' && nodes > 2;
+  // One relay cycle consists of a pause and one round of calls, and publishes up to `maxBatch` messages.
+  const relayed = demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
+    per: 'group',
+    during: callOneOf(p.upstream, load, { operation: 'publish' }),
+  });
+  return demand.on('primary', [
+    demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
+    connected(load, transacted(load, replicated(load, acks))),
+    !load.isRead && p.outbox !== 'none' && demand.later(relayed),
+  ]);
+}
 
 const store: Model<Database> = {
   name: 'database',
@@ -115,3 +156,23 @@ const primaryOf = (nodes: readonly NodeView<State>[]): readonly NodeView<State>[
     .filter(({ state }) => state?.leader !== undefined)
     .sort((a, b) => b.state!.log.term - a.state!.log.term)
     .slice(0, 1);
+
+/** Checks the invariants of replication, and measures its lag and the costs of failovers. */
+function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
+  const protocolGroup = group as unknown as MonitoredGroup<LeaderFollower>;
+  const protocol = withLag(protocolMonitor(protocolGroup), protocolGroup, lagView);
+  const seenSteps = new Map<NodeId, number>();
+  return {
+    hasNoRules: group.members.length === 1,
+    after(node, { log }, now) {
+      if (!(log instanceof StreamingLog) || seenSteps.get(node) === log.steps) return undefined;
+      seenSteps.set(node, log.steps);
+      return protocol.after(node, log.protocol, now);
+    },
+    crashed(node, now) {
+      seenSteps.delete(node);
+      protocol.crashed?.(node, now);
+    },
+    ended: (now) => protocol.ended?.(now),
+  };
+}

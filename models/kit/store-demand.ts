@@ -1,9 +1,9 @@
 /** The demands that stores share: serving a request, writing a record, and replication by a leader. */
-
-import { type Demand, demand, type Load, type MeansOf, TXN } from '../../src/model/index.js';
+import { type Demand, demand, type Load, type MeansOf, SECOND, TXN } from '../../src/model/index.js';
 import type { capacityParams } from './capacity.js';
-import { diskRead, diskWrite } from './engine/estimate.js';
-import type { EngineSettings } from './engine/params.js';
+import { type EngineSettings, KINDS } from './engine/params.js';
+import type { EngineKind, Transfer } from './engine/types.js';
+import { OPERATION_MAX } from './engine/volume.js';
 import { majorityOf } from './majority.js';
 
 /** The means of a store's parameters, including the ones that wrappers such as `withEngine` add to its own type. */
@@ -100,4 +100,33 @@ export function transacted(load: Load, commit: Demand, locksRows = true): Demand
       ]
     : executed(load);
   return demand.use('row locks', locksRows ? 1 : Infinity, 0, { per: 'key', during: [statements, commit] });
+}
+
+const meanOf = (engine: EngineSettings, writes: number, reads: number) =>
+  (KINDS[engine.kind] as EngineKind<object>).mean(engine, writes, reads);
+
+/** Each transfer takes the time of its operations or of its bytes, whichever is longer. Each item of a batch is a record. */
+const onDisk = ({ disk }: EngineSettings, transfers: readonly Transfer[]): Demand =>
+  demand.use('disk', 1, 0, {
+    perItem: transfers.reduce(
+      (sum, { operations, bytes }) => sum + SECOND * Math.max(operations / disk.iops, bytes / disk.bandwidth),
+      0,
+    ),
+  });
+
+function diskRead(engine: EngineSettings): Demand {
+  const { lookup } = meanOf(engine, 0, 0);
+  return [onDisk(engine, [lookup]), demand.wait(lookup.operations * engine.disk.latency)];
+}
+
+/** `writes` and `reads` are the records per second at one node. Only an update in place makes the request wait. */
+function diskWrite(engine: EngineSettings, writes: number, reads: number): Demand {
+  const { logBytes, transfers, isInPlace } = meanOf(engine, writes, reads);
+  const work = onDisk(engine, [{ operations: logBytes / OPERATION_MAX, bytes: logBytes }, ...transfers]);
+  return [
+    demand.store(0, { perItem: engine.recordSize }),
+    isInPlace ? work : demand.later(work),
+    demand.wait(engine.disk.latency),
+    engine.disk.burstCredits > 0 && demand.ignores('burst credits'),
+  ];
 }

@@ -9,13 +9,12 @@
  * One node represents several router processes that agree on which keys are hot. Each process has its own cache and
  * coalesces its own reads.
  */
-import type { Model } from '../../src/model/index.js';
+import type { Model, Monitor, MonitoredGroup } from '../../src/model/index.js';
 import { coolDown, merge } from './hot-keys/cool.js';
 import { countRequest } from './hot-keys/detect.js';
-import { monitor } from './hot-keys/monitor.js';
 import { params } from './hot-keys/params.js';
 import { read } from './hot-keys/read.js';
-import { type HotKeys, measures, RULES, start } from './hot-keys/state.js';
+import { type HotKeys, measures, RULES, type State, start } from './hot-keys/state.js';
 import { write } from './hot-keys/write.js';
 
 export const hotKeys: Model<HotKeys> = {
@@ -83,3 +82,36 @@ export const hotKeys: Model<HotKeys> = {
   },
   monitor,
 };
+
+/**
+ * Measures the load of the shards behind a router, and checks that no read misses an acknowledged write. The check does
+ * not apply to caches, coalesced reads and asynchronous copies.
+ */
+function monitor({ name, check, measure }: MonitoredGroup<HotKeys>): Monitor<HotKeys> {
+  const states = new Set<State>();
+  const before = { strict: 0, missed: 0 };
+  return {
+    after(node, state) {
+      states.add(state);
+      const { strict, missed } = state.reads;
+      if (strict === before.strict) return undefined;
+      const holds = missed === before.missed;
+      Object.assign(before, { strict, missed });
+      return check(
+        RULES[0],
+        holds,
+        () =>
+          `${name(node)} served a read that missed an acknowledged write (hot keys: ${[...state.hot.keys()].join(', ') || 'none'})`,
+      );
+    },
+    ended() {
+      for (const { requests, sent } of states) {
+        if (requests === 0) continue;
+        const loads = [...sent.values()];
+        const total = loads.reduce((sum, load) => sum + load, 0);
+        if (total > 0) measure('busiest', (Math.max(...loads) * loads.length) / total);
+        measure('work', total / requests);
+      }
+    },
+  };
+}

@@ -5,8 +5,9 @@
  * No virtual time passes: everything is measured at the start. Members and keys are random in each run, so that runs
  * over several seeds give confidence intervals. A request returns the owner of its key.
  */
-import type { Model } from '../../src/model/index.js';
+import type { Model, Monitor, MonitoredGroup, NodeId } from '../../src/model/index.js';
 import {
+  algorithmOf,
   keyOf,
   type Layout,
   layoutOf,
@@ -15,9 +16,8 @@ import {
   type Settings,
 } from '../kit/partitioners/index.js';
 import { CHANGES, measure, type PlacementMetrics } from './placement/measure.js';
-import { monitor } from './placement/monitor.js';
 import { movedExpected, probesExpected, standardErrorExpected } from './placement/theory.js';
-import { type Ctx, measures, type Placement, params, RULES } from './placement/types.js';
+import { type Ctx, measures, type Placement, params, RULES, type State } from './placement/types.js';
 
 const ON_RING = ['ring', 'bounded', 'ketama'];
 /** Maximum number of virtual nodes on a ring. It is limited because each run builds the ring several times. */
@@ -129,4 +129,30 @@ const textOf = (uniform: number): string =>
 function isPrime(n: number): boolean {
   for (let divisor = 2; divisor * divisor <= n; divisor++) if (n % divisor === 0) return false;
   return n > 1;
+}
+
+/** Checks that each key belongs to a current member, and that membership changes move no keys unnecessarily. */
+function monitor({ name, check }: MonitoredGroup<Placement>): Monitor<Placement> {
+  const checked = new Map<NodeId, State>();
+  return {
+    after(node, state) {
+      if (checked.get(node) === state) return undefined;
+      checked.set(node, state);
+      const { layout, metrics } = state;
+      const { lost, moves, keys } = metrics;
+      const found = check(
+        'owned',
+        lost === 0,
+        () => `${lost} of ${keys} keys of ${name(node)} are not assigned to any current member`,
+      );
+      if (found !== undefined || moves === undefined || !algorithmOf(layout.algorithm).movesLeast)
+        return found;
+      const strayed = CHANGES.reduce((sum, kind) => sum + (moves[kind]?.strayed ?? 0), 0);
+      return check(
+        'moves-least',
+        strayed === 0,
+        () => `${layout.algorithm} moved ${Math.round(strayed * keys)} of ${keys} keys unnecessarily`,
+      );
+    },
+  };
 }

@@ -18,30 +18,38 @@
  * specification (slots, MOVED); C. Clark et al., NSDI 2005 (pre-copy); C. Lee et al., "RIFL", SOSP 2015 (completion
  * records move with the data).
  */
-
-import type { NodeId, NodeView } from '../../src/model/index.js';
+import {
+  type Demand,
+  type Duration,
+  demand,
+  type Load,
+  type MeansOf,
+  type NodeId,
+  type NodeView,
+  SECOND,
+} from '../../src/model/index.js';
 import { withCapacityParams } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
-import { startSync } from '../kit/group-commit.js';
+import { noWrites, startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { replayResources } from '../kit/replay.js';
+import { connected, executed, replayed, written } from '../kit/store-demand.js';
+import { firstConfig, memberCount } from './sharded-store/assignment.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
 import { continueCopy, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
-import { shardedDemand } from './sharded-store/demand.js';
 import { onAppend, onReplayed } from './sharded-store/following.js';
-import type { Durable } from './sharded-store/messages.js';
+import type { Durable, Record } from './sharded-store/messages.js';
 import { monitor } from './sharded-store/monitor.js';
 import { params } from './sharded-store/params.js';
+import { emptySlot, replay } from './sharded-store/records.js';
 import { advanceAll, onAppended } from './sharded-store/replication.js';
 import { router } from './sharded-store/router.js';
 import { onAdmitted, onRequest, onServed, route } from './sharded-store/routing.js';
 import { sendAgain } from './sharded-store/sending.js';
-import { createState } from './sharded-store/start.js';
 import type { State } from './sharded-store/state.js';
 import { logSynced, recordsIn } from './sharded-store/storage.js';
 import { onChunk, onUnpacked } from './sharded-store/taking.js';
 import { admin, assumes, sometimes } from './sharded-store/testing.js';
-import { trackLoad } from './sharded-store/tracking.js';
 import { type Ctx, measures, RULES, type ShardedStore } from './sharded-store/types.js';
 import { onConfig, report } from './sharded-store/views.js';
 
@@ -143,4 +151,89 @@ function forgetEvents(state: State): void {
 /** A selector for the nodes that are up and satisfy a condition. */
 function having(holds: (state: State) => boolean): (nodes: readonly NodeView<State>[]) => readonly NodeId[] {
   return (nodes) => nodes.filter(({ state }) => state !== undefined && holds(state)).map(({ id }) => id);
+}
+
+/** The demand of a request to a sharded store. Only the members do work, not the coordinator or the spare nodes. */
+function shardedDemand(p: MeansOf<typeof params>, load: Load): Demand {
+  const members = memberCount(load.nodes, p);
+  const replicas = Math.min(p.replicas, members);
+  const hottest = Math.max(...load.keys.bands.map(({ each }) => each));
+  /** One member gets the share `own` of the work, and the rest is divided evenly among all members. */
+  const onMembers = (own: number, each: Demand) =>
+    demand.partitioned((nodes) => own + (1 - own) / memberCount(nodes, p), each);
+  const write = written({ ...load, nodes: members }, replicas / members);
+  const copies = demand.later(
+    demand.times(replicas - 1, demand.on('any', onMembers(0, [write, replayed(load)]))),
+  );
+  const served = connected(load, [
+    executed(load),
+    !load.isRead && [write, demand.wait(load.syncTime), copies],
+    replicas > 1 && demand.wait(load.roundTrip()),
+  ]);
+  return demand.on('key', [
+    demand.needs(1, replicas),
+    demand.ignores('uneven slots'),
+    onMembers(hottest, served),
+  ]);
+}
+
+/** The state of a node when it starts, rebuilt from its disk. */
+function createState(durable: Durable | undefined, ctx: Ctx): State {
+  const first = firstConfig(ctx);
+  const coordinator = ctx.members[0]!;
+  const state: State = {
+    id: ctx.self,
+    coordinator,
+    config: first.config,
+    slots: new Map(),
+    open: new Set(),
+    left: new Set(),
+    ...noWrites(),
+    outbox: [],
+    waiting: new Map(),
+    copy: undefined,
+    attempts: 0,
+    replaying: new Map(),
+    unpacking: new Set(),
+    nextChunkAt: 0,
+    lead: undefined,
+    events: [],
+    served: 0,
+    forwarded: 0,
+    movedBytes: 0,
+    reportedAt: 0,
+    reportedServed: 0,
+  };
+  if (ctx.self === coordinator)
+    state.lead = { durable: durable ?? first, heardAt: new Map(), checkedAt: 0, request: undefined };
+  for (const [slot, { number, holders }] of first.config.views.entries())
+    if (holders.includes(ctx.self)) state.slots.set(slot, emptySlot(number));
+  replay(state, ctx.disk.log('log') as readonly Record[]);
+  noteStart(state, ctx);
+  return state;
+}
+
+/** Reports the coverage conditions that describe the state in which a node restarts. */
+function noteStart({ slots, lead }: State, ctx: Ctx): void {
+  if ([...slots.values()].some(({ arriving }) => arriving !== undefined))
+    ctx.sometimes('a node crashes while it receives a copy');
+  if (lead?.durable.config.complete === false)
+    ctx.sometimes('the coordinator crashes in the middle of a change');
+}
+
+const EVERY: Duration = SECOND / 2;
+const KIB = 1024;
+
+/** Records a node's request rate, number of keys and bytes copied, for charts. */
+function trackLoad(state: State, ctx: Ctx): void {
+  const now = ctx.monotonicClock();
+  const passed = now - state.reportedAt;
+  if (passed < EVERY) return;
+  let keys = 0;
+  for (const { machine } of state.slots.values()) keys += machine.data.size;
+  ctx.track('requests/s', Math.round(((state.served - state.reportedServed) * SECOND) / passed));
+  ctx.track('keys', keys);
+  ctx.track('KiB sent in moves', Math.round(state.movedBytes / KIB));
+  state.reportedAt = now;
+  state.reportedServed = state.served;
 }

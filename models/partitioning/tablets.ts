@@ -5,10 +5,15 @@
  * only wait for the hand-off. `keyedBy` sets how row keys are built, which determines the load: if keys begin with the
  * time, all writes go to the last range.
  */
-import type { Model } from '../../src/model/index.js';
+import {
+  MILLISECOND,
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  type Request,
+} from '../../src/model/index.js';
 import { balance } from './tablets/balance.js';
-import { rowKey } from './tablets/keys.js';
-import { monitor } from './tablets/monitor.js';
 import {
   type Ctx,
   measures,
@@ -75,3 +80,45 @@ export const tablets: Model<Tablets> = {
 };
 
 const waitFor = ({ servedFrom }: Tablet, ctx: Ctx): number => servedFrom - ctx.monotonicClock();
+
+const DIGITS = 8;
+const BASE = 36;
+const PREFIXES = 16;
+/** 36^8, the number of alphanumeric strings of length 8. */
+const TEXTS = 2821109907456;
+
+/** Builds the keys of rows. */
+function rowKey(request: Request, ctx: Ctx): string {
+  const { keyedBy } = ctx.params;
+  if (keyedBy === 'request') return digits(Number(request.key));
+  // Use a random number as the hash. It is uniformly distributed, and identical in every attempt of the request.
+  const hash = ctx.draw(request, 'row key');
+  if (keyedBy === 'hash') return digits(Math.floor(hash * TEXTS));
+  const time = Math.floor(ctx.wallClock() / MILLISECOND);
+  const timed = `${digits(time)}-${request.session}-${request.sequence}`;
+  if (keyedBy === 'time') return timed;
+  // Use the middle of the prefix's key range, so that ranges of equal size contain the same number of prefixes.
+  const prefix = Math.floor(((Math.floor(hash * PREFIXES) + 0.5) * BASE) / PREFIXES);
+  return `${prefix.toString(BASE)}-${timed}`;
+}
+
+const digits = (n: number): string => n.toString(BASE).padStart(DIGITS, '0');
+
+/** Invariants of tablets across splits and merges. */
+function monitor({ name, check }: MonitoredGroup<Tablets>): Monitor<Tablets> {
+  const latest = new Map<NodeId, readonly Tablet[]>();
+  return {
+    after(node, { tablets }) {
+      if (latest.get(node) === tablets) return undefined;
+      latest.set(node, tablets);
+      const wrong = tablets.findIndex(({ from }, i) =>
+        i === 0 ? from !== '' : from <= tablets[i - 1]!.from,
+      );
+      return check(
+        RULES[0],
+        wrong < 0 && tablets.length > 0,
+        () => `${name(node)} has a gap or an overlap at tablet ${wrong}`,
+      );
+    },
+  };
+}

@@ -8,15 +8,14 @@
  * then spreads along the topology. Each member applies it once, in causal order, keeps it in a durable log, and
  * forwards it if the topology requires that.
  */
-
-import type { AnyModel, Model } from '../../src/model/index.js';
+import type { AnyModel, Json, Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { replayResources } from '../kit/replay.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
-import { withStrandedWrites } from '../kit/stranded-writes.js';
+import { type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
+import type { Stamp } from './crdt/lww-register.js';
 import { onRequest } from './multi-leader/client.js';
-import { contentsOf } from './multi-leader/contents.js';
 import { deliver } from './multi-leader/deliver.js';
 import {
   acknowledge,
@@ -31,7 +30,6 @@ import {
 } from './multi-leader/exchange.js';
 import { monitor } from './multi-leader/monitor.js';
 import { params } from './multi-leader/params.js';
-import { opIdOf, queueForReplay } from './multi-leader/replay.js';
 import type { Resolve } from './multi-leader/resolution.js';
 import { resolutionOf } from './multi-leader/resolutions.js';
 import { start } from './multi-leader/state.js';
@@ -42,10 +40,11 @@ import {
   type Ctx,
   type MultiLeader,
   measures,
+  type Op,
   RULES,
   type State,
 } from './multi-leader/types.js';
-import { writes } from './multi-leader/writes.js';
+import { seenOf } from './multi-leader/version-vector.js';
 
 /** Creates the model with the given implementation of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> =>
@@ -123,6 +122,14 @@ const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
     monitor: monitor(resolve),
   });
 
+/** The acknowledged writes, for `rpo`. A member acknowledges each of its own operations when it is on disk. */
+const writes: Writes<State, Stamp> = {
+  acknowledged: ({ durableSeen, self }) => seenOf(durableSeen, self),
+  at: ({ byOrigin, self }, number) => ({ ...byOrigin[self]![number - 1]!.stamp, slot: `${self}/${number}` }),
+  has: ({ byOrigin }, { origin, number, time }) => byOrigin[origin]![number - 1]?.stamp.time === time,
+  continuesWithout: true,
+};
+
 export const multiLeader: AnyModel = withStrandedWrites(multiLeaderWith(resolutionOf), writes);
 
 function receive(state: State, message: Arrived<'ops'>, resolve: Resolve, ctx: Ctx): void {
@@ -137,3 +144,30 @@ function finish(state: State, ctx: Ctx): void {
   syncLog(state, ctx);
   acknowledge(state, ctx);
 }
+
+/** The readable data of a member: keys and values, in the same order on every member. */
+function contentsOf(state: State, resolve: Resolve): readonly (readonly [Json, Json])[] {
+  const resolution = resolve(state);
+  const names = [...state.entries.keys()].sort();
+  return names.map((name) => {
+    const { key, content } = state.entries.get(name)!;
+    return [key, resolution.read(content)] as const;
+  });
+}
+
+/** Queues the operations that are new to this member. Returns false if the message can be handled immediately. */
+function queueForReplay(state: State, message: Arrived<'ops'>, ctx: Ctx): boolean {
+  if (ctx.params.applyTime.isZero) return false;
+  const { seen, replaying } = state;
+  const fresh = message.ops.filter(({ stamp }) => stamp.number > seenOf(seen, stamp.origin));
+  const unqueued = fresh.filter((op) => !replaying.has(opIdOf(op)));
+  for (const op of unqueued) {
+    replaying.add(opIdOf(op));
+    // Only the last operation of a batch requests the next batch.
+    const of = { ...message, ops: [op], again: message.again && op === unqueued.at(-1) };
+    ctx.serve('replay', ctx.params.applyTime(), { kind: 'replayed', of });
+  }
+  return fresh.length > 0;
+}
+
+const opIdOf = ({ stamp }: Op): string => `${stamp.origin}/${stamp.number}`;

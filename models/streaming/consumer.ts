@@ -2,11 +2,25 @@
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
  * library. docs/how-to/consumer-groups.md describes its use.
  */
-import { Fifo, type Model, pullsFrom, SECOND, scalable, startsOperations } from '../../src/model/index.js';
+import {
+  count,
+  duration,
+  elapsed,
+  Fifo,
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  overTime,
+  pullsFrom,
+  SECOND,
+  scalable,
+  share,
+  startsOperations,
+} from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
 import { puller } from '../messaging/api.js';
 import { fetchFrom, findLeaders, RESPONSE_TIMEOUT } from './consumer/fetch.js';
-import { gauges, measures, monitor } from './consumer/measures.js';
 import { checkPolls, isMember, join, memberId, tell, uncommitted } from './consumer/membership.js';
 import {
   appliesWhen,
@@ -17,12 +31,51 @@ import {
   params,
   recordOperations,
 } from './consumer/params.js';
-import { held, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
+import { held, pendingFrom, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
 import { consumerDemand } from './demand.js';
 
 const ignore = () => {};
+
+const measures = {
+  done: elapsed(duration('time from publishing until the record is processed or the run ends')),
+  'partition-lag': overTime(count('unprocessed records in the partition with the most')),
+  redelivered: share('deliveries of a record that was delivered before'),
+  rebalances: count('rebalances in a run, after the first assignment'),
+  unassigned: duration('time for which a partition had no consumer'),
+  blocked: duration('time for which a failing record blocked its partition'),
+};
+
+/** The values on which an autoscaler can scale. */
+const gauges: NonNullable<Model<Consumer>['gauges']> = {
+  lag: {
+    kind: 'duration',
+    read: ({ lanes }, ctx) => Math.max(0, ...lanes.map(({ progress }) => progress.age(ctx.wallClock()))),
+  },
+  backlog: { kind: 'count', read: ({ lanes }) => lanes.reduce((sum, { progress }) => sum + progress.lag, 0) },
+};
+
+/** Records the work that is unfinished at the end of the run, because a stalled group would otherwise look fast. */
+function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
+  const states = new Map<NodeId, State>();
+  return {
+    after(node, state) {
+      if (state.lanes.length > 0 && !states.has(node)) states.set(node, state);
+      return undefined;
+    },
+    crashed(node, now) {
+      for (const { progress } of states.get(node)?.lanes ?? []) progress.revoked(node, now);
+      states.delete(node);
+    },
+    ended(now) {
+      const subscription = subscriptionAt(group.members);
+      group.measure('rebalances', Math.max(0, (subscription?.coordinator.generation ?? 0) - 1));
+      for (const [index, progress] of subscription?.partitions.entries() ?? [])
+        progress.ended(pendingFrom(subscription!, index, [...states.values()]), now, group);
+    },
+  };
+}
 
 export const consumer: Model<Consumer> = {
   name: 'streaming/consumer',

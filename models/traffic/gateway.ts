@@ -6,7 +6,11 @@
  */
 import {
   type Context,
+  type Demand,
+  demand,
   forwards,
+  type Load,
+  type MeansOf,
   type Meter,
   type Model,
   type NodeId,
@@ -19,7 +23,7 @@ import {
   share,
 } from '../../src/model/index.js';
 import { createLimiter, type Decision, type Key, type Limiter } from '../kit/limiters.js';
-import { gatewayDemand } from './gateway/demand.js';
+import { callOneOf } from '../kit/routing-demand.js';
 import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
 import { type Rule, shareOf, timeFor } from './gateway/rule.js';
 
@@ -166,4 +170,28 @@ function* hold(state: State, request: Request, delay: number, ctx: Ctx): Process
   yield* ctx.sleep(delay);
   ctx.release('queue', ticket!, 'finished');
   forward(state, request, ctx);
+}
+
+/** The demand of a request to a gateway. All requests are assumed to pass, so that the limit shows as a resource. */
+function gatewayDemand(p: MeansOf<typeof params>, load: Load): Demand {
+  const [store] = p.limiterStore;
+  const isShared = store !== undefined || p.divide;
+  const scopes = isShared
+    ? ({ all: 'group', key: 'key' } as const)
+    : ({ all: 'node', key: 'key at node' } as const);
+  return [
+    p.limit < Infinity && [
+      p.limitPer === 'all' || p.limitPer === 'key'
+        ? demand.limit('rate limit', (p.limit * SECOND) / p.period, {
+            per: scopes[p.limitPer],
+            rejects: true,
+          })
+        : demand.ignores(`the rate limit per ${p.limitPer}`),
+      store !== undefined && [
+        demand.call(store, { operation: 'throttle', to: p.limitPer === 'all' ? 'primary' : 'key' }),
+        p.onStoreFailure !== 'closed' && demand.ifLast('failed', []),
+      ],
+    ],
+    callOneOf(p.upstream, load, { policy: { timeout: p.timeout } }),
+  ];
 }

@@ -4,19 +4,22 @@
  * A forwarded request keeps its id, session tokens and deadline, so a store behind the balancer keeps its guarantees.
  * The balancer's nodes share no state, like nginx workers without a `zone`. See docs/how-to/load-balancers.md.
  */
-
 import {
+  type Demand,
+  demand,
   forwards,
+  type Load,
+  type MeansOf,
   type Model,
   OWN_QUEUE,
   type Process,
   type Request,
   scalable,
 } from '../../src/model/index.js';
+import { callOneOf } from '../kit/routing-demand.js';
 import { administer, COMMANDS, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkWhileListed, startChecks } from './load-balancer/checks.js';
-import { balancerDemand } from './load-balancer/demand.js';
 import { follow } from './load-balancer/endpoints.js';
 import { measures } from './load-balancer/imbalance.js';
 import { outageOf } from './load-balancer/nginx-failures.js';
@@ -98,4 +101,33 @@ function* admit(state: State, request: Request, ctx: Ctx): Process {
   const ticket = yield* ctx.acquire('requests');
   state.slots?.meter.offered();
   yield* proxy(state, createJob(request, ticket), ctx);
+}
+
+/** The demand of a request to a load balancer while all its servers are healthy. */
+function balancerDemand(p: MeansOf<typeof params>, load: Load): Demand {
+  const groups = p.local.length > 0 ? p.local : p.upstream.filter((name) => !p.backup.includes(name));
+  const hasSpare = [...p.upstream, ...p.backup].some((name) => !groups.includes(name));
+  const sizes = groups.map((name) => load.group(name).nodes);
+  const isByGroup = groups.length > 1 && groups.length === p.weights.length;
+  const isByKey = (p.balance === 'hash' || p.balance === 'consistent-hash') && p.hashBy === 'key';
+  const call = { to: isByKey ? 'key' : 'any', policy: { timeout: p.timeout } } as const;
+  const weights = sizes.map((nodes, i) => nodes * (isByGroup ? p.weights[i]! : 1));
+  const slots = p.maxConnections * sizes.reduce((sum, nodes) => sum + nodes, 0);
+  const growsWith =
+    groups[0] === undefined
+      ? undefined
+      : {
+          group: groups[0],
+          servers: (nodes: number) => slots + p.maxConnections * (nodes - sizes[0]!),
+        };
+  const sent = callOneOf(groups, load, call, weights);
+  return [
+    (hasSpare || groups.length > 1) && demand.ignores('the availability that other groups of servers add'),
+    p.weights.length > 0 && !isByGroup && demand.ignores('the weights of single servers'),
+    (p.prefer !== 'none' || p.balancePer !== 'request' || p.balance === 'first' || p.balance === 'ip-hash') &&
+      demand.ignores('uneven balancing'),
+    demand.use('requests', p.maxRequests, 0, {
+      during: demand.use('connection slots', slots, 0, { growsWith, during: sent }),
+    }),
+  ];
 }

@@ -5,7 +5,6 @@
  * runs at one shard is called a branch. Locks and uncommitted writes are kept in the leader's memory. Only prepare
  * records and decisions are written to the shard's log.
  */
-
 import {
   demand,
   type Model,
@@ -16,17 +15,19 @@ import {
   SECOND,
 } from '../../src/model/index.js';
 import { CAPACITY_APPLIES, capacityResources, servesItemsAt, takeConnection } from '../kit/capacity.js';
+import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
-import { logHandlers } from '../kit/replicated-log.js';
+import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
 import { connected, transacted } from '../kit/store-demand.js';
-import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
+import { apply, copyOf, type Data, emptyData, type LogRecord } from '../kit/transactions/data.js';
+import { continueWork, engineHandlers, logged, newLeader, resign } from '../kit/transactions/leader.js';
 import { conditionsOf, levelOf, measures } from '../kit/transactions/params.js';
+import { recover } from '../kit/transactions/participant.js';
 import { OPERATIONS, onRequest } from '../kit/transactions/requests.js';
 import { shardOfKey, shardOfNode, shardsOf } from '../kit/transactions/shards.js';
 import type { Leader, Transaction } from '../kit/transactions/types.js';
 import { monitor } from './store/monitor.js';
 import { params } from './store/params.js';
-import { start } from './store/start.js';
 import type { Ctx, State, Store } from './store/types.js';
 
 /** Interval at which a leader announces itself, so that all nodes can redirect clients to it. */
@@ -164,3 +165,53 @@ function routerTo(shards: Leader['shards'], leaders: readonly NodeId[]): Router 
     learn: (node) => routerTo(shards, leaders.with(shardOfNode(node as NodeId, shards), node as NodeId)),
   };
 }
+
+/**
+ * Starts a node. Connects the shard's log to its data and, while the node is the leader, to the two-phase commit logic.
+ */
+function start(restarts: number, ctx: Ctx): State {
+  ctx.persist(restarts + 1);
+  const shards = shardsOf(ctx.members, ctx.params.replicas);
+  const shard = shardOfNode(ctx.self, shards);
+  const level = levelOf(ctx.params);
+  const machine: StateMachine<LogRecord, Data> = {
+    apply(record, index) {
+      if (state.leader !== undefined) logged(state.leader, record, ctx);
+      apply(state.data, record);
+      state.applied.push({ record, index });
+    },
+    save: () => copyOf(state.data),
+    restore(saved) {
+      state.data = copyOf(saved);
+    },
+    lead() {
+      state.leader = newLeader({ ...state, level, backoff: ctx.params.backoff, token }, ctx);
+      for (const record of state.data.prepared.values()) recover(state.leader, record, ctx);
+      if (shards.length > 1 && replicas.length > 1) ctx.setTimer({ kind: 'advertise' }, 0);
+    },
+    resign() {
+      resign(state.leader!, ctx);
+      state.leader = undefined;
+    },
+  };
+  const replicas = shards[shard]!;
+  const log =
+    replicas.length > 1
+      ? new ReplicatedLog(ctx, replicas, machine)
+      : new LocalLog(ctx, restarts, machine, () => ctx.params.snapshotEvery);
+  const state: State = {
+    shard,
+    shards,
+    leaders: [],
+    log,
+    data: emptyData(shards.length, level.reads === 'snapshot'),
+    leader: undefined,
+    applied: [],
+  };
+  if (log instanceof LocalLog) log.recover();
+  ctx.setTimer({ kind: 'tick' }, 0);
+  return state;
+}
+
+/** The session token makes the session's next snapshot include this commit. */
+const token = ({ level, clock }: Leader) => (level.reads === 'snapshot' ? clock : undefined);

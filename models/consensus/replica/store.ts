@@ -1,20 +1,26 @@
 /**
  * Builds a key-value store on a consensus protocol, with the same operations, measures and server parameters as Raft.
  */
-
-import type { Model } from '../../../src/model/index.js';
-import { electsLeader } from '../../../src/model/index.js';
+import {
+  electsLeader,
+  type Model,
+  type ModelTypes,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  type Violation,
+} from '../../../src/model/index.js';
 import { withCapacity } from '../../kit/capacity.js';
 import { fencedBy } from '../../kit/fencing.js';
-import { entriesOf, OPERATIONS } from '../../kit/key-value.js';
+import { entriesOf, isSameOperation, OPERATIONS } from '../../kit/key-value.js';
 import { leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
+import { measureElections } from '../../kit/raft/monitor/measures.js';
 import { measures } from '../../kit/raft/types.js';
 import { withReplay } from '../../kit/replayed-log.js';
 import { leaderDemand } from '../../kit/store-demand.js';
 import { withMessageCount } from '../message-count.js';
-import { type Monitored, monitor } from './monitor.js';
-import { applyDecided, isWrite, type Replica } from './replica.js';
+import { applyDecided, type Command, isWrite, type Replica } from './replica.js';
 
 /** What both protocols leave out. */
 export const LEAVES_OUT =
@@ -54,4 +60,59 @@ export function replicatedStore<T extends Monitored>(
     withMessageCount(replicated, ({ decided }) => decided.length),
     ({ role }) => role === 'leader',
   );
+}
+
+interface Monitored extends ModelTypes {
+  readonly state: Replica;
+  readonly measures: 'failover';
+  readonly rules: 'agreement';
+}
+
+/** Checks that all nodes decide the same command for each slot, over the whole run, and measures the failover time. */
+function monitor({ members, name, checked, measure }: MonitoredGroup<Monitored>): Monitor<Monitored> {
+  /** The first decision for each slot. */
+  const first = new Map<number, { readonly node: NodeId; readonly command: Command }>();
+  const unseen = () => ({ decided: 0, ahead: 0, role: '' });
+  const seen = new Map(members.map((id) => [id, unseen()]));
+  const elections = measureElections((what, value) => {
+    if (what === 'failover') measure(what, value);
+  });
+
+  function check(node: NodeId, slot: number, command: Command): Violation<'agreement'> | undefined {
+    checked.agreement++;
+    const known = first.get(slot);
+    if (known === undefined) first.set(slot, { node, command });
+    if (known === undefined || isSame(known.command, command)) return undefined;
+    const earlier = `${name(known.node)} had decided ${describe(known.command)}`;
+    const explanation = `${name(node)} decided ${describe(command)} for slot ${slot}, but ${earlier}`;
+    return { rule: 'agreement', explanation };
+  }
+
+  return {
+    crashed(node, now) {
+      seen.set(node, unseen());
+      elections.crashed(node, now);
+    },
+    after(node, { role, decided, ahead }, now) {
+      const last = seen.get(node)!;
+      if (role !== last.role && role === 'leader') elections.saw(node, role, 0, now);
+      last.role = role;
+      let found: Violation<'agreement'> | undefined;
+      for (; last.decided < decided.length; last.decided++)
+        found ??= check(node, last.decided + 1, decided[last.decided]!);
+      for (; last.ahead < ahead.length; last.ahead++)
+        found ??= check(node, ahead[last.ahead]!.slot, ahead[last.ahead]!.command);
+      return found;
+    },
+  };
+}
+
+const isSame = (a: Command, b: Command): boolean =>
+  a.kind === 'noop' || b.kind === 'noop' ? a.kind === b.kind : isSameOperation(a, b);
+
+function describe(command: Command): string {
+  if (command.kind === 'noop') return 'a no-op';
+  const { f, key, value, client, sequence } = command;
+  const inputs = (f === 'read' ? [key] : [key, value]).map((each) => JSON.stringify(each)).join(', ');
+  return `${f}(${inputs}) (operation ${sequence} of session ${client})`;
 }

@@ -10,10 +10,8 @@
  * - deleted-when-left: no node deletes a copy while it is a holder in the newest view.
  */
 import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
-import { applyOperation } from '../../kit/key-value.js';
+import { applyOperation, emptyMachine, type Machine, type Operation } from '../../kit/key-value.js';
 import { isAt } from './assignment.js';
-import { emptyLedger, type Ledger, lackOf } from './ledger.js';
-import { measureChanges } from './measures.js';
 import type { Config, View } from './messages.js';
 import { durableLength, type Event, isWhole, type State } from './state.js';
 import type { RULES, ShardedStore } from './types.js';
@@ -191,4 +189,124 @@ class Rules {
     for (const [slot, view] of this.config?.views.entries() ?? []) found ??= this.checkCopy(node, slot, view);
     return found;
   }
+}
+
+/** The committed operations of a slot. */
+interface Ledger {
+  readonly operations: Operation[];
+  /** The state after these operations. */
+  readonly machine: Machine;
+  /** The view in which the last operation was committed, and the node that committed it. */
+  view: number;
+  by: NodeId | undefined;
+}
+
+const emptyLedger = (): Ledger => ({
+  operations: [],
+  machine: emptyMachine(),
+  view: 0,
+  by: undefined,
+});
+
+/** Describes committed data that a node lacks on disk; `undefined` if it has everything. */
+function lackOf(state: State, number: number, { operations, machine }: Ledger): string | undefined {
+  const slot = state.slots.get(number);
+  if (slot === undefined) return 'has no copy';
+  if (!isWhole(slot)) return 'has an incomplete copy';
+  const durable = durableLength(slot, state);
+  if (durable < operations.length) return `has ${durable} of ${operations.length} operations on disk`;
+  const mine: Machine = {
+    ...emptyMachine(),
+    data: new Map(slot.machine.data),
+    sessions: new Map(slot.machine.sessions),
+  };
+  for (const { operation } of slot.pending.slice(0, operations.length - slot.applied))
+    applyOperation(mine, operation);
+  const [has, should] = [contentsOf(mine), contentsOf(machine)];
+  return has === should ? undefined : `has ${has}, not ${should}`;
+}
+
+/** Keys and sessions as text, independent of their order. */
+function contentsOf({ data, sessions }: Machine): string {
+  const sorted = (entries: Iterable<readonly [unknown, unknown]>) =>
+    [...entries].map((entry) => JSON.stringify(entry)).sort();
+  return `${sorted(data).join(' ')} | ${sorted(sessions).join(' ')}`;
+}
+
+const KIB = 1024;
+
+/** Measures the cost of membership changes: the data moved, the duration, and how long slots had no owner. */
+function measureChanges(measure: MonitoredGroup<ShardedStore>['measure']) {
+  /**
+   * These maps hold each slot's owner, the time since which the slot has had no owner, and the time since which it has
+   * been under-replicated.
+   */
+  const owners = new Map<number, NodeId>();
+  const idleSince = new Map<number, Instant>();
+  const shortSince = new Map<number, Instant>();
+  const counted = new Map<NodeId, { bytes: number; requests: number }>();
+  let [bytes, requests, change] = [0, 0, 1];
+  let begun: { readonly at: Instant; readonly bytes: number; readonly requests: number } | undefined;
+
+  const idle = (slot: number, now: Instant): void => {
+    if (!owners.delete(slot)) return;
+    if (!idleSince.has(slot)) idleSince.set(slot, now);
+  };
+  const end = (
+    since: Map<number, Instant>,
+    slot: number,
+    now: Instant,
+    what: 'ownerless' | 'under-replicated',
+  ): void => {
+    const at = since.get(slot);
+    if (at !== undefined) measure(what, now - at);
+    since.delete(slot);
+  };
+  /** Counts each key once for each copy that has to move. */
+  const countMoved = ({ views, targets }: Config, keysOf: (slot: number) => number): void => {
+    for (const [slot, target] of targets.entries())
+      for (const node of target) {
+        const moves = !views[slot]!.holders.includes(node);
+        for (let i = keysOf(slot); i > 0; i--) measure('moved', moves);
+      }
+  };
+
+  return {
+    /** Called when the coordinator has decided on a new configuration. */
+    decided(config: Config, keysOf: (slot: number) => number, now: Instant): void {
+      for (const [slot, { owner, holders }] of config.views.entries()) {
+        if (owners.has(slot) && owners.get(slot) !== owner) idle(slot, now);
+        if (holders.length >= config.targets[slot]!.length) end(shortSince, slot, now, 'under-replicated');
+        else if (!shortSince.has(slot)) shortSince.set(slot, now);
+      }
+      if (config.change > change && !config.complete) {
+        begun ??= { at: now, bytes, requests };
+        countMoved(config, keysOf);
+      }
+      change = config.change;
+      if (!config.complete || begun === undefined) return;
+      measure('change', now - begun.at);
+      measure('sent', (bytes - begun.bytes) / KIB);
+      measure('forwarded', requests - begun.requests);
+      begun = undefined;
+    },
+    owns(slot: number, node: NodeId, now: Instant): void {
+      owners.set(slot, node);
+      end(idleSince, slot, now, 'ownerless');
+    },
+    leaves(slot: number, node: NodeId, now: Instant): void {
+      if (owners.get(slot) === node) idle(slot, now);
+    },
+    crashed(node: NodeId, now: Instant): void {
+      for (const [slot, owner] of owners) if (owner === node) idle(slot, now);
+    },
+    /** Adds the growth of a node's counters to the totals. It is called after each step. */
+    step(node: NodeId, { movedBytes, forwarded }: State): void {
+      const before = counted.get(node) ?? { bytes: 0, requests: 0 };
+      // A counter that has decreased was reset by a restart, so its whole value is new.
+      bytes += Math.max(0, movedBytes - (movedBytes < before.bytes ? 0 : before.bytes));
+      requests += Math.max(0, forwarded - (forwarded < before.requests ? 0 : before.requests));
+      counted.set(node, { bytes: movedBytes, requests: forwarded });
+    },
+  };
 }

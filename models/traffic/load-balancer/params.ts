@@ -1,7 +1,7 @@
 /** The parameters of the load balancer, and the defaults of the programs that it can behave like. */
-
 import {
   type AppliesWhen,
+  change,
   choice,
   count,
   counts,
@@ -16,9 +16,8 @@ import {
   type SettingsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared, upstreamParams } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { changes } from './changes.js';
 
 export const NGINX = 'nginx@1.22';
 export const HAPROXY = 'haproxy@2.6';
@@ -197,6 +196,46 @@ const definitions = {
     duration('none', 'Time over which the weight of a recovered server rises to its full value'),
     0,
   ),
+};
+
+/** The changes to a load balancer that are worth trying when an expectation fails. */
+const changes = {
+  prefer: [
+    change.to('zone', ['latency', 'cost'], { from: ['none'] }),
+    change.to('none', 'overload', { givesUp: 'locality' }),
+  ],
+  balance: [
+    change.to('least-connections', ['latency', 'overload', 'imbalance', 'faults'], {
+      from: ['round-robin', 'smooth-weighted', 'static-round-robin', 'first', 'random'],
+    }),
+    change.to('least-connections', 'overload', {
+      from: ['hash', 'ip-hash', 'consistent-hash'],
+      givesUp: 'affinity',
+    }),
+    change.to('round-robin', 'faults', { from: ['least-connections', 'peak-ewma'] }),
+  ],
+  loadBound: change.to(125, 'overload', { givesUp: 'strict affinity' }),
+  balancePer: change.to('request', ['latency', 'overload'], { givesUp: 'sticky sessions' }),
+  connections: change.to('keep-alive', 'latency', { from: ['close'] }),
+  resolve: change.to('ttl', 'faults'),
+  connectTimeout: change.less('faults'),
+  maxRequests: change.limit('requests'),
+  maxConnections: change.limit('connection slots', { givesUp: 'protection of the upstream' }),
+  queueLimit: change.more('errors', { start: 100 }),
+  queueTimeout: change.more('errors'),
+  attempts: [change.more(['faults', 'errors']), change.less('overload')],
+  redispatch: change.to(true, 'faults'),
+  retryTimeouts: change.to(true, 'faults'),
+  retryErrors: change.to(true, 'errors'),
+  resend: change.to('idempotent', 'safety'),
+  check: [change.to('connect', 'faults'), change.to('request', 'faults')],
+  checkInterval: change.less('faults'),
+  checkTimeout: change.more('errors'),
+  fall: FAILURE_TIMEOUT_CHANGES,
+  maxFails: [change.less('faults', { start: 6 }), change.more('errors')],
+  failTimeout: change.less('errors'),
+  panicBelow: change.to('50%', 'errors'),
+  slowStart: change.more('faults', { start: '15s' }),
 };
 
 export const params = withChanges(definitions, changes);

@@ -1,9 +1,9 @@
 /** Summarises pilot runs: how often each flow looks up, deletes and overwrites a key at each node of each cache. */
 import { groupedBy, type NodeGroup, type Scenario, sumOf } from '../../../../src/plugin.js';
+import { hasPlainRatio } from '../../plain-ratio.js';
 import type { Behaviour, Sample } from '../../start.js';
 import type { Flow } from './load.js';
 import { flowOfKey, type Pilot, type Probed, probe, type Visit } from './pilots.js';
-import { plainCachesOf, sharePassing, withCertainRatios } from './plain-ratios.js';
 
 /** How one flow uses one space of a cache group. The lists give the uses per operation at each node that holds the key. */
 export interface Use {
@@ -166,3 +166,27 @@ function samplesOf({ visits }: Probed, group: string): Map<string, readonly Samp
   }
   return samples;
 }
+
+// Accounts for caches with a plain hit ratio. In pilot runs every read misses in these caches, because otherwise few
+// reads would reach the caches behind them. The share of reads that would really get through is calculated afterwards.
+
+const plainCachesOf = ({ nodes }: Scenario): readonly NodeGroup[] =>
+  nodes.filter(({ params }) => 'start' in params && 'hitRatio' in params && hasPlainRatio(params));
+
+/** Returns the scenario with the plain hit ratio set to 1 in the group `hitting`, and to 0 in all other groups. */
+function withCertainRatios(scenario: Scenario, hitting?: NodeGroup): Scenario {
+  const plain = plainCachesOf(scenario);
+  const nodes = scenario.nodes.map((group) =>
+    plain.includes(group)
+      ? { ...group, params: { ...group.params, hitRatio: group === hitting ? 1 : 0 } }
+      : group,
+  );
+  return { ...scenario, nodes };
+}
+
+/**
+ * Returns the share of a flow's cache uses that remain behind a cache with a plain hit ratio. `ifMissing` and
+ * `ifHitting` are the numbers of uses if that cache always misses and if it always hits.
+ */
+const sharePassing = ({ params }: NodeGroup, ifMissing: number, ifHitting: number): number =>
+  1 - Number(params.hitRatio) * Math.max(0, 1 - ifHitting / ifMissing);

@@ -1,11 +1,11 @@
 /** The eight values of Redis’ `maxmemory-policy`, as measured with Redis 7.0.15. */
+
+import { MILLISECOND } from '../../../../src/kernel/time.js';
 import { Buckets } from '../buckets.js';
 import type { Settings, Store } from '../store.js';
 import { NONE, type Slot } from '../table.js';
 import { definePolicy, type Eviction } from '../types.js';
-import { expiryCycle } from './redis/expiry.js';
 import { memoryOf, REDIS_EMPTY_BYTES } from './redis/memory.js';
-import { createPool, drawKey } from './redis/pool.js';
 import { byExpiry, byFrequency, byIdleTime, type Ranking } from './redis/rankings.js';
 
 /** The keys that may be evicted. A volatile key has a time to live. */
@@ -72,5 +72,76 @@ function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ra
     },
     remove,
     maintain: (until) => expiryCycle(store, volatile, remove, until),
+  };
+}
+
+const PERIOD = 100 * MILLISECOND;
+const SAMPLE = 20;
+const EXPIRED_SHARE_MAX = 0.1;
+/**
+ * Maximum number of keys per cycle. Redis limits a cycle to 25 ms, which was enough for this many keys in measurements.
+ */
+const KEYS_PER_CYCLE = 10_000;
+
+/**
+ * Models active expiry in Redis. Ten times a second, it deletes expired keys in random samples until it finds few.
+ *
+ * Runs one cycle, and returns the time of the next. Calls `remove` before it deletes a key.
+ */
+function expiryCycle(store: Store, volatile: Buckets, remove: (slot: Slot) => void, until: number): number {
+  for (let budget = KEYS_PER_CYCLE; budget > 0; ) {
+    const before = volatile.count;
+    let seen = 0;
+    while (seen < Math.min(SAMPLE, before) && volatile.count > 0) {
+      for (let slot = volatile.sweep(), older = NONE; slot !== NONE; slot = older, seen++) {
+        older = volatile.older(slot);
+        if (!store.expired(slot)) continue;
+        remove(slot);
+        store.delete(slot, 'expired');
+      }
+    }
+    if (before - volatile.count <= seen * EXPIRED_SHARE_MAX) break;
+    budget -= seen;
+  }
+  return (volatile.count === 0 ? until - (until % PERIOD) : store.now) + PERIOD;
+}
+
+// Redis’ eviction pool, which keeps the best eviction candidates from all samples so far. The score of a key is not
+// updated while the key is in the pool. Redis samples adjacent hash buckets, so it picks worse victims than independent
+// sampling would.
+
+const POOL_SIZE = 16;
+const DRAW_SAMPLES = 15;
+
+function drawKey(store: Store, candidates: Buckets): Slot {
+  const slots = candidates.sample(DRAW_SAMPLES, store.random);
+  return slots[Math.floor(store.random() * slots.length)]!;
+}
+
+/** Returns a function that picks the next victim. There must be a candidate when it is called. */
+function createPool(store: Store, candidates: Buckets, samples: number, ranking: Ranking): () => Slot {
+  /** Sorted by ascending score. Among equal scores, the key that entered first is evicted first. */
+  const pool: { readonly key: number; readonly score: number }[] = [];
+
+  function offer(slot: Slot): void {
+    const score = ranking.score(slot);
+    if (pool.length === POOL_SIZE) {
+      if (score <= pool[0]!.score) return;
+      pool.shift();
+    }
+    let at = pool.length;
+    for (; at > 0 && pool[at - 1]!.score >= score; at--) pool[at] = pool[at - 1]!;
+    pool[at] = { key: store.table.key(slot), score };
+  }
+
+  return () => {
+    // This loop runs at most twice, because a second round starts with an empty pool and always finds a key.
+    for (;;) {
+      for (const slot of candidates.sample(samples, store.random)) offer(slot);
+      while (pool.length > 0) {
+        const slot = store.table.find(pool.pop()!.key);
+        if (candidates.has(slot)) return slot;
+      }
+    }
   };
 }
