@@ -2,9 +2,10 @@
 import * as z from 'zod';
 import { field, list } from '../language/field.js';
 import type { Outside } from '../language/outside.js';
+import type { Read } from '../language/problem.js';
 import { oneOf } from '../language/suggest.js';
 import { faultsWith } from '../sim/faults/index.js';
-import { parseFaultCount } from './expression/fault-count.js';
+import type { Hunting } from './scenario.js';
 
 /** Faults that hunts generate only if the file lists them. */
 const namedOnly = ({ fault }: Outside['keywords']): readonly string[] =>
@@ -56,3 +57,22 @@ export const huntFields = ({ keywords }: Outside) => ({
     'Conditions that at least one seed must reach. Write each as "GROUP: CONDITION", where the group’s model declares the condition. Append "during KIND" to require that a fault of that kind is active.',
   ),
 });
+
+const EXPECTED = 'a number of faults such as 3, or a range such as 0..4';
+/** Maximum number of faults. */
+const MAX_FAULTS = 1000;
+
+/** Parses the number of faults that a hunt generates: `3`, or `0..4`. */
+function parseFaultCount(text: string): Read<Hunting['faults']> {
+  const received = text.trim();
+  const fail = (expected: string, hint?: string): Read<Hunting['faults']> => ({
+    ok: false,
+    problem: { expected, received, hint, offset: 0 },
+  });
+  const found = /^(\d{1,9})(?:\s*\.\.\s*(\d{1,9}))?$/.exec(received);
+  if (found === null) return fail(EXPECTED);
+  const min = Number(found[1]);
+  const max = Number(found[2] ?? found[1]);
+  if (min > max) return fail('a range with the smaller number first', `${max}..${min}`);
+  return max <= MAX_FAULTS ? { ok: true, value: { min, max } } : fail(`at most ${MAX_FAULTS} faults`);
+}

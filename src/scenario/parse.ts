@@ -4,7 +4,6 @@
  * The parser never throws, and every problem has a position. It does no I/O itself: the caller supplies data files
  * through `readFile` and models through `models`.
  */
-
 import * as z from 'zod';
 import type { ReadFile } from '../language/data-file.js';
 import { type Node, readDocument } from '../language/document.js';
@@ -13,6 +12,7 @@ import {
   createParseContext,
   itemsOf,
   join,
+  type ParseContext,
   type PathProblem,
   plain,
   readFields,
@@ -22,6 +22,8 @@ import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readKeyClasses } from './key-classes.js';
@@ -29,21 +31,20 @@ import { withRoles } from './node-group.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
 import { readClients } from './read/clients.js';
-import { readClock } from './read/daily.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
 import { checkEmptyKeyClasses, checkKeyClassNames } from './read/key-classes.js';
 import { readNetwork } from './read/network.js';
 import { variedPaths } from './read/no-effect.js';
-import { readNodes, sketchGroups } from './read/nodes.js';
+import { readNodes, type Sketch, sketchGroups } from './read/nodes.js';
 import { readTrafficPrices } from './read/price.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
-import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
 import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import { applySettings, groupPathHints, type Placed, put, type Setting, textIn } from './settings.js';
+import { dailyIn, onOneClock, varies } from './time-of-day.js';
 import { currentPath, type FormerName, upgrade } from './upgrade.js';
 
 export interface ParseOptions {
@@ -385,4 +386,75 @@ function lineAt(starts: readonly number[], offset: number): number {
     else high = middle;
   }
   return low + 1;
+}
+
+interface Timing {
+  readonly duration: number;
+  readonly warmUp: WarmUp;
+  readonly warmUpNode: Node | undefined;
+}
+
+/** Gives all client groups with daily traffic the same time of day, and reports conflicting settings. */
+function readClock(
+  context: ScenarioContext,
+  sketch: Sketch,
+  read: readonly ClientGroup[],
+  { duration, warmUp, warmUpNode }: Timing,
+): readonly ClientGroup[] {
+  if (warmUp.at >= duration) return read;
+  const timing = { duration, warmUp: warmUp.at };
+  for (const argument of ['day', 'start'] as const) {
+    const statedBy = (group: ClientGroup) => dailyIn([group])[0]?.[argument];
+    const [first, ...others] = read.filter((group) => statedBy(group) !== undefined);
+    for (const { name } of others.filter((group) => statedBy(group) !== statedBy(first!))) {
+      const { section, path } = sketch.clients.find(({ entry }) => entry.key === name)!;
+      context.report(section.node('arrivals')!, `${path}.arrivals`, {
+        expected: `the same value of ${argument} as in the arrivals of ${first!.name}`,
+        received: received(section.node('arrivals')!),
+        hint: `all client groups share one clock, so state ${argument} only once`,
+      });
+    }
+  }
+  const clients = onOneClock({ ...timing, clients: read });
+  if (warmUp.by.kind === 'mser-5' && dailyIn(clients).some((each) => varies(each, timing)))
+    context.report(warmUpNode!, 'warmUp', {
+      expected: 'a duration such as 5s, because the daily traffic changes during the run',
+      received: received(warmUpNode!),
+      hint: 'mser-5 needs a constant load, and would discard the daily peak as part of the warm-up',
+    });
+  else if (warmUp.by.kind === 'mser-5' && [...sketch.groups.values()].some(({ changesSize }) => changesSize))
+    context.report(warmUpNode!, 'warmUp', {
+      expected: 'a duration such as 5s, because a group changes size during the run',
+      received: received(warmUpNode!),
+      hint: 'mser-5 would discard the time that the group takes to grow as part of the warm-up',
+    });
+  return clients;
+}
+
+const EXAMPLE = 'nodes.api.params.cores';
+const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exact: false };
+
+/**
+ * Reads `unknown`, which lists the settings whose real values are not known, such as capacities missing from traces.
+ *
+ * Returns the listed paths that have no value in `root`. With `check`, also reports paths that name no setting.
+ */
+function readUnknown(context: ParseContext, root: Node, check?: Check): readonly string[] {
+  const list = root.kind === 'map' ? root.entries.find(({ key }) => key === 'unknown')?.value : undefined;
+  const paths = itemsOf(context, list, 'unknown', `[ ${EXAMPLE} ]`).flatMap((item, index) => {
+    const path = plain(item);
+    const at = join('unknown', index);
+    if (typeof path !== 'string' || !/^((nodes|clients)\.[^.]+|network)\.\S+$/.test(path)) {
+      const expected = `the path of a setting, such as ${EXAMPLE}`;
+      context.report(item, at, { expected, received: received(item), hint: undefined });
+      return [];
+    }
+    if (textIn(root, path) !== undefined) return [];
+    // Report only problems in the path. Problems with the placeholder value have a different offset and are ignored.
+    for (const problem of check?.(path, NO_VALUE, item.offset) ?? [])
+      if (problem.offset >= item.offset && problem.offset < item.offset + path.length)
+        context.reportAt(problem.offset, at, problem);
+    return [path];
+  });
+  return [...new Set(paths)];
 }

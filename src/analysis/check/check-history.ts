@@ -4,6 +4,7 @@
  * Also reports how failed and incomplete operations were treated.
  */
 
+import { formatCount } from '../format.js';
 import {
   type ConsistencyName,
   GUARANTEE_OBJECTS,
@@ -20,9 +21,6 @@ import type { Verdict } from '../verdict.js';
 import { inferInitialWrites, initialAppends } from './check-history/initial-state.js';
 import { isKeyed } from './check-history/keyed.js';
 import { misfits, oneOfEach } from './check-history/misfits.js';
-import { isUnknownRead, type NullReads, nullReadsOf } from './check-history/null-reads.js';
-import { notesOn, notesOnInitialState } from './check-history/summary.js';
-import { whyUnwritten } from './check-history/unwritten.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
 import type { SessionResult } from './guarantee.js';
 import {
@@ -32,9 +30,10 @@ import {
 } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 import { ILLEGAL, type Specification } from './objects/specification.js';
-import { isList, jsonKey } from './objects/value.js';
+import { isList, jsonKey, showJson } from './objects/value.js';
 import { serversIn } from './recorded-faults.js';
 import { checkSessionGuarantee } from './session-guarantees.js';
+import { isRead, writtenBy } from './sessions/history.js';
 
 export interface CheckHistoryOptions extends ReadOptions {
   /** One of {@link OBJECT_NAMES}. */
@@ -241,3 +240,101 @@ const INITIAL_STATE_FORMS: { readonly [object: string]: string } = {
   counter: 'a number',
   mutex: 'true (locked) or false (unlocked)',
 };
+
+/**
+ * The meaning of a read that returned `null`. With `value`, the read saw `null`. With `unknown`, its result is not
+ * known, as in Jepsen's models. `auto` chooses `unknown` if the initial state is not `null` and no operation writes
+ * `null`. Otherwise it chooses `value`.
+ */
+type NullReads = 'value' | 'unknown' | 'auto';
+
+interface NullReadsOptions {
+  readonly model: string;
+  readonly initial?: Json;
+  readonly nullReads?: NullReads;
+}
+
+function nullReadsOf(events: readonly HistoryEvent[], options: NullReadsOptions): 'value' | 'unknown' {
+  const { model, initial, nullReads = 'auto' } = options;
+  if (nullReads !== 'auto') return nullReads;
+  if (initial === undefined || initial === null) return 'value';
+  if (model === 'multi-register') return 'unknown';
+  if (model !== 'register' && model !== 'cas-register') return 'value';
+  const writesNull = ({ type, f, value }: HistoryEvent) =>
+    type === 'invoke' && !isRead(f) && (value === null || (Array.isArray(value) && value.includes(null)));
+  return events.some(writesNull) ? 'value' : 'unknown';
+}
+
+function isUnknownRead({ f, outcome, output }: Operation, nullReads: 'value' | 'unknown'): boolean {
+  return nullReads === 'unknown' && isRead(f) && outcome === 'ok' && output === null;
+}
+
+/** Notes on the initial state, if it was not given. */
+function notesOnInitialState(isInitialUnknown: boolean, before: readonly Operation[]): string[] {
+  if (!isInitialUnknown) return [];
+  const values = before
+    .slice(0, 3)
+    .map(({ key, input }) => JSON.stringify(key === undefined ? input : [key, input]));
+  const more = before.length > 3 ? ', …' : '';
+  return [
+    before.length === 0
+      ? 'the initial state of the store is unknown'
+      : `the initial state of the store was inferred from the first reads: ${values.join(', ')}${more}`,
+  ];
+}
+
+function notesOn(counts: Omit<HistorySummary, 'notes'>): string[] {
+  const { info, fail, failObserved, skippedEvents, unknownReads } = counts;
+  const notes: string[] = [];
+  const were = (count: number, noun: string) => `${formatCount(count, noun)} ${count === 1 ? 'was' : 'were'}`;
+  if (info > 0) {
+    const each = info === 1 ? 'it' : 'each';
+    notes.push(
+      `${formatCount(info, 'operation')} never completed (info): ${each} may have taken effect at any time after its invocation, or not at all`,
+    );
+  }
+  if (failObserved > 0)
+    notes.push(`${were(failObserved, 'failed operation')} treated as an observation of the state`);
+  if (fail > failObserved)
+    notes.push(
+      `${formatCount(fail - failObserved, 'failed operation')} had no effect and ${fail - failObserved === 1 ? 'was' : 'were'} dropped`,
+    );
+  if (unknownReads > 0)
+    notes.push(
+      `${were(unknownReads, 'read')} skipped because the result was null, which is neither the initial value nor a written value`,
+    );
+  if (skippedEvents > 0)
+    notes.push(`${were(skippedEvents, 'event')} skipped for coming from non-client processes`);
+  return notes;
+}
+
+const WRITES: ReadonlySet<string> = new Set(['w', 'put', 'add', 'enqueue', 'push']);
+const READS: ReadonlySet<string> = new Set(['read', 'r', 'get', 'dequeue', 'pop']);
+
+const nameOf = ({ key }: Operation, value: Json) => `${jsonKey(key ?? null)} ${jsonKey(value)}`;
+
+/**
+ * Detects reads that return an unwritten value only because of its type: a number was written and a string was read, or
+ * vice versa.
+ *
+ * Explains the first read whose value matches a write except in type. Returns `undefined` if there is none.
+ */
+function whyUnwritten(operations: readonly Operation[]): string | undefined {
+  const written = new Set<string>();
+  for (const operation of operations) {
+    const value = WRITES.has(operation.f) ? operation.input : writtenBy(operation);
+    if (value !== undefined) written.add(nameOf(operation, value));
+  }
+  for (const operation of operations) {
+    const { f, output, outcome, process, start } = operation;
+    if (outcome !== 'ok' || !READS.has(f) || written.has(nameOf(operation, output))) continue;
+    const twin =
+      typeof output === 'number' ? String(output) : typeof output === 'string' ? Number(output) : null;
+    if (twin === null || output === '' || !written.has(nameOf(operation, twin))) continue;
+    return (
+      `Process ${process} read ${showJson(output)} (event ${start}), but ${showJson(twin)} was written. A number and ` +
+      'a string are different values, so the history must record reads and writes with the same type.'
+    );
+  }
+  return undefined;
+}

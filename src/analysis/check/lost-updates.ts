@@ -16,7 +16,6 @@ import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';
 import type { Explanation } from './evaluation.js';
 import { type GuaranteeOptions, type SessionResult, violated } from './guarantee.js';
-import { lastWrites, readsAfterAll } from './lost-updates/last.js';
 import { isList } from './objects/value.js';
 import { capital, createDescriber, type Describer, explanationWith } from './sessions/explain.js';
 import { isRead, NONE, readHistory, type SessionHistory, writtenBy } from './sessions/history.js';
@@ -117,3 +116,35 @@ function missingFromResponses(
 }
 
 const shownBy = ({ output }: Operation): readonly Json[] => (isList(output) ? output : [output]);
+
+/** For each key, the write that began after all other writes completed. There is none if a write never completed. */
+function lastWrites({ operations, key, keys }: SessionHistory): number[] {
+  const last = new Int32Array(keys).fill(NONE);
+  const othersEnd = new Float64Array(keys).fill(-1);
+  operations.forEach(({ f, outcome, end }, i) => {
+    const k = key[i]!;
+    if (k === NONE || isRead(f)) return;
+    if (last[k] !== NONE) othersEnd[k] = Math.max(othersEnd[k]!, operations[last[k]!]!.end);
+    if (outcome === 'info') othersEnd[k] = end;
+    last[k] = i;
+  });
+  return [...last].filter((i) => i !== NONE && operations[i]!.start > othersEnd[key[i]!]!);
+}
+
+/** For each key, the reads that began after all writes completed. There are none if a write never completed. */
+function readsAfterAll(
+  { operations, key, keys }: SessionHistory,
+  isFinalRead: (operation: Operation) => boolean,
+): readonly (readonly number[])[] {
+  const written = new Float64Array(keys).fill(-1);
+  operations.forEach(({ f, end }, i) => {
+    if (key[i] !== NONE && !isRead(f)) written[key[i]!] = Math.max(written[key[i]!]!, end);
+  });
+  const found: number[][] = Array.from({ length: keys }, () => []);
+  operations.forEach((operation, i) => {
+    const k = key[i]!;
+    if (k === NONE || operation.outcome !== 'ok' || !isFinalRead(operation)) return;
+    if (operation.start > written[k]!) found[k]!.push(i);
+  });
+  return found;
+}

@@ -15,24 +15,22 @@
  * its invocation, or not at all. A failed operation had no effect.
  */
 import { InvariantViolation } from '../../kernel/invariant.js';
-import type { Operation } from '../history/history.js';
+import type { Json, Operation } from '../history/history.js';
 import { isObjectName, type ObjectName } from '../history/object-names.js';
 import { explainFinding } from './causes/explain.js';
-import { type Link, lanesOf } from './causes/lanes.js';
-import { listResponsesOf, wrongElements } from './causes/lists.js';
+import { type Lanes, type Link, lanesOf, withAuxiliaryLanes } from './causes/lanes.js';
+import { type ListResponses, listResponsesOf, wrongElements } from './causes/lists.js';
 import { findCycle, pastOf } from './causes/past.js';
 import { findInRegisters, forcedBy, type Registers, registersOf } from './causes/registers.js';
 import type { Explanation } from './evaluation.js';
+import { operationName } from './explain.js';
 import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
-import { ILLEGAL, type Specification } from './objects/specification.js';
-import { showJson } from './objects/value.js';
-import { explainDeadEnd } from './sequential/explain.js';
-import { growingStep } from './sequential/growing.js';
-import { linksOfLists } from './sequential/lists.js';
-import { searchOrder } from './sequential/search.js';
-import { overlapping, readHistory, type SessionHistory } from './sessions/history.js';
+import { ILLEGAL, type Specification, type State } from './objects/specification.js';
+import { isList, jsonKey, showJson } from './objects/value.js';
+import { type DeadEnd, searchOrder } from './sequential/search.js';
+import { NONE, overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
 /**
  * Options for any object type. All sessions must share one order, so `of` affects only the count of checked operations.
@@ -183,4 +181,131 @@ function wantedIn(operations: readonly Operation[], spec: Specification): Uint8A
     }
   }
   return wanted;
+}
+
+const SHOWN = 4;
+
+/** Explains why there is no order of all operations: the longest order found, and the operations that cannot follow. */
+function explainDeadEnd(
+  { explained, of, next, states }: DeadEnd,
+  { operations, spec, key }: { operations: readonly Operation[]; spec: Specification; key: Int32Array },
+): Explanation {
+  const reasons = next.slice(0, SHOWN).map((i) => {
+    const on = operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
+    const [name, state] = [`${operationName(spec, operations[i]!)}${on}`, states[key[i]!]!];
+    const held = spec.describeState(state);
+    return spec.step(state, operations[i]!) === ILLEGAL
+      ? `${name} is not possible in the state ${held}`
+      : `${name} would overwrite ${held}, which other operations have yet to read`;
+  });
+  const more = next.length > SHOWN ? `; ${next.length - SHOWN} other operations cannot come next either` : '';
+  const explanation =
+    "No total order that preserves each session's order explains all results. " +
+    `The longest valid order covers ${explained} of ${of} operations. After it, ${reasons.join('; ')}${more}.`;
+  return { explanation, window: [...next].sort((a, b) => a - b).map((i) => operations[i]!) };
+}
+
+/** Maximum total length of the longest reads. */
+const ELEMENTS_MAX = 20_000;
+
+/**
+ * Speeds up the search for lists with duplicate elements. Elements are never removed, so the search can reject any
+ * append that deviates from the longest read of its key.
+ *
+ * Wraps the specification's `step` to reject appends that deviate from the longest read. Every read must be a prefix of
+ * the longest read.
+ */
+function growingStep(
+  operations: readonly Operation[],
+  spec: Specification,
+  initial: State,
+): (state: State, call: Operation) => unknown {
+  const longest = new Map<string | number | undefined, readonly Json[]>();
+  for (const { key, output, outcome, f } of operations) {
+    const name = key === undefined ? undefined : jsonKey(key);
+    if (outcome !== 'ok' || f === 'append' || !isList(output)) continue;
+    if (output.length > (longest.get(name)?.length ?? 0)) longest.set(name, output);
+  }
+  const { step } = spec;
+  if ([...longest.values()].reduce((sum, { length }) => sum + length, 0) > ELEMENTS_MAX) return step;
+  /** For each key, maps every prefix of the longest read to its length. */
+  const prefixesByKey = new Map(
+    [...longest].map(([name, list]) => [
+      name,
+      { prefixes: prefixesOf(list, spec, initial), length: list.length },
+    ]),
+  );
+  return (state, call) => {
+    const next = step(state, call);
+    const known = prefixesByKey.get(call.key === undefined ? undefined : jsonKey(call.key));
+    if (next === ILLEGAL || call.f !== 'append' || known === undefined) return next;
+    const before = known.prefixes.get(spec.key(state));
+    if (before === undefined || before === known.length) return next;
+    return known.prefixes.has(spec.key(next)) ? next : ILLEGAL;
+  };
+}
+
+function prefixesOf(
+  list: readonly Json[],
+  spec: Specification,
+  initial: State,
+): Map<string | number, number> {
+  const prefixes = new Map([[spec.key(initial), 0]]);
+  let state = initial;
+  for (const [i, input] of list.entries()) {
+    const next = spec.step(state, { f: 'append', input, output: null, outcome: 'ok' });
+    if (next === ILLEGAL) break;
+    state = next;
+    prefixes.set(spec.key(state), i + 1);
+  }
+  return prefixes;
+}
+
+/**
+ * Sequential consistency of lists: each read determines its position in the order, so no search is needed.
+ *
+ * Elements are ordered as in the longest read. A read comes after its last element and before the next element.
+ * Elements that no read contains come after the longest read. If these constraints have no cycle, any order that
+ * respects them is valid.
+ *
+ * Returns the ordering constraints, or `undefined` if values are not unique. Reads must be prefixes of the longest
+ * read.
+ */
+function linksOfLists({
+  history,
+  lists,
+  lanes,
+  written,
+  length,
+  rank,
+}: ListResponses): { readonly lanes: Lanes; readonly links: readonly Link[] } | undefined {
+  const { operations, key, writes } = history;
+  if (lists.longest.some((longest) => longest?.elements.includes(NONE))) return undefined;
+  if (operations.some(({ f, outcome }, i) => f === 'append' && outcome === 'ok' && writes[i] === 0))
+    return undefined;
+  const links: Link[] = [];
+  const forced = (from: number, to: number) => links.push({ from, to, forced: true });
+  for (const longest of lists.longest)
+    longest?.elements.forEach((element, i, all) => {
+      if (i > 0) forced(all[i - 1]!, element);
+    });
+  // Each key has an auxiliary node. It comes after the key's longest reads and before the elements that were never
+  // read.
+  const after = (k: number) => lanes.nodes + k;
+  for (let i = 0; i < operations.length; i++) {
+    const longest = lists.longest[key[i]!]?.elements;
+    if (length[i] === NONE || longest === undefined) continue;
+    if (length[i]! > 0) links.push({ from: longest[length[i]! - 1]!, to: i });
+    forced(i, longest[length[i]!] ?? after(key[i]!));
+  }
+  for (const [k, own] of written.entries())
+    for (const { operations: appends } of own)
+      for (const append of appends) if (rank[append] === Infinity) forced(after(k), append);
+  return {
+    lanes: withAuxiliaryLanes(
+      lanes,
+      written.map(() => 1),
+    ),
+    links,
+  };
 }

@@ -4,29 +4,32 @@
  * fast-check generates and shrinks the cases, which are checked as in a hunt. A smaller case counts only if it fails in
  * the same way.
  */
-
 import { huntReasonText } from '../../../reports/reason-text.js';
-import { formatCount } from '../../analysis/format.js';
+import { formatCount, formatStepTime } from '../../analysis/format.js';
 import type { Success } from '../../analysis/results/hunt.js';
+import { subjectOf } from '../../experiment/explain/chain/subject.js';
+import { replayChain } from '../../experiment/explain/chain.js';
+import { failureOf } from '../../experiment/explain/detail/failure.js';
 import { type CaseOutcome, type Failure, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { explicit } from '../../experiment/hunt/explicit.js';
-import { withoutWarmUp } from '../../experiment/hunt/minimal.js';
+import { sizeText, withoutWarmUp } from '../../experiment/hunt/minimal.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
 import { neverSucceeded, sumOfSuccesses } from '../../experiment/hunt/successes.js';
 import { hasChecks } from '../../experiment/hunt/tracker.js';
+import { networkConditionsOf } from '../../experiment/run/network-conditions.js';
+import { listed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Case, type CaseOptions, scenarios } from './arbitraries.js';
 import { evaluateRuns, expectationOf, textsOf } from './evaluate.js';
-import { compose, lines } from './explain.js';
-import { explainFailure } from './explain-failure.js';
+import { compose, explain, failedRun, lines } from './explain.js';
 import { fastCheck } from './fast-check.js';
 import type { Loaded } from './load.js';
-import { type Shrunk, writeMinimal } from './minimal.js';
-import { runScenario } from './run.js';
+import { type Shrunk, type Written, writeMinimal } from './minimal.js';
+import { type Run, runScenario } from './run.js';
 
 export interface PropertyOptions extends CaseOptions {
   /** The expectations to check, written as for matchers. The default is the file's expectations, except bounds on metrics. */
@@ -199,4 +202,69 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
         throw new Error(`${expectation.text} checked nothing in ${of}, so it was never tested`);
     },
   };
+}
+
+interface Finding {
+  /** Number of the failing case, from 1. */
+  readonly ordinal: number;
+  readonly runs: number;
+  /** The options that reproduce the failing case directly. */
+  readonly at: string;
+}
+
+/** The error message of a failed property: the explanation of the minimal case, and how to reproduce it. */
+function explainFailure(
+  { models }: Loaded,
+  { failure, smallest, tried, finished }: Shrunk,
+  { before, after, path, replay }: Written,
+  { ordinal, runs, at }: Finding,
+): string {
+  const run = runScenario({ scenario: smallest, models });
+  const [expectation] = failure.expect;
+  const evaluated = expectation && evaluateRuns([run], expectation);
+  const subject = subjectOf(failure.expect, evaluated ? [evaluated.evaluation] : [], run.record);
+  const chain = subject === undefined ? [] : replayChain(smallest, models, run.record, subject);
+  const timeline =
+    evaluated === undefined
+      ? ofViolation(run, failure.signature)
+      : explain(evaluated, [], chain.length === 0);
+  const steps = chain.flatMap(({ time_s, text, isWitness }, i) =>
+    lines(
+      `${formatStepTime(time_s)}: ${text}`,
+      `${isWitness ? '*' : ''}${i + 1}. `.padStart(7),
+      ' '.repeat(7),
+    ),
+  );
+  const network = networkConditionsOf(smallest.network);
+  const plan = smallest.faults.map(({ text }) => text);
+  const size = `${sizeText(before)} became ${sizeText(after)}`;
+  const how = `Found in case ${ordinal} of ${runs}. Shrunk in ${formatCount(tried, 'run')}: ${size}${finished ? '' : '; shrinking stopped early, so a smaller case may exist'}.`;
+  return compose([
+    timeline.split('\n'),
+    steps.length === 0
+      ? []
+      : ['  Steps that lead to the violation (those marked with * contradict each other):', ...steps],
+    lines(how),
+    network.length === 0 ? [] : lines(`The network has ${listed(network)}.`),
+    plan.length === 0
+      ? []
+      : ['  Remaining faults:', ...plan.flatMap((text) => lines(text, '    ', '      '))],
+    [`  Reproduce: ${replay ?? path}`, `  In this test: ${at}`],
+  ]);
+}
+
+/** Explains the violation of a rule that is always checked, such as that no handler throws. */
+function ofViolation({ scenario, record }: Run, signature: string): string {
+  const result = failedRun(record.seed);
+  const timeline = failureOf({ ...scenario, expect: [] }, record, {
+    evaluations: [],
+    informational: [],
+    result,
+    replay: '',
+  });
+  return compose([
+    lines(timeline?.title ?? signature, ''),
+    lines(timeline?.explanation ?? ''),
+    lines(timeline?.context ?? ''),
+  ]);
 }

@@ -1,13 +1,12 @@
 /** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
 import type { Node } from '../../language/document.js';
 import { entriesOf, join, plain, quoted, received, type Section } from '../../language/section.js';
-import { oneOf } from '../../language/suggest.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { Family, NodeGroup } from '../scenario.js';
 import { textIn } from '../settings.js';
-import { modelHint } from './model-hint.js';
 
 export interface KnownModels {
   readonly models: ReadonlyMap<string, AnyModel>;
@@ -126,4 +125,28 @@ export function misplacedParams(group: Node, path: string, { models }: KnownMode
   return Object.fromEntries(
     names.map((name) => [name, `${name} belongs under params, as in ${path}.params.${name}`]),
   );
+}
+
+/** Ignores the family prefix, a version, the case and separators, so that `traffic/Load_Balancer` is `loadbalancer`. */
+const wordOf = (name: string): string =>
+  name
+    .toLowerCase()
+    .replace(/^.*\/|@.*$/g, '')
+    .replace(/[^a-z0-9]/g, '');
+
+/** Suggests the model that a user means by a product name, a general word or a misspelt name. */
+function modelHint(name: string, models: readonly string[], families: readonly Family[]): string {
+  const word = wordOf(name);
+  const named = models.find((model) => wordOf(model) === word);
+  const products = families.flatMap((family) => family.products);
+  const guessed = products.find(({ guesses }) => guesses?.some((each) => wordOf(each) === word));
+  const product = products.flatMap(({ names }) => names).find((each) => wordOf(each) === word);
+  const uses = products.filter(({ names }) => names.some((each) => each === product));
+  const best = guessed ?? uses.find(({ approximation }) => approximation === undefined) ?? uses[0];
+  if (named !== undefined && (product === undefined || best!.model === named))
+    return `did you mean ${named}?`;
+  if (best === undefined) return didYouMean(name, models) ?? 'run foretell models to list all models';
+  const example = product === undefined ? '' : ` For an example, run foretell models ${product}`;
+  const other = named === undefined ? '' : ` There is also ${named}.`;
+  return `did you mean ${best.model}?${other}${example}`;
 }

@@ -3,14 +3,14 @@
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
-
 import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
-import { startsOperations } from '../../model/extensions.js';
+import { resizes } from '../../model/control-plane.js';
+import { type DeliveryLimit, limitsDeliveries, startsOperations } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { ParamSpec } from '../../model/params.js';
@@ -20,19 +20,18 @@ import { checkSteps, OTHER } from '../../sim/steps/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { keyClassesOf } from '../../sim/workload/key-classes.js';
 import { batchProblems } from '../batches.js';
+import { groupsCalledBy, groupsNamed } from '../called-groups.js';
 import { type AllFields, type ScenarioContext, TOTAL_MAX } from '../fields.js';
 import { stepsOf } from '../node-group.js';
 import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
 import type { NodeGroup } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
-import { deliveryLimitOf } from './delivery-limit.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
-import type { TrafficPrices } from './price.js';
-import { readPrice } from './price.js';
+import { readPrice, type TrafficPrices } from './price.js';
 import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
@@ -299,4 +298,31 @@ function readPart<F extends AllFields['clock'] | AllFields['disk']>(
 ) {
   const node = section.node(key) ?? ({ kind: 'map', entries: [], offset: at } as const);
   return readFields(context, node, join(path, key), fields, node.offset);
+}
+
+/** @param targets the groups that clients call */
+function deliveryLimitOf(
+  group: NodeGroup,
+  nodes: readonly NodeGroup[],
+  groups: Groups,
+  targets: readonly string[],
+): DeliveryLimit | undefined {
+  if (targets.includes(group.name)) return undefined;
+  const limits: DeliveryLimit[] = [];
+  for (const sender of nodes) {
+    const { model } = groups.get(sender.name)!;
+    const groupsIn = (param: string) =>
+      groupsNamed(sender.params[param]!).flatMap((name) =>
+        nodes.filter((each) => each.name === name).map((each) => ({ ...each, params: visible(each.params) })),
+      );
+    const declared = limitsDeliveries.of(model)?.(visible(sender.params), groupsIn) ?? [];
+    const own = declared.filter((each) => (each.group ?? sender.name) === group.name);
+    limits.push(...own);
+    // A controller, such as an autoscaler, names the group but sends it no requests.
+    const isController = resizes.of(model) !== undefined && !model?.callees?.includes('named');
+    if (own.length === 0 && !isController && groupsCalledBy(sender).includes(group.name)) return undefined;
+  }
+  const [first] = limits;
+  const what = limits.length > 1 ? 'the sum of the limits of its senders' : first?.what;
+  return first && { ...first, count: sumOf(limits, ({ count }) => count), what: what! };
 }

@@ -10,9 +10,8 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Reply, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
-import { type Engine, noReply, type Step, TIMEOUT } from './engine.js';
+import { type Engine, noReply, REFUSED, type Step, TIMEOUT } from './engine.js';
 import { failureOf, joined, substituted, wasCalled } from './fallback.js';
-import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
@@ -367,4 +366,45 @@ export class Calls implements Engine {
   private run(edge: Edge, go: () => void): void {
     if (edge.alive) this.port.run(edge.caller, go);
   }
+}
+
+/**
+ * Admission checks (gates) that can delay or reject an attempt. They cover pacing, a half-open breaker, and a callee
+ * whose members are all down.
+ *
+ * Starts the operation's next attempt when all gates are open, or fails it when its time limit expires.
+ */
+function passGates(engine: Engine, operation: Operation): void {
+  const { edge, policy, until } = operation;
+  const { kernel } = engine.port;
+  let isHeld = true;
+  const isWanted = (): boolean => isHeld && !operation.over;
+  const refuse = (error: string, cause: Cause): void => {
+    if (operation.over) return;
+    engine.port.spans?.attemptRefused(operation, error);
+    const code = cause === 'timeout' || cause === 'refused' ? cause : undefined;
+    engine.ended(operation, noReply('fail', error, code), cause);
+  };
+  const go = (): void => {
+    if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;
+    isHeld = false;
+    if (edge.balancer.isDown?.())
+      engine.later(edge, 0, () => refuse(edge.isName ? 'the name has no address' : REFUSED, 'refused'));
+    else engine.start(operation);
+  };
+  const reject = (): void => {
+    isHeld = false;
+    engine.later(edge, 0, () => refuse('throttled by the caller', 'unsent'));
+  };
+  if (edge.pace === undefined) go();
+  else edge.pace.enter({ isWanted, go, reject }, (pause, wake) => engine.later(edge, pause, wake));
+  if (isHeld || operation.last === undefined) engine.ledger.paused.add(operation);
+  if (!isHeld) return;
+  // With `timeouts=false`, the timeout wraps the breaker, so it includes the time spent waiting for a trial call.
+  const timeout = policy.breaker.kind === 'none' || policy.breaker.timeouts ? Infinity : policy.timeout;
+  engine.laterAt(edge, Math.max(kernel.now, Math.min(until, engine.inTime(edge, timeout))), () => {
+    if (!isWanted()) return;
+    isHeld = false;
+    refuse(TIMEOUT, 'timeout');
+  });
 }

@@ -5,24 +5,22 @@
  * The state is in the caller's memory, so a crash clears it. The three classes refer to each other: an attempt belongs
  * to an operation, an operation to an edge, and the edge's pool queues attempts.
  */
-
 import { cached } from '../../kernel/cached.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Router } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
-import type { Pauses } from './backoff.js';
-import { type BalancePort, type Balancer, createBalancer } from './balance.js';
+import { Pauses } from './backoff.js';
+import { type BalancePort, type Balancer, createBalancer, memberAfter } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
-import { refusing, succeedBalancer } from './changing.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
-import { withHealth } from './health.js';
+import { createEjector } from './eject.js';
 import { createHedge, type Hedge } from './hedge.js';
 import type { Tokens } from './identity.js';
 import { KeyPools } from './limit/per-key.js';
@@ -341,3 +339,93 @@ const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): 
   Object.assign({}, POLICY_DEFAULTS, withTimeoutOfDeadline({ ...(given && withProgram(given)), ...stated }));
 
 const withDefaults = cached((stated: Partial<Policy>) => complete(undefined, stated));
+
+// Load balancing over a group that changes size. Each change replaces the balancer with a new one.
+
+interface Changing extends Balancer {
+  /** The number of attempts in progress at each node, and the node that responded last. */
+  readonly known?: { readonly pending: Map<NodeId, number>; preferred: NodeId | undefined };
+}
+
+/** Passes the pending requests and a sticky caller's node on to the new balancer. Ejections are forgotten. */
+function succeedBalancer(old: Changing, next: Balancer, members: readonly NodeId[]): Changing {
+  const known = old.known ?? { pending: new Map<NodeId, number>(), preferred: undefined };
+  const { pending, preferred } = known;
+  if (preferred !== undefined && members.includes(preferred)) next.prefer?.(preferred);
+  for (const [node, count] of pending) for (let i = 0; i < count; i++) next.sent?.(node);
+  const counting: Partial<Balancer> = {
+    sent(to) {
+      pending.set(to, (pending.get(to) ?? 0) + 1);
+      next.sent?.(to);
+    },
+    ended(by, latency, now) {
+      pending.set(by, pending.get(by)! - 1);
+      next.ended?.(by, latency, now);
+    },
+  };
+  const remembering: Partial<Balancer> = {
+    prefer(member) {
+      known.preferred = member;
+      next.prefer?.(member);
+    },
+  };
+  // Track pending requests and the last responder only if the balancer uses them. While the group is empty, keep
+  // tracking what the old balancer used.
+  const needs = (method: keyof Balancer) => (next[method] ?? (old.known && old[method])) !== undefined;
+  return { ...next, known, ...(needs('sent') && counting), ...(needs('prefer') && remembering) };
+}
+
+/** The balancer for a caller that has no node to call. It reports that the callee is down. */
+const refusing = (any: NodeId): Balancer => ({ pick: () => any, isDown: () => true, isFinal: true });
+
+/**
+ * Makes a balancer skip members that are ejected, or that refused a connection (`reconnect`).
+ *
+ * gRPC, "Connection Backoff Protocol". A real client reconnects in the background. Here the first request after the
+ * pause tries the connection, and moves on to another member if it is refused.
+ */
+function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: BalancePort): Balancer {
+  if (eject.kind === 'none' && reconnect.kind === 'none') return inner;
+  const { members, now } = port;
+  const ejector = createEjector(eject, members, now);
+  const down = new Map<NodeId, { readonly pauses: Pauses; until: Instant }>();
+  const isOut = (member: NodeId): boolean =>
+    (down.get(member)?.until ?? 0) > now() || ejector?.isOut(member) === true;
+  const isDown = (): boolean => members.every(isOut);
+  const usableFrom = (first: NodeId): NodeId => {
+    let member = first;
+    for (let i = 0; i < members.length && isOut(member); i++) member = memberAfter(members, member);
+    return member;
+  };
+  const pick: Balancer['pick'] = (request) => {
+    // Let the balancer pick again, to spread the load. If it finds no usable member, take the next one in the list.
+    let member = inner.pick(request);
+    for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(request);
+    return usableFrom(member);
+  };
+  return {
+    ...inner,
+    ...(!inner.isFinal && { next: (member) => usableFrom(memberAfter(members, member)) }),
+    isFinal: true,
+    pick,
+    isDown,
+    prefer(member) {
+      down.delete(member);
+      ejector?.ended(member, true);
+      inner.prefer?.(member);
+    },
+    failed(member, cause, request, sentAt) {
+      inner.failed?.(member, cause, request, sentAt);
+      if (cause !== 'refused' || reconnect.kind === 'none') {
+        if (cause !== 'timeout') down.delete(member);
+        ejector?.ended(member, false);
+        return undefined;
+      }
+      const state = down.get(member) ?? { pauses: new Pauses(reconnect, port), until: now() };
+      down.set(member, state);
+      // Skip the reconnection attempts that were due since the last request, because they would have been refused too.
+      while (state.until <= now()) state.until += Math.max(MILLISECOND, state.pauses.next());
+      return isDown() ? undefined : pick(request);
+    },
+  };
+}

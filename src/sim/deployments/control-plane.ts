@@ -1,19 +1,24 @@
 /** Implements `ctx.controlPlane()`, and owns the groups that change size. It is created only in runs that need it. */
-
 import type { DeploymentRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { ControlPlane, ResourceUsage, ResponseListener } from '../../model/control-plane.js';
-import { FIRST_VERSION, hostsNodes, isSuccess } from '../../model/control-plane.js';
-import type { Message, NodeId } from '../../model/message.js';
+import {
+  type ControlPlane,
+  FIRST_VERSION,
+  hostsNodes,
+  isSuccess,
+  type ResourceUsage,
+  type ResponseListener,
+} from '../../model/control-plane.js';
+import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Address, NameQuery, Place } from '../../model/places.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
-import type { Group, Node } from '../world/node.js';
+import type { Group, Node, Responses } from '../world/node.js';
 import { measuresOfPart } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
+import { Arrivals } from './arrivals.js';
 import { type Deployed, type DeploymentPort, GroupDeployment } from './deployment.js';
-import { ResponseListeners } from './responses.js';
 
 export class Control implements ControlPlane, DeploymentPort {
   private readonly deployments = new Map<string, GroupDeployment>();
@@ -212,5 +217,37 @@ export class Control implements ControlPlane, DeploymentPort {
     const { measures } = this.world;
     measures.taps ??= new Map();
     pushTo(measures.taps, `${group}.${measure}`, (value: number) => isAlive() && listener(value));
+  }
+}
+
+/** Tells listeners about the responses of one group, with their latencies. */
+class ResponseListeners implements Responses {
+  /** Receives each request that a crash has left without a response. */
+  onLost: ((node: NodeId) => void) | undefined;
+  private listeners: { readonly listener: ResponseListener; readonly isAlive: () => boolean }[] = [];
+  private readonly open = new Arrivals();
+
+  constructor(private readonly clock: { readonly now: Instant }) {}
+
+  add(listener: ResponseListener, isAlive = () => true): void {
+    this.listeners = [...this.listeners.filter((each) => each.isAlive()), { listener, isAlive }];
+  }
+
+  received(node: NodeId, { id }: Request): void {
+    this.open.add(node, id, this.clock.now);
+  }
+
+  responded(node: NodeId, { id, f, name }: Request, status: Reply['status']): void {
+    const { now } = this.clock;
+    this.ended(node, name ?? f, status, now - this.open.take(node, id, now));
+  }
+
+  ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void {
+    for (const { listener, isAlive } of this.listeners)
+      if (isAlive()) listener(node, operation, status, latency);
+  }
+
+  crashed(node: NodeId): void {
+    for (let lost = this.open.clear(node); lost > 0; lost--) this.onLost?.(node);
   }
 }

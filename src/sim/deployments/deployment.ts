@@ -8,17 +8,17 @@
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Deployment, FIRST_VERSION, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
+import { REFUSED } from '../calls/engine.js';
+import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
-import { crash, failRequests, slowDown, start, stopFailing } from '../world/lifecycle.js';
-import type { Group, GroupChanges, Node } from '../world/node.js';
+import { crash, failRequests, slowDown, speedUp, start, stopFailing } from '../world/lifecycle.js';
+import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
-import type { Deployed, DeploymentPort } from './deployed.js';
-import { endWarmUp, hasDrained, REFUSAL } from './draining.js';
 import type { Lifecycle } from './lifecycle.js';
 import { Pod } from './pod.js';
 import { hostIn, isLost, type Spread, schedule, surplusOf } from './scheduler.js';
 import { SizeRecorder } from './sizes.js';
-import { Versions } from './versions.js';
+import { type DeployedVersion, Versions } from './versions.js';
 
 export type { Deployed, DeploymentPort };
 
@@ -397,4 +397,46 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.port.after(0, () => this.scale(this.desired));
     this.recordSizes();
   }
+}
+
+interface DeploymentPort {
+  readonly world: World;
+  capacityOf(group: string): number | undefined;
+  after(delay: Duration, run: () => void): void;
+  /** Notifies the models that handle changes of an instance's phase. */
+  phaseChanged(node: Node): void;
+  listingChanged(group: Group): void;
+  desiredChanged(group: Group): void;
+}
+
+/** A group as the scenario describes it. */
+interface Deployed {
+  readonly name: string;
+  readonly count: number;
+  readonly lifecycle: Lifecycle;
+  readonly versions: readonly DeployedVersion[];
+  readonly placement?: Spread | undefined;
+}
+
+const REFUSAL: FailBy = {
+  error: REFUSED,
+  failure: { kind: 'refused' },
+  share: 1,
+  draw: () => 0,
+  affected: 0,
+};
+
+const isIdle = ({ id, stations = [], processes, mode }: Node, { callers }: World): boolean =>
+  mode === 'up' &&
+  (processes?.requests ?? 0) === 0 &&
+  stations.every((station) => station.occupancy().inService + station.occupancy().waiting === 0) &&
+  !callers.calls.ledger.isProxying(id);
+
+/** Whether a draining node may exit. Its background tasks shut down after its last request. */
+const hasDrained = (node: Node, world: World): boolean =>
+  node.mode === 'down' || (isIdle(node, world) && shutDownTasks(world, node));
+
+function endWarmUp(world: World, pod: Pod): void {
+  if (pod.slowBy !== undefined) speedUp(world, world.nodes[pod.node]!, pod.slowBy);
+  pod.slowBy = undefined;
 }

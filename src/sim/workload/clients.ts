@@ -4,7 +4,6 @@
  * An operation that times out is recorded as `info`, because its outcome is unknown. Latency is measured from the time
  * at which the operation was scheduled to start. Call policies are implemented in `src/sim/calls`.
  */
-
 import type { Reported } from '../../analysis/history/history.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
@@ -12,22 +11,24 @@ import { cached } from '../../kernel/cached.js';
 import { mapped } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
+import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
 import { ownKey } from '../../language/keys/own.js';
-import type { RequestSpec } from '../../model/message.js';
+import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge, Operation } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
+import { type Placement, regionsOf } from '../places/placement.js';
 import { compileDraw } from '../world/draw.js';
 import { type Group, nodeName } from '../world/node.js';
+import { measuresOfPart, partMeasures } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
 import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
-import { clientPicker, type RegionMetrics, regionMetrics } from './regional.js';
 import { type Session, Sessions } from './sessions.js';
 import { type Keyspace, recordedRequest, type Transaction, Transactions } from './transactions.js';
 
@@ -318,4 +319,78 @@ class Driver {
     else if (f === 'write') this.mix.saw(request.key, request.value ?? null);
     else if (f === 'cas') this.mix.saw(request.key, (request.value as readonly Json[])[1]!);
   }
+}
+
+/** Returns a function that draws the index of a client, so that each place has its share of the load. */
+function clientPicker(
+  { nodes }: World,
+  members: readonly NodeId[],
+  placement: Placement | undefined,
+  draw: Stream,
+): () => number {
+  if (placement === undefined || placement.places.length === 1)
+    return () => Math.floor(draw() * members.length);
+  const { places, shares } = placement;
+  const nameOf = (id: NodeId) => nodes[id]!.site!.zone ?? nodes[id]!.site!.region;
+  // A group that was shrunk may have fewer clients than places.
+  const clients = places
+    .slice(0, members.length)
+    .map((place) => members.flatMap((id, i) => (nameOf(id) === place ? i : [])));
+  const weights = clients.map((_, i) => shares?.[i] ?? 1);
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  return () => {
+    let [rest, place] = [draw() * total, 0];
+    for (; place < clients.length - 1 && rest >= weights[place]!; place++) rest -= weights[place]!;
+    const own = clients[place]!;
+    return own[Math.min(own.length - 1, Math.floor((rest / weights[place]!) * own.length))]!;
+  };
+}
+
+interface RegionMetrics {
+  /** The numbers of the sessions in each region. */
+  readonly sessions: ReadonlyMap<string, ReadonlySet<number>>;
+  began(client: number, session: number, intendedAt: Instant): void;
+  ended(client: number, intendedAt: Instant, isSuccess: boolean): void;
+  /** Counts the operations that are still in progress as failed. */
+  finish(): void;
+}
+
+/** Returns `undefined` unless the group is in several regions. `bounded` are the measures that expectations name. */
+function regionMetrics(
+  { topology, measures, nodes, kernel }: World,
+  { name: group, members }: Group,
+  placement: Placement | undefined,
+  bounded: readonly string[],
+): RegionMetrics | undefined {
+  const names = placement === undefined ? [] : regionsOf(placement, topology!.regions);
+  if (names.length < 2) return undefined;
+  measures.declare(group, partMeasures(names, bounded, 'clients in '));
+  const { warmUp, duration } = measures.timing!;
+  const regions = names.map((name) => ({
+    ...measuresOfPart(name),
+    name,
+    pending: 0,
+    sessions: new Set<number>(),
+  }));
+  const ofClient = members.map((id) => regions.find(({ name }) => name === nodes[id]!.site!.region)!);
+  const isMeasured = (at: Instant) => at >= warmUp && at < duration;
+  const record = (region: (typeof regions)[number], latency: number): void => {
+    region.pending--;
+    measures.note(group, region.latency, latency);
+    measures.note(group, region.errors, latency === Infinity);
+    if (bounded.includes(region.availability)) measures.note(group, region.availability, latency < Infinity);
+  };
+  return {
+    sessions: new Map(regions.map(({ name, sessions }) => [name, sessions])),
+    began(client, session, intendedAt) {
+      ofClient[client]!.sessions.add(session);
+      if (isMeasured(intendedAt)) ofClient[client]!.pending++;
+    },
+    ended(client, intendedAt, isSuccess) {
+      if (isMeasured(intendedAt)) record(ofClient[client]!, isSuccess ? kernel.now - intendedAt : Infinity);
+    },
+    finish() {
+      for (const region of regions) while (region.pending > 0) record(region, Infinity);
+    },
+  };
 }

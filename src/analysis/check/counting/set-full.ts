@@ -10,8 +10,11 @@
  * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be checked. A read with a duplicate element
  * is a violation.
  */
+
+import { byStart } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
-import { compareJson, nameOfJson } from '../objects/value.js';
+import type { Explanation } from '../evaluation.js';
+import { compareJson, nameOfJson, showJson } from '../objects/value.js';
 import {
   type CountingChecker,
   type CountingMap,
@@ -21,8 +24,7 @@ import {
   sampleFailures,
 } from './checker.js';
 import { malformedRead, REMOVED } from './set.js';
-import { type Element, lookUp } from './set-full/elements.js';
-import { explainDuplicate, explainLost, explainStale } from './set-full/explain.js';
+import { type Duplicate, type Element, lookUp } from './set-full/elements.js';
 import { explainGroup } from './together.js';
 
 interface Outcome {
@@ -120,4 +122,38 @@ function worstOf({ element: { value, known, lastWithout }, outcome, latencyMs }:
     known: shown(known),
     'last-absent': shown(lastWithout),
   };
+}
+
+function explainLost(element: Element): Explanation {
+  const { value, lastWith, lastWithout } = element;
+  const seen = lastWith === undefined ? 'no read contains it' : `it was last seen by ${named(lastWith)}`;
+  const gone = `${named(lastWithout!)} began later and lacks it, as do all later reads`;
+  return {
+    explanation: `${showJson(value)} is lost: ${knownBy(element)}, ${seen}, and ${gone}`,
+    window: windowOf(element),
+  };
+}
+
+function explainStale(element: Element): Explanation {
+  const { value, lastWithout } = element;
+  const explanation = `${showJson(value)} was missing for a while: ${knownBy(element)}, but ${named(lastWithout!)} began later and lacks it`;
+  return { explanation, window: windowOf(element) };
+}
+
+const explainDuplicate = ({ value, count, read }: Duplicate): Explanation => ({
+  explanation: `${named(read)} contains ${showJson(value)} ${count} times, but a set cannot contain duplicates`,
+  window: [read],
+});
+
+function knownBy({ known, add }: Element): string {
+  return known === add
+    ? `its add was acknowledged (process ${add.process}, event ${add.end})`
+    : `it was seen by ${named(known!)}`;
+}
+
+const named = ({ process, end }: Operation): string => `the read of process ${process} (event ${end})`;
+
+function windowOf({ add, known, lastWith, lastWithout }: Element): readonly Operation[] {
+  const all = [add, known, lastWith, lastWithout].filter((one) => one !== undefined);
+  return [...new Set(all)].sort(byStart);
 }

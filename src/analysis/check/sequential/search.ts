@@ -7,9 +7,10 @@
  */
 import type { Operation } from '../../history/history.js';
 import type { Lanes, Link } from '../causes/lanes.js';
+import { sortByNode } from '../components.js';
 import { ILLEGAL, type Specification, type State } from '../objects/specification.js';
-import { createNeeds } from './needs.js';
-import { createProgress } from './progress.js';
+import { numberValues } from '../search/values.js';
+import { NONE } from '../sessions/history.js';
 
 export interface Ordering {
   readonly operations: readonly Operation[];
@@ -155,3 +156,125 @@ function createPrefix(ordering: Ordering) {
 
 const order = (a: Operation, b: Operation): number =>
   a.end === b.end ? a.start - b.start : a.end < b.end ? -1 : 1;
+
+interface Progress {
+  /** Returns the next operation of each lane, unless that operation still waits for another operation. */
+  heads(): number[];
+  take(node: number): void;
+  /** Undoes the last operation. */
+  undo(node: number): void;
+  /** Number of required operations that remain. */
+  left(): number;
+  /** Returns a key that is the same for two search states if and only if all lanes are at the same positions. */
+  key(): string;
+}
+
+/** Tracks how many operations of each session the search has ordered so far, with support for backtracking. */
+function createProgress(
+  { nodes, lane, lanes, branches }: Lanes,
+  links: readonly Link[],
+  mustHappen: (node: number) => boolean,
+): Progress {
+  const next = new Int32Array(lanes.length);
+  /** For each operation, the number of operations that it waits for, not counting its predecessors in its lane. */
+  const waits = new Int32Array(nodes);
+  const before = [...branches, ...links].filter(
+    ({ from, to }) => from !== to && lane[from] !== NONE && lane[to] !== NONE,
+  );
+  for (const { to } of before) waits[to]!++;
+  const { first, order } = sortByNode(
+    nodes,
+    before.map(({ from }) => from),
+  );
+  let left = lanes.reduce((sum, own) => sum + own.filter(mustHappen).length, 0);
+  const move = (node: number, by: 1 | -1) => {
+    next[lane[node]!]! += by;
+    if (mustHappen(node)) left -= by;
+    for (let e = first[node]!; e < first[node + 1]!; e++) waits[before[order[e]!]!.to]! -= by;
+  };
+  return {
+    heads() {
+      const found: number[] = [];
+      for (let l = 0; l < lanes.length; l++) {
+        const node = lanes[l]![next[l]!];
+        if (node !== undefined && waits[node] === 0) found.push(node);
+      }
+      return found;
+    },
+    take: (node) => move(node, 1),
+    undo: (node) => move(node, -1),
+    left: () => left,
+    key: () => next.join(' '),
+  };
+}
+
+interface Needs {
+  take(node: number): void;
+  undo(node: number): void;
+  /** Whether the operation requires a value other than the current one. */
+  isRefused(node: number): boolean;
+  /** Whether the operation would overwrite a value that is still needed and is never written again. */
+  isWasteful(node: number): boolean;
+  /** Whether the write is unobservable: no operation needs either the old value or the new value. */
+  isUnseen(node: number): boolean;
+}
+
+interface SearchInput {
+  readonly operations: readonly Operation[];
+  readonly spec: Specification;
+  readonly initial: State;
+  readonly key: Int32Array;
+  readonly keys: number;
+  readonly lanes: Lanes;
+}
+
+/**
+ * Tracks which values the remaining operations still need, for objects whose state is a single value.
+ *
+ * This works only if the result of every change is known.
+ */
+function createNeeds({ operations, spec, initial, key, keys, lanes }: SearchInput): Needs | undefined {
+  const nameOf = (value: string | number, node: number) => `${key[node]} ${typeof value} ${value}`;
+  const numbered = numberValues(spec, operations, lanes.lanes.flat(), nameOf);
+  if (numbered === undefined) return undefined;
+  const { need, leave, numberOf, ids } = numbered;
+  const first = spec.key(initial);
+  const current = Int32Array.from({ length: keys }, (_, k) => numberOf(`${k} ${typeof first} ${first}`));
+  const before: number[] = [];
+  /** For each value, the number of remaining operations that need it, could use it, or result in it. */
+  const must = new Int32Array(ids.size);
+  const could = new Int32Array(ids.size);
+  const producers = new Int32Array(ids.size);
+  const count = (node: number, by: 1 | -1) => {
+    const [wanted, left] = [need[node]!, leave[node]!];
+    if (wanted !== NONE) {
+      could[wanted]! += by;
+      if (operations[node]!.outcome === 'ok') must[wanted]! += by;
+    }
+    if (left !== NONE) producers[left]! += by;
+  };
+  for (const node of lanes.lanes.flat()) count(node, 1);
+  return {
+    take(node) {
+      count(node, -1);
+      before.push(current[key[node]!]!);
+      if (leave[node] !== NONE) current[key[node]!] = leave[node]!;
+    },
+    undo(node) {
+      count(node, 1);
+      current[key[node]!] = before.pop()!;
+    },
+    isRefused: (node) => need[node] !== NONE && need[node] !== current[key[node]!],
+    isWasteful(node) {
+      const now = current[key[node]!]!;
+      const own = need[node] === now && operations[node]!.outcome === 'ok' ? 1 : 0;
+      return leave[node] !== now && must[now]! > own && producers[now] === 0;
+    },
+    isUnseen(node) {
+      const [now, left] = [current[key[node]!]!, leave[node]!];
+      return (
+        need[node] === NONE && operations[node]!.outcome === 'ok' && could[now] === 0 && could[left] === 0
+      );
+    },
+  };
+}

@@ -1,5 +1,4 @@
 /** Computes the result of `foretell partition`: owners, balance, and keys that moved. */
-
 import {
   balanceOf,
   bitsOf,
@@ -12,6 +11,7 @@ import {
   limitsOf,
   loadsOf,
   type Member,
+  membersAfter,
   movementOf,
   overlaps,
   ownersOf,
@@ -20,9 +20,9 @@ import {
   type Settings,
   shardCount,
 } from '../../../../models/kit/partitioners/index.js';
+import { formatCount, formatNumber } from '../../../analysis/format.js';
 import type { ChangeRow, Moved, PartitionResult, Spread } from '../../../analysis/results/command-results.js';
 import type { PartitionOptions } from './input.js';
-import { notesOn } from './notes.js';
 
 /** Limits on the lengths of the lists in the result. Longer lists are omitted or truncated. */
 const OWNERS_MAX = 1_000_000;
@@ -169,3 +169,39 @@ const shardsOf = (members: number, shardSize: number) => ({
 
 /** The id as a number, if nodes were given as a count. */
 const idOf = (numbered: boolean, id: string): Id => (numbered && /^\d{1,15}$/.test(id) ? Number(id) : id);
+
+/** A ring gets a warning if its standard error exceeds the theoretical value by this factor. */
+const UNEVEN = 1.5;
+
+/** Warnings in the output of `foretell partition`. */
+function notesOn(options: PartitionOptions, { space }: Pick<Spread, 'space'>): readonly string[] {
+  const { algorithm, layout, changes, replicas = 1 } = options;
+  const { members, settings } = layout;
+  const notes: string[] = [];
+  const last = algorithm.removesLast ? lastNodeIfRenumbered(members, changes) : undefined;
+  if (last !== undefined)
+    notes.push(
+      `${algorithm.name} numbers its nodes, so removing one renumbers all later nodes; only the last node, ${last}, can be removed without renumbering`,
+    );
+  const room = { shuffle: settings.shardSize, cells: 1 }[algorithm.name] ?? members.length;
+  if (replicas > room)
+    notes.push(`each key can be stored on only ${formatCount(room, 'node')}, not ${replicas}`);
+  const alike = members.every(({ weight }) => weight === members[0]!.weight);
+  const usual = 1 / Math.sqrt(settings.points);
+  if (algorithm.name === 'ring' && alike && members.length >= 20 && space!.standardError > UNEVEN * usual)
+    notes.push(
+      `${settings.hash} spreads similar node names poorly; with ${settings.points} virtual nodes, murmur3-128 and xxh64 reach the expected standard error of about ${formatNumber(usual, 2)}`,
+    );
+  return notes;
+}
+
+/** The id of the last node, if a change removes a node other than the last. */
+function lastNodeIfRenumbered(start: readonly Member[], changes: readonly Change[]): string | undefined {
+  let members = start;
+  for (const change of changes) {
+    const last = members.at(-1)!.id;
+    if (change.kind === 'remove' && change.id !== last) return last;
+    members = membersAfter(members, change);
+  }
+  return undefined;
+}

@@ -1,16 +1,17 @@
 /** The scenario editor. It underlines parse errors in the text and lists them below the verdict. */
-import { autocompletion } from '@codemirror/autocomplete';
+import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, undo } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
-import { Transaction } from '@codemirror/state';
-import { EditorView, hoverTooltip, keymap, lineNumbers } from '@codemirror/view';
+import { type EditorState, Transaction } from '@codemirror/state';
+import { EditorView, hoverTooltip, keymap, lineNumbers, type Tooltip } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { capital } from '../../../../reports/charts/text.js';
 import type { Problem } from '../../../language/problem.js';
-import { button, byId, refill } from '../dom.js';
-import { complete, explain } from './hints.js';
+import { hintsAt } from '../../../scenario/hints.js';
+import { button, byId, html, refill } from '../dom.js';
+import { inflated } from '../link.js';
 import { showSource } from './panels.js';
 
 /** @param typed called with the text after each change that did not come from `show` */
@@ -77,4 +78,27 @@ function difference(old: string, text: string) {
   while (from < shorter && old[from] === text[from]) from++;
   while (from + tail < shorter && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
   return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
+}
+
+const schema = () => new Response(inflated(byId('schema').textContent)).json();
+
+const hints = async ({ doc }: EditorState, offset: number) => hintsAt(await schema(), doc.toString(), offset);
+
+const firstWord = (text: string): string => /^[\w/-]*/.exec(text)![0];
+
+async function complete(context: CompletionContext): Promise<CompletionResult | null> {
+  const { from, text } = context.matchBefore(/[\w/-]*/)!;
+  if (context.matchBefore(/#.*/) || !(context.explicit || /^[a-z]/i.test(text))) return null;
+  const options = (await hints(context.state, from)).map((hint) => ({ label: hint.text, info: hint.about }));
+  return { from, options, validFor: /^[\w/-]*$/ };
+}
+
+async function explain({ state }: EditorView, offset: number): Promise<Tooltip | null> {
+  const line = state.doc.lineAt(offset);
+  const pos = line.from + state.sliceDoc(line.from, offset).search(/[\w/-]*$/);
+  const word = firstWord(state.sliceDoc(pos, line.to));
+  const about = word && (await hints(state, pos)).find(({ text }) => firstWord(text) === word)?.about;
+  return about
+    ? { pos, end: pos + word.length, create: () => ({ dom: html('div', { class: 'help' }, about) }) }
+    : null;
 }

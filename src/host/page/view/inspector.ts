@@ -1,10 +1,14 @@
 /** The inspector: the metrics and the parameters of the selected group or edge. */
-import { groupsOfPart } from '../../../analysis/format.js';
+
+import { ms, percentileText } from '../../../../reports/charts/system/text.js';
+import { capital, number, percent, seconds } from '../../../../reports/charts/text.js';
+import { edgeName, groupsOfPart } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
+import type { EdgeMetrics, NodeMetrics, SystemMetrics } from '../../../analysis/results/system.js';
 import { byId, html, refill } from '../dom.js';
 import type { Outline, Part } from '../messages.js';
 import { type Change, createControls } from './controls.js';
-import { partTiles } from './part-tiles.js';
+import { tile, tiles } from './tiles.js';
 
 /** @param selected called when the user chooses a part from the inspector's list */
 export function createInspector(change: Change, selected: (name: string) => void) {
@@ -50,3 +54,58 @@ export function createInspector(change: Change, selected: (name: string) => void
     },
   };
 }
+
+type Entry = readonly [title: string, value: string] | false;
+
+/** The maximum number of extra metrics, such as a model's own measures. The limit leaves room for the parameters. */
+const ROWS_MAX = 3;
+
+/** The metrics of one group or edge, for the inspector. Metrics that are zero are omitted. */
+function partTiles(name: string, { system, rows, resources = [] }: Result): readonly HTMLElement[] {
+  const edge = system?.edges.find((each) => edgeName(each) === name);
+  const node = system?.nodes.find((each) => each.name === name);
+  const entries: readonly Entry[] = [
+    ...(edge ? edgeEntries(edge) : node ? nodeEntries(node) : []),
+    ...resources
+      .filter(({ group }) => group === name)
+      .flatMap(({ resource, utilisation, queue, rejected_per_s }): Entry[] => [
+        utilisation !== null && [capital(resource), `${percent(utilisation)} busy`],
+        queue >= 0.01 && [resource === 'queue' ? 'Queue length' : `Queue for ${resource}`, number(queue)],
+        rejected_per_s > 0 && ['Rejected', `${number(rejected_per_s)}/s`],
+      ]),
+  ];
+  const known = entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value));
+  // The rows of a client group also describe its edge, if the run did not trace calls.
+  const client = edge ? [] : rows.filter(({ of }) => of === groupsOfPart(name)[0]);
+  if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client, []), ...known];
+  const own = rows.filter(
+    ({ of, measured, value }) => of === name && (node === undefined || measured !== undefined) && value !== 0,
+  );
+  return [...known, ...tiles(own, []).slice(0, ROWS_MAX)];
+}
+
+const commonEntries = ({ rate_per_s, p50, p99, failed, degraded }: SystemMetrics): readonly Entry[] =>
+  rate_per_s === 0
+    ? []
+    : [
+        ['Requests', `${number(rate_per_s)}/s`],
+        ['Latency p50', percentileText(p50)],
+        ['Latency p99', percentileText(p99)],
+        failed > 0 && ['Error rate', percent(failed)],
+        degraded > 0 && ['Fallbacks', percent(degraded)],
+      ];
+
+const nodeEntries = (node: NodeMetrics): readonly Entry[] => [
+  ...commonEntries(node),
+  node.waiting_ms >= 0.01 && ['Mean wait', ms(node.waiting_ms)],
+  node.abandoned >= 0.01 && ['Wasted work', percent(node.abandoned)],
+];
+
+const edgeEntries = (edge: EdgeMetrics): readonly Entry[] => [
+  ...commonEntries(edge),
+  edge.oneWay_per_s > 0 && ['One-way', `${number(edge.oneWay_per_s)}/s`],
+  edge.retriesPerCall > 0 && ['Retries per call', number(edge.retriesPerCall)],
+  edge.hedgesPerCall > 0 && ['Hedges per call', number(edge.hedgesPerCall)],
+  edge.pool !== undefined && ['Pool', `${percent(edge.pool.utilisation)} busy`],
+  (edge.breakerOpen_s ?? 0) > 0 && ['Breaker open', seconds(edge.breakerOpen_s!, 1)],
+];
