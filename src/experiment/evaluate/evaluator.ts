@@ -4,17 +4,20 @@
  * Every command and the test library use this evaluator, so the same seeds give the same estimate, interval and verdict
  * everywhere. Only summary values of each run are kept, so that thousands of runs fit in memory.
  */
-
 import { nothingChecked } from '../../analysis/check/evaluation.js';
-import type { Metrics } from '../../analysis/metrics/metrics.js';
-import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import type { Dilution } from '../../analysis/results/expectation-reason.js';
 import type { ExpectationResult, InformationalResult } from '../../analysis/results/result.js';
 import type { ViolationRecord } from '../../analysis/run-record.js';
 import { CONFIDENCE } from '../../analysis/stats/interval.js';
 import { sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
-import { isStatistical } from '../../scenario/expectations/bounded.js';
+import { SECOND } from '../../kernel/time.js';
+import { boundedBy, isStatistical } from '../../scenario/expectations/bounded.js';
+import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
+import { UNITS } from '../../scenario/expectations/units.js';
+import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
@@ -23,13 +26,10 @@ import type { RunSummary } from '../run/summary.js';
 import type { Collector } from '../run/variants.js';
 import { behindBacklog } from './bounds/behind-backlog.js';
 import { findWorstRun } from './bounds/checks.js';
-import { dilutionOf } from './bounds/dilution.js';
-import type { Finding, SeedEvaluation, Standard } from './bounds/finding.js';
-import { findingOf } from './bounds/finding.js';
+import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
-import { findPerRun } from './bounds/per-run.js';
-import type { Exceedance } from './bounds/pooled.js';
-import { exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
+import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
+import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { isNamedBy } from './reasons.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -245,4 +245,37 @@ function runsWanted(
   );
   if (deciding !== undefined && verdicts.includes('fail')) return done;
   return verdicts.includes(undefined) || (state.kind === 'unclear' && done < RUNS_FOR_SPREAD) ? next : done;
+}
+
+/** The worst of several windows is somewhat worse than the whole run by chance, so it must miss the bound by this share. */
+const EXCESS_MIN = 0.2;
+/** The share of the runs in which the violation must be significant. A fault may hit a vital node in only some runs. */
+const RUNS_MIN = 0.2;
+
+/** @param bySeed the runs' evaluations of `watched`, which is the `in every` form of the bound */
+function dilutionOf(watched: Windowed, bySeed: readonly SeedEvaluation[]): Dilution | undefined {
+  const metric = boundedBy(watched)!;
+  const measured = bySeed.filter(({ evaluation }) => evaluation.worst !== undefined);
+  const value = meanOverRuns(
+    metric,
+    measured.map(({ evaluation }) => evaluation),
+  );
+  const failed = measured.filter(({ evaluation }) => evaluation.verdict === 'fail');
+  if (value === undefined || failed.length < RUNS_MIN * bySeed.length) return undefined;
+  if (holds(metric, value) || Math.abs(value - metric.bound) < EXCESS_MIN * scaleOf(metric)) return undefined;
+  const {
+    seed,
+    evaluation: { observed, worst: window },
+  } = typicalRun(metric, measured)!;
+  const { from, to } = window!;
+  const overlapping = watched.periods!.filter((each) => each.from < to && from < each.to);
+  return {
+    expectation: watched.text,
+    value: value === Infinity ? null : value / UNITS[metric.unit].scale,
+    observed: bySeed.length > 1 ? `${observed} (seed ${seed})` : observed,
+    from_s: from / SECOND,
+    to_s: to / SECOND,
+    faults: [...new Set(overlapping.flatMap(({ fault }) => fault ?? []))],
+    isBurst: overlapping.some(({ fault }) => fault === undefined),
+  };
 }

@@ -5,16 +5,36 @@
  * the time for which a queue's length stays correlated (`stats/correlation.ts`). That time increases with utilisation.
  */
 
-import { greatest, sumOf } from '../../kernel/collect.js';
+import { isWithin, stationKey } from '../../analysis/metrics/station.js';
+import { windowStep } from '../../analysis/metrics/windows.js';
+import { CLEARLY_LONGER, rises, type Trend } from '../../analysis/stats/growth.js';
+import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { dailyIn, totalRate, varies } from '../../scenario/time-of-day.js';
-import { trackDaily } from './steadiness/daily.js';
+import { changeOf } from '../run/constant-load.js';
+import { isExempt } from '../run/key-classes.js';
+import { roomOf } from './batch-fed.js';
+import { addBacklogs, type BacklogSums, plainBacklog, windowsIn } from './steadiness/backlog.js';
+import { selectedClasses } from './steadiness/classes.js';
 import { findGrowth, type Growth } from './steadiness/growing.js';
-import { createObserved, type Observed, observeRun } from './steadiness/observed.js';
-import { ANY_SPAN, neededSpans, RELIABLE, reliabilityOf } from './steadiness/reliability.js';
-import type { StatedQueue } from './steadiness/station.js';
-import type { Steadiness, SteadinessTracker } from './steadiness/types.js';
+import { type Memory, missingShare, startSpan, steadySpan } from './steadiness/length.js';
+import {
+  awaitedStations,
+  createObserved,
+  type Observed,
+  observeRun,
+  usedStations,
+} from './steadiness/observed.js';
+import { isFilled, isSpared, memoryOf, type StatedQueue, type StationSums } from './steadiness/station.js';
+import type {
+  Backlog,
+  Queue,
+  Reliability,
+  Spans,
+  Steadiness,
+  SteadinessTracker,
+} from './steadiness/types.js';
 
 /** Safety margin of estimated durations. */
 const MARGIN = 1.25;
@@ -109,4 +129,166 @@ export function roundUp(time: Duration): Duration {
   let step = 1;
   while (time / step > 100) step *= 10;
   return Math.ceil(time / step) * step;
+}
+
+/**
+ * A fully loaded queue that is offered n requests reaches a length of about √(2n) by chance. This factor exceeds √2.
+ */
+const NOISE_FACTOR = 3;
+
+/**
+ * Detects a growing backlog under daily traffic.
+ *
+ * A backlog that builds up at the peak and drains afterwards is part of the daily cycle. It grows without bound only if
+ * it does not drain during a whole day, and is larger at the end of that day than at its start.
+ *
+ * Returns the parts of a tracker that differ under daily traffic.
+ */
+function trackDaily(
+  scenario: Scenario,
+  loads: ReadonlyMap<string, StatedQueue>,
+): Pick<SteadinessTracker, 'add' | 'spans'> & { readonly steadiness: () => Steadiness } {
+  const { warmUp, duration, clients } = scenario;
+  const { why } = changeOf(scenario)!;
+  const traffic = dailyIn(clients);
+  const [day, step] = [traffic[0]!.day!, windowStep(duration)];
+  const [first, end] = windowsIn({ from: warmUp, to: duration }, step);
+  const perDay = Math.max(1, Math.round(day / step));
+  const lastDay = Math.max(first, end - perDay);
+  const hasTwoDays = duration - warmUp >= 2 * day;
+  const rateIn = (window: number) => totalRate(traffic, (window + 0.5) * step);
+  const lastPeak = greatest(numbersFrom(lastDay, Math.max(0, end - lastDay)), rateIn) ?? lastDay;
+  const period = { from: Math.max(warmUp, duration - day), to: duration };
+  const all = new Map<string, BacklogSums>();
+  let runs = 0;
+
+  // Only lengths that are a whole day apart can be compared.
+  const overLastDay = (sums: BacklogSums): BacklogSums => {
+    const lengths = numbersFrom(0, end).map((i) => sums.lengths[i] ?? 0);
+    const ends = { first: lengths[Math.max(first, lastDay - 1)]!, last: lengths[end - 1]! };
+    return { ...sums, lengths, series: { ...sums.series, ...ends, runs } };
+  };
+  const dailyTrend = ({ group, lengths, series, offered }: BacklogSums): Trend => {
+    if (loads.get(group)?.bounded || end - first < 2) return 'none';
+    const noise = runs * NOISE_FACTOR * Math.sqrt(Math.max(1, offered / runs));
+    const lowest = (from: number, to: number) => Math.min(...lengths.slice(from, to));
+    const drained = CLEARLY_LONGER * lowest(0, first + Math.ceil(perDay / 2)) + noise;
+    // The changes within a day follow the cycle, so the standard error is that of a day's number of arrivals.
+    const error = Math.sqrt((offered * day) / (duration - warmUp));
+    if (hasTwoDays) return lowest(lastDay, end) > drained && rises(series, error) ? 'growing' : 'none';
+    if (lowest(lastPeak, end) <= drained) return 'none';
+    // If the backlog shrinks while the arrival rate is above its daily mean, the capacity exceeds that mean.
+    const busy = numbersFrom(lastPeak, end - lastPeak).filter(
+      (i) => rateIn(i) >= sumOf(traffic, ({ mean }) => mean),
+    );
+    const shrinks = busy.some((i) => lengths[i]! + noise < Math.max(...lengths.slice(lastPeak, i)));
+    return shrinks ? 'none' : 'unclear';
+  };
+  const largest = (trend: Trend) => {
+    const relevant = [...all.values()].filter((sums) => !isExempt(scenario, sums)).map(overLastDay);
+    return greatest(relevant.filter((sums) => dailyTrend(sums) === trend).map(plainBacklog), ({ to }) => to);
+  };
+
+  return {
+    add(metrics) {
+      runs += 1;
+      addBacklogs(all, metrics, period);
+    },
+    steadiness() {
+      const [growing, unclear] = [largest('growing'), largest('unclear')];
+      if (growing !== undefined) return { kind: 'growing', why, isAtPeak: false, ...growing };
+      if (unclear === undefined) return { kind: 'changing', why };
+      return { kind: 'unclear', why, needs: warmUp + 2 * day, isChanging: true, day, ...unclear };
+    },
+    spans() {
+      const span = largest('unclear') === undefined ? 0 : 2 * day;
+      return { start: span, steady: span };
+    },
+  };
+}
+
+const ANY_SPAN: Spans = { start: 0, steady: 0 };
+const RELIABLE: Reliability = {
+  growing: false,
+  independent: undefined,
+  filled: true,
+  rough: { independent: Infinity, missing: 0 },
+};
+
+/** Maximum share of the work that a rate limit may have admitted only because it started with a full burst. */
+const BURST_MAX = 0.005;
+
+/** The durations needed with this number of runs, and the queue that needs the longest. */
+function neededSpans(observed: Observed, runs: number): Spans & { readonly slowest?: Queue } {
+  const { scenario, change, examined, classes } = observed;
+  if (change !== undefined) return ANY_SPAN;
+  const { clients, warmUp, duration } = scenario;
+  const selected = selectedClasses(scenario);
+  const awaited =
+    selected.length > 0
+      ? selected.flatMap(({ client, name }) => awaitedStations(observed, client, name))
+      : clients.flatMap(({ name }) => awaitedStations(observed, name));
+  const needs = (clients.length === 0 ? usedStations(observed) : awaited).map((station) => {
+    const of = { ...memoryAt(observed, station), runs, warmUp };
+    const { group, resource, servers } = station;
+    return { start: startSpan(of), steady: steadySpan(of), slowest: { group, resource, servers } };
+  });
+  for (const sums of examined.backlogs.values()) {
+    const share = sums.beyondRate / Math.max(1, sums.completed);
+    const span = Math.ceil(((duration - warmUp) * share) / BURST_MAX);
+    const slowest = { group: sums.group, resource: sums.name, servers: Infinity };
+    if (share > BURST_MAX && !classes.bypasses(sums)) needs.push({ start: span, steady: span, slowest });
+  }
+  const longest = greatest(needs, ({ steady }) => steady);
+  return longest ? { ...longest, start: Math.max(...needs.map(({ start }) => start)) } : ANY_SPAN;
+}
+
+/** See `SteadinessTracker.reliability`. */
+function reliabilityOf(
+  observed: Observed,
+  growing: readonly Backlog[],
+  of: string,
+  resource?: string,
+  operation?: string,
+): Reliability {
+  // With changing load, metrics describe these runs only, so no steady state is required.
+  if (observed.change !== undefined) return RELIABLE;
+  const grows = (station: StationSums) =>
+    growing.some((each) => each.of === station.group && each.resource === station.resource);
+  const own = resource === undefined ? undefined : observed.stations.get(stationKey(of, resource));
+  if (own !== undefined)
+    return grows(own) && isSpared(own, operation) ? RELIABLE : ofStations(observed, [own], grows(own));
+  const skipped = observed.asynchronous.get(of);
+  if (skipped === undefined) return RELIABLE;
+  const awaited = awaitedStations(observed, of, operation).filter(({ group }) => !skipped.has(group));
+  return ofStations(observed, awaited, awaited.some(grows));
+}
+
+function ofStations(observed: Observed, stations: readonly StationSums[], growing: boolean): Reliability {
+  const { runs } = observed;
+  const { duration, warmUp } = observed.scenario;
+  const span = duration - warmUp;
+  const filled = growing || stations.every((each) => isFilled(each, warmUp, span));
+  const memories = stations
+    .map((each) => memoryAt(observed, each))
+    .filter(({ correlation }) => correlation > 0);
+  if (memories.length === 0) return { ...RELIABLE, growing, filled };
+  const started = memories.every((each) => startSpan({ ...each, runs, warmUp }) <= span);
+  const least = Math.min(
+    ...memories.map(({ correlation, queues }) => (runs * queues * span) / (2 * correlation)),
+  );
+  const missing = Math.max(...memories.map(({ correlation }) => missingShare(correlation, warmUp, span)));
+  return { growing, filled, independent: started ? least : 0, rough: { independent: least, missing } };
+}
+
+function memoryAt(observed: Observed, station: StationSums): Memory {
+  const { scenario, loads, clients, runs } = observed;
+  const { group, resource } = station;
+  const all = usedStations(observed);
+  const held = all.find((other) => isWithin(station, other, all));
+  const room = Math.min(held ? held.servers / held.nodes : Infinity, roomOf(scenario, group, resource));
+  const own = memoryOf(station, loads.get(group), room);
+  if (!observed.isClosed) return own;
+  const round = clients.round(runs * (scenario.duration - scenario.warmUp));
+  return { ...own, correlation: Math.min(own.correlation, round) };
 }

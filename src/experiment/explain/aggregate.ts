@@ -5,18 +5,33 @@
  * in memory.
  */
 
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { stationKey } from '../../analysis/metrics/station.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
-import type { FaultResult, ReportData, Result, Row, RunDetail } from '../../analysis/results/result.js';
+import type {
+  FaultResult,
+  ReportData,
+  ResourceResult,
+  Result,
+  Row,
+  RunDetail,
+} from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
+import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
-import { MILLISECOND } from '../../kernel/time.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
-import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { UNITS, unitOf } from '../../scenario/expectations/units.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
-import type { KeptRun } from '../evaluate/evaluator.js';
-import { bySeedOf, createEvaluator } from '../evaluate/evaluator.js';
+import { dailyIn, varies } from '../../scenario/time-of-day.js';
+import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
+import { typicalRun } from '../evaluate/bounds/per-run.js';
+import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
@@ -36,13 +51,13 @@ import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { LostRun } from '../run/job.js';
+import { burstOf } from '../run/load.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
-import { resourceResults } from './resources.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
-import { windowSeriesOf } from './window-series.js';
+import { busiestOf, peakFactor } from './utilisation.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -307,6 +322,66 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
       affected: records.flat().reduce((sum, { affected }) => sum + affected, 0),
       unit: (effective ?? records[0]![0]!).unit,
       idleSeeds: runs.filter((_, run) => records[run]!.some(isIdle)).map(({ seed }) => seed),
+    };
+  });
+}
+
+/** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
+function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
+  const used = resourcesIn(metrics).filter(
+    ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
+  );
+  const busiest = busiestOf(scenario, used);
+  const rank = (each: ResourceMetrics) => (each === busiest ? 2 : (utilisationOf(each) ?? -1));
+  const hasPeak =
+    dailyIn(scenario.clients).some((each) => varies(each, scenario)) ||
+    burstOf(scenario.clients, scenario.duration) !== undefined;
+  return used
+    .toSorted((a, b) => rank(b) - rank(a))
+    .map((resource) => {
+      const { group, name, time, offered, completed, rejected, waiting } = resource;
+      const utilisation = utilisationOf(resource) ?? null;
+      return {
+        group,
+        resource: name,
+        isStation: metrics.stations.has(stationKey(group, name)),
+        offered_per_s: (offered * SECOND) / time,
+        completed_per_s: (completed * SECOND) / time,
+        rejected_per_s: (rejected * SECOND) / time,
+        queue: waiting / time,
+        utilisation,
+        ...(hasPeak &&
+          utilisation !== null && {
+            peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
+          }),
+        ...(resource.busiestNode && { node: resource.busiestNode }),
+      };
+    });
+}
+
+/** For each per-window bound, the metric over time in a typical run. */
+function windowSeriesOf(
+  { expect, warmUp, duration, clients }: Scenario,
+  evaluationsOf: (index: number) => readonly SeedEvaluation[],
+): readonly WindowSeries[] {
+  const [daily] = dailyIn(clients);
+  return expect.flatMap((each, i) => {
+    const run = each.kind === 'in every' && typicalRun(boundedBy(each)!, evaluationsOf(i));
+    if (!run || run.evaluation.worst === undefined) return [];
+    const { from, to, course } = run.evaluation.worst;
+    const { scale } = UNITS[unitOf(each.inner)];
+    return {
+      text: each.text,
+      name: withoutBound(each.inner.text),
+      seed: run.seed,
+      window_s: each.window / SECOND,
+      span: [warmUp / SECOND, duration / SECOND],
+      worst: [from / SECOND, to / SECOND],
+      points: course.map(({ at, value }) => ({
+        time_s: at / SECOND,
+        value: value === Infinity ? null : value / scale,
+      })),
+      ...(daily && { clock: { day_s: daily.day! / SECOND, start_h: daily.start! / SECOND / 3600 } }),
     };
   });
 }

@@ -3,7 +3,6 @@
  *
  * Every fault has its own random stream, so the remaining faults hit the same nodes unless the state of the system differs.
  */
-
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
 import { formatCount } from '../../analysis/format.js';
@@ -15,14 +14,18 @@ import { firstFew, listed } from '../../kernel/text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import type { Followed } from '../../sim/spans/index.js';
+import { createEvaluator } from '../evaluate/evaluator.js';
+import { theoryOf } from '../predict/theory.js';
 import { disturbanceOf } from '../run/disturbance.js';
+import type { Point } from '../run/job.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
+import type { Runner } from '../run/runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
-import { summarise } from '../run/summary.js';
-import { withOverload } from './cause/overload.js';
+import type { Models } from '../run/simulate.js';
+import { type RunSummary, summarise } from '../run/summary.js';
+import { collectFinished, runVariant } from '../run/variants.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
-import { type Symptom, symptomOf } from './cause/symptom.js';
-import { ranToEnd, type Setup, trialOf } from './cause/trial.js';
+import { type Findings, type Symptom, symptomOf } from './cause/symptom.js';
 import { subjectOf } from './chain/subject.js';
 
 /** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
@@ -159,4 +162,59 @@ function describe(
   const on = network.length === 0 ? '' : `, on a network with ${listed(network)}`;
   const caveat = indirect ? ` ${indirectText(faults.length)}` : '';
   return `Cause: ${named(faults)}${on}. Without ${them}, ${symptom.absent} (seed ${seed}).${caveat}${others}${cut}`;
+}
+
+interface Setup extends Point {
+  readonly seed: string;
+  readonly runner: Runner;
+  /** Whether a backlog grows in the original runs. If so, each trial is examined for a growing backlog too. */
+  readonly isOverloaded?: boolean;
+}
+
+interface Trial extends Findings {
+  readonly summary: RunSummary;
+}
+
+/** Returns `undefined` if the run is lost or interrupted. */
+async function trialOf(
+  { seed, runner, isOverloaded, ...original }: Setup,
+  changes: Partial<Scenario>,
+): Promise<Trial | undefined> {
+  const scenario = { ...original.scenario, ...changes };
+  const collect = () =>
+    collectFinished(({ summary }): Trial => {
+      const trial = { summary, evaluations: summary.evaluations, violations: summary.violations };
+      return isOverloaded ? withOverload(scenario, original.models, trial, summary) : trial;
+    });
+  const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };
+  return (await runVariant({ ...original, scenario }, plan, runner))?.values[0];
+}
+
+const ranToEnd = (trial: Trial | undefined): trial is Trial =>
+  trial !== undefined && trial.summary.stopped === undefined;
+
+/**
+ * Checks a repeated run for a growing backlog. As in `foretell run`, such a backlog fails a bound on a duration even if
+ * the run ends before the bound is exceeded.
+ *
+ * Adds the effects of a growing backlog to the findings of a run of `scenario`.
+ */
+function withOverload<Run extends Findings>(
+  scenario: Scenario,
+  models: Models,
+  run: Run,
+  summary: RunSummary,
+): Run {
+  const evaluator = createEvaluator(
+    { ...scenario, observe: [] },
+    { loads: theoryOf(scenario, models, []).loads },
+  );
+  evaluator.add({ kind: 'finished', summary: { ...summary, evaluations: run.evaluations } });
+  const { kind } = evaluator.steadiness.steadiness;
+  if (kind !== 'growing') return kind === 'unclear' ? { ...run, mayBeOverloaded: true } : run;
+  const evaluations = evaluator.expectations().map(({ verdict }, index) => {
+    const own = run.evaluations[index]!;
+    return own.verdict === 'pass' && verdict === 'fail' ? { ...own, verdict } : own;
+  });
+  return { ...run, isOverloaded: true, evaluations };
 }

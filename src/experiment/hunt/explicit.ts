@@ -6,21 +6,26 @@
  * It can then remove single operations, losses and delays without changing the times of the others. The remaining
  * losses and delays become ordinary faults.
  */
-
 import { roundedUp } from '../../kernel/samples.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { scheduled } from '../../sim/workload/schedule.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
+import { withClients } from './candidates/parts.js';
+import { inOrder } from './candidates/plans.js';
+import { withText } from './candidates/refer.js';
 import { runCase } from './case.js';
 import { withMessageFaults } from './explicit/faults.js';
 import { recorded } from './explicit/record.js';
 import { canBeScheduled } from './explicit/record-clients.js';
-import { withRoundTimes } from './explicit/round.js';
+import { retimed } from './explicit/retime.js';
 import { faultsIn, operationsIn } from './explicit/search.js';
 import { type Attempt, smallest } from './explicit/smallest.js';
+import type { Steered } from './explicit/steered.js';
+import type { Armed } from './explicit/timers.js';
 import { createTrials, type Failing, type TrialOptions, type Trials } from './explicit/trials.js';
-import { unpinned } from './explicit/unpin.js';
 import type { Shrunk } from './shrink.js';
 
 /** A case with a perfect network and at most this many operations is simple enough already. */
@@ -115,3 +120,105 @@ const isAboutSafety = ({ expect }: Scenario): boolean =>
     const isTimed = keyword?.calmAtEnd !== undefined || keyword?.waitsFor !== undefined;
     return !isTimed && !EVENTUAL.has(expectation.kind);
   });
+
+/** The coarsest rounding unit is at most this share of the run, so that rounded times stay meaningful. */
+const UNIT_SHARE = 1 / 50;
+const UNITS_MAX = 5;
+/** The number of passes. A time can often be rounded only after other times have moved. */
+const ROUNDS = 2;
+
+/** Rounds the times of the faults and scheduled operations of an explicit case. */
+function withRoundTimes(first: Scenario, fails: (candidate: Scenario) => boolean): Scenario {
+  let best = first;
+  const { duration: end } = first;
+  /** Tries rounder values of a time, the roundest first. `direction` tells which neighbour is tried first. */
+  const round = (time: Instant, direction: 1 | -1, change: (time: Instant) => Scenario | undefined) => {
+    for (const unit of unitsOf(end)) {
+      if (time % unit === 0) return;
+      const down = time - (time % unit);
+      for (const rounder of direction === 1 ? [down + unit, down] : [down, down + unit]) {
+        const candidate = change(rounder);
+        if (candidate === undefined || !fails(candidate)) continue;
+        best = candidate;
+        return;
+      }
+    }
+  };
+  const between = (i: number, at: Instant, until: Instant | undefined): Scenario | undefined => {
+    if (at >= end || (until !== undefined && until <= at)) return undefined;
+    const fault = withText({ ...best.faults[i]!, at, duration: until && until - at });
+    return { ...best, faults: best.faults.with(i, fault) };
+  };
+  const endOf = (i: number) => best.faults[i]!.duration && best.faults[i]!.at + best.faults[i]!.duration!;
+  for (let i = 0; i < ROUNDS; i++) {
+    // Faults are widened first, so that they still hit their messages when operations move.
+    for (const i of best.faults.keys()) round(best.faults[i]!.at, -1, (at) => between(i, at, endOf(i)));
+    for (const i of best.faults.keys())
+      round(endOf(i) ?? 0, 1, (until) => between(i, best.faults[i]!.at, until));
+    for (const [g, { schedule = [] }] of best.clients.entries())
+      for (const operation of schedule)
+        round(operation.at, -1, (at) => {
+          const group = best.clients[g]!;
+          const moved = group.schedule!.map((each) => (each === operation ? { ...each, at } : each));
+          return at < end ? withClients(best, scheduled(group, moved)) : undefined;
+        });
+  }
+  const sorted = { ...best, faults: inOrder(best.faults) };
+  return sorted.faults.every((fault, i) => fault === best.faults[i]) || !fails(sorted) ? best : sorted;
+}
+
+function unitsOf(duration: Instant): readonly Duration[] {
+  const units = [1];
+  while (units[0]! * 10 <= duration * UNIT_SHARE) units.unshift(units[0]! * 10);
+  return units.slice(0, UNITS_MAX);
+}
+
+const SEEDS_MAX = 400;
+
+/**
+ * Looks for a seed with which a case fails without pinned timers.
+ *
+ * Each seed makes the timers fire at different times. For each pin in turn, the time before the pin is therefore
+ * stretched or compressed until the pin coincides with the time at which its timer would fire anyway.
+ *
+ * The first seed that is tried is the case's own.
+ */
+function unpinned(pinned: Failing, trials: Trials): Failing | undefined {
+  for (let i = 0; i <= SEEDS_MAX && trials.mayRun(1); i++) {
+    const scenario = i === 0 ? pinned.scenario : { ...pinned.scenario, seed: String(i) };
+    const failing = fitted({ ...pinned, scenario }, trials);
+    if (failing !== undefined) return failing;
+  }
+  return undefined;
+}
+
+function fitted(pinned: Failing, trials: Trials): Failing | undefined {
+  const pins = [...pinned.pins!.fired]
+    .flatMap(([timer, times]) => times.map((at, nth) => ({ timer, nth, at })))
+    .filter(({ at }) => at <= pinned.failedAt)
+    .sort((a, b) => a.at - b.at);
+  let steered: Steered = pinned;
+  let fixed: Instant = 0;
+  for (const { timer, nth } of pins) {
+    const armed: Armed[] = [];
+    const failing = trials.run({ ...steered, pins: undefined }, 'content', armed);
+    if (failing !== undefined) return failing;
+    const at = steered.pins!.fired.get(timer)![nth]!;
+    const own = armed.filter((each) => each.timer === timer && each.at < at);
+    const due = (own.filter(({ hasFired }) => hasFired)[nth] ?? own.at(-1))?.due;
+    if (due === undefined || due <= fixed || at <= fixed) continue;
+    steered = retimed(steered, stretch(fixed, at, due));
+    fixed = due;
+  }
+  return trials.run({ ...steered, pins: undefined }, 'content');
+}
+
+/** Keeps the times up to `fixed`, moves `from` to `to`, and shifts all later times with it. */
+const stretch =
+  (fixed: Instant, from: Instant, to: Instant) =>
+  (time: Instant): Instant => {
+    if (time <= fixed) return time;
+    return time >= from
+      ? time + to - from
+      : fixed + Math.floor(((time - fixed) / (from - fixed)) * (to - fixed));
+  };

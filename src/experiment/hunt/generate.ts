@@ -4,22 +4,27 @@
  * Swarm testing (Groce et al., ISSTA 2012): each seed first chooses which kinds of faults occur at all, so that some runs
  * have many of one kind and none of another. All scenarios are valid, and respect the assumptions of their models.
  */
-
 import { cached } from '../../kernel/cached.js';
 import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
 import { createStreams } from '../../kernel/random.js';
 import { durationNotation } from '../../language/quantity-format.js';
+import type { Selector } from '../../language/selectors/selector.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { currencyIn } from '../../scenario/price.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
+import { limitOf } from '../../sim/faults/crash.js';
+import type { Target } from '../../sim/faults/generate/cluster.js';
+import { groupOf, union } from '../../sim/faults/generate/nodes.js';
+import { generateDuration, generateInstant, WAIT } from '../../sim/faults/generate/times.js';
+import { type Fault, generateAction, type HuntedCluster } from '../../sim/faults/index.js';
+import { placesOfNodes } from '../../sim/places/placement.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { timesWithin } from './generate/cluster.js';
-import { clusterOf, generateFaults, generateScheduledFaults } from './generate/faults.js';
+import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
 import { longerRun } from './generate/longer.js';
 import { generateNetwork } from './generate/network.js';
-import { generatePlaceFaults, roomBeside } from './generate/places.js';
 import { longRunOf } from './generate/program-times.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import { forPrograms, generateWorkload, sparse, withBursts, withMoreLoad } from './generate/workload.js';
@@ -200,4 +205,63 @@ function progressExpectations({ clients }: Scenario, { progress }: Hunting): rea
       client: name,
       within: progress,
     }));
+}
+
+/** The share of seeds with such a fault, and the share of those in which it hits a whole region. */
+const CORRELATED = 0.3;
+const REGIONAL = 0.3;
+const KINDS = ['outage', 'crash', 'partition', 'slow', 'degrade'];
+
+/** Generates at most `max` faults, all at the same time and in the same place. Most seeds have none. */
+function generatePlaceFaults(
+  choose: Choose,
+  { regions = [], nodes: groups }: Scenario,
+  cluster: HuntedCluster,
+  { max }: Hunting['faults'],
+): readonly Fault[] {
+  const kinds = cluster.kinds.filter(({ name }) => KINDS.includes(name));
+  if (regions.length === 0 || kinds.length === 0 || !chance(choose, CORRELATED)) return [];
+  const [kind, region] = [oneOf(choose, kinds), oneOf(choose, regions)];
+  const isRegion = regions.length > 1 && chance(choose, REGIONAL);
+  const place = isRegion ? region.name : oneOf(choose, region.zones);
+  const countIn = ({ name, count }: Target): number => {
+    const placement = groups.find((group) => group.name === name)?.placement;
+    const places = placement === undefined ? [] : placesOfNodes(placement, regions, count);
+    return places.filter((each) => each === place || (isRegion && region.zones.includes(each))).length;
+  };
+  const isDown = kind.name === 'crash' || kind.name === 'outage';
+  const tolerates = (group: Target) => !isDown || countIn(group) <= group.downMax;
+  const hit = cluster.groups.filter(
+    (each) => countIn(each) > 0 && kind.canDraw(cluster, each) && tolerates(each),
+  );
+  const span = drawSpan(choose, cluster);
+  if (span.endsBy < 4 * WAIT) return [];
+  const at = generateInstant(choose, span, []);
+  const duration = generateDuration(choose, span, at);
+  // A fault has one limit on the nodes that are down, so groups with different limits need faults of their own.
+  const limit = (group: Target) => (isDown ? limitOf(group).downMax : undefined);
+  return [...new Set(hit.map(limit))].slice(0, max).flatMap((downMax) => {
+    const own = hit.filter((group) => limit(group) === downMax);
+    const nodes: Selector = { kind: isRegion ? 'region' : 'zone', place, of: union(own.map(groupOf)) };
+    const action =
+      kind.name === 'partition'
+        ? ({ kind: 'partition', shape: { kind: 'isolate', of: nodes } } as const)
+        : generateAction(choose, kind, cluster, own[0]!, { at, duration, nodes, others: [] });
+    return action === undefined ? [] : withText({ at, duration, action });
+  });
+}
+
+/**
+ * Among seeds with a zone or region fault, the share that get no other faults, if the range of fault counts allows it.
+ */
+const ALONE = 0.4;
+
+/** The number of faults that a plan may have in addition to its zone or region faults. */
+function roomBeside(
+  choose: Choose,
+  { length }: readonly Fault[],
+  { min, max }: Hunting['faults'],
+): Hunting['faults'] {
+  const isAlone = length > 0 && length >= min && chance(choose, ALONE);
+  return { min: Math.max(0, min - length), max: isAlone ? 0 : max - length };
 }

@@ -4,6 +4,7 @@
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
 
+import type { ServedRead } from '../../analysis/history/version-order.js';
 import { LiveMetrics } from '../../analysis/metrics/live-metrics.js';
 import { emptyMetrics, type Metrics } from '../../analysis/metrics/metrics.js';
 import { createStationRecorders } from '../../analysis/metrics/station/recorder.js';
@@ -16,10 +17,15 @@ import {
 import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import { greatest, groupedBy, mapped } from '../../kernel/collect.js';
+import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { EventWatch } from '../../kernel/watched.js';
+import type { Classifier } from '../../language/keys/classes.js';
+import { isOwnKey } from '../../language/keys/own.js';
+import { readsStoredValues } from '../../model/extensions.js';
 import type { NodeId } from '../../model/message.js';
-import type { Preparation, Scenario } from '../../scenario/scenario.js';
+import { reachedFrom } from '../../scenario/called-groups.js';
+import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { Control } from '../../sim/deployments/control-plane.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
@@ -30,30 +36,28 @@ import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
 import { createRecorder, StreamingRecorder, type Watch } from '../../sim/workload/recorder.js';
 import { ScriptedClients } from '../../sim/workload/script.js';
 import { keyspacesOf } from '../../sim/workload/transactions.js';
+import type { WorldCore } from '../../sim/world/core.js';
 import { FamilyObservers, type Wanted } from '../../sim/world/family-observers.js';
 import type { Observer } from '../../sim/world/observer.js';
 import type { WorldView } from '../../sim/world/options.js';
 import type { WatchFor } from '../../sim/world/resource/watch.js';
+import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
 import type { World } from '../../sim/world/world.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import type { Nodes } from './node-names.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
-import { alsoByClass } from './simulate/by-class.js';
 import { auditConservation } from './simulate/conservation.js';
 import { billingOf } from './simulate/costs.js';
-import { countersOf, rulesOf } from './simulate/counts.js';
 import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { missCounters } from './simulate/hopeless.js';
 import { momentsOf } from './simulate/moments.js';
-import { excerptOf, needsHistory, needsOf } from './simulate/needs.js';
-import { recordOrders } from './simulate/orders.js';
+import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
-import { storedValuesOf } from './simulate/stored-values.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
@@ -364,4 +368,89 @@ function watchedClients(live: Watch, name: string, watcher: Watcher | undefined,
     other: (operation, now) => live.other(operation, now),
     flush: () => live.flush(),
   };
+}
+
+/** Reports each operation to `watch`, and also to `byClass`, which receives the class as the name of the operation. */
+function alsoByClass(watch: Watch, byClass: LiveMetrics, classOf: Classifier): Watch {
+  return {
+    ok(f, from, now, key) {
+      watch.ok(f, from, now, key);
+      const name = classOf(key);
+      if (name !== undefined) byClass.ok(name, from, now);
+    },
+    other(operation, now) {
+      watch.other(operation, now);
+      const name = classOf(operation.key);
+      if (name !== undefined) byClass.other({ ...operation, f: name }, now);
+    },
+    flush() {
+      watch.flush();
+      byClass.flush();
+    },
+  };
+}
+
+function countersOf({ nodes }: World): RunRecord['counters'] {
+  const all = [];
+  for (const node of nodes)
+    for (const [name, value] of node.counters) all.push({ node: node.name, name, value });
+  return all;
+}
+
+function rulesOf({ groups }: World): RunRecord['rules'] {
+  const all = [];
+  for (const { name, checked: evaluated } of groups.values())
+    for (const rule in evaluated) all.push({ group: name, rule, checked: evaluated[rule]! });
+  return all;
+}
+
+/** Starts the recordings from which checkers learn the order of versions and the source of a stale read. */
+function recordOrders(world: World, { clients }: Scenario, { orders, ownKeysOnly }: Needs): void {
+  for (const name of orders) {
+    const group = world.groups.get(name);
+    // If clients call the store directly, their history already records which node served each read.
+    if (group?.model?.operations?.read === undefined || clients.every(({ target }) => target === name)) {
+      world.orders.set(name, { group: name, reports: [] });
+      continue;
+    }
+    const served: ServedRead[] = [];
+    world.orders.set(name, { group: name, reports: [], served });
+    const record = (node: string, key: Json, value: Json) => {
+      if (!ownKeysOnly || isOwnKey(key)) served.push({ at: world.kernel.now, node, key, value });
+    };
+    group.onRead = record;
+  }
+}
+
+/**
+ * Returns the tracker of stored values, or `undefined` if no group needs it. A group reads from the stores that it can
+ * reach. If it reaches none, it reads from the stores that its callers can reach.
+ */
+function storedValuesOf(
+  nodes: readonly NodeGroup[],
+  { groups, kinds }: Pick<WorldCore, 'groups' | 'kinds'>,
+): StoredValues | undefined {
+  const modelOf = (name: string) => groups.get(name)?.model;
+  const readers = nodes.filter(({ name, params }) => readsStoredValues.of(modelOf(name))?.(params));
+  if (readers.length === 0) return undefined;
+  // A model that declares no kind counts as a store if it runs no steps and calls no other group.
+  const isStore = ({ name, params }: NodeGroup) =>
+    modelOf(name)?.kind === undefined
+      ? reachedFrom(nodes, name).size === 1 &&
+        !Object.values(params).some((each) => typeof each === 'object' && 'steps' in each)
+      : modelOf(name)!.kind === 'store';
+  const storesFrom = (starts: readonly NodeGroup[]) =>
+    nodes.filter(
+      (group) => isStore(group) && starts.some(({ name }) => reachedFrom(nodes, name).has(group.name)),
+    );
+  const values = new StoredValues(kinds);
+  for (const reader of readers) {
+    const own = storesFrom([reader]);
+    const callers = nodes.filter(({ name }) => reachedFrom(nodes, name).has(reader.name));
+    values.addReader(
+      reader.name,
+      (own.length > 0 ? own : storesFrom(callers)).map(({ name }) => name),
+    );
+  }
+  return values;
 }

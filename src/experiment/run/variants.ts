@@ -5,12 +5,11 @@
  * run that an earlier one makes unnecessary. Collectors receive outcomes in the order of the seeds, so results do not
  * depend on the executor. A run that the runner has already executed comes from its memo.
  */
-
 import { sumOf } from '../../kernel/collect.js';
 import type { FinishedRun, Point, RunOutcome } from './job.js';
 import { memoFor } from './memo.js';
-import { warmedUp } from './pilots.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from './runs.js';
+import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from './warm-up.js';
 
 /** Receives the runs of one variant. */
 export interface Collector {
@@ -159,4 +158,31 @@ function progressOfRound(line: Progress, earlier: number, runs: number | undefin
     },
     end() {},
   };
+}
+
+/**
+ * Detects the warm-up of each point's scenario with pilot runs. A point is returned unchanged if its warm-up is already
+ * known, or if the command was interrupted.
+ */
+async function warmedUp<P extends Point>(
+  points: readonly P[],
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<readonly P[]> {
+  const pilots = new Map<Point, Pilot[]>();
+  for (const point of points) if (needsPilots(point.scenario)) pilots.set(point, []);
+  if (pilots.size === 0) return points;
+  const jobs = [...pilots.keys()].flatMap((point) => pilotSeeds(seeds).map((seed) => ({ point, seed })));
+  const memo = memoFor(jobs.length, runner);
+  // The cost of the first run shows whether worker threads are worthwhile for the others.
+  for (const part of [jobs.slice(0, 1), jobs.slice(1)]) {
+    const work = { label: 'warm-up', jobs: part, runs: part.length, isPart: true, memo };
+    for await (const { outcome, job } of runAll('pilot', work, runner))
+      if (outcome.kind === 'pilot') pilots.get(job.point)!.push(outcome.pilot);
+  }
+  if (runner.stopped) return points;
+  return points.map((point) => {
+    const own = pilots.get(point);
+    return own === undefined ? point : { ...point, scenario: settleWarmUp(point.scenario, own) };
+  });
 }

@@ -5,23 +5,21 @@
  * either run does. The confidence interval of a difference is computed from the pairs (`stats/paired.ts`). A pair with
  * a lost run is ignored.
  */
-
-import type { Result, Row } from '../../analysis/results/result.js';
+import type { ResourceResult, Result, Row } from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isRowOf } from '../../analysis/results/subject.js';
 import type { ComparedRow } from '../../analysis/results/sweep.js';
 import { pairedComparison } from '../../analysis/stats/paired.js';
 import { invariant } from '../../kernel/invariant.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Precision, trackPrecision } from '../evaluate/precision.js';
 import { ANY_LENGTH } from '../evaluate/steadiness.js';
 import { createAggregate } from '../explain/aggregate.js';
-import type { ScenarioTheory } from '../predict/theory.js';
-import { NO_THEORY } from '../predict/theory.js';
+import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
-import { borrowingOf, withBorrowed } from './compare/borrowed.js';
-import { meteredRows, rowsWithMetered } from './compare/metered.js';
 
 /** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
 export type ScenarioPair<T> = readonly [T, T];
@@ -250,3 +248,67 @@ const isDrawn = ({ metric, operation, quantile }: Row): boolean =>
   operation === 'all' &&
   (DRAWN.includes(metric) ||
     (metric === 'latency' && quantile !== undefined && DRAWN_QUANTILES.includes(quantile)));
+
+// When only one of two compared designs has a bound on a measure, the other design "borrows" that bound. Every run
+// records its measures, so the borrowed bound is checked afterwards, without changing that design's runs or verdict.
+
+interface Borrowing {
+  /** The scenario with the borrowed expectations after its own. */
+  readonly scenario: Scenario;
+  /** Converts a run of the original scenario into a run of `scenario`, by evaluating the borrowed expectations. */
+  checked(run: RunSummary): RunSummary;
+}
+
+/** Returns `undefined` if there is nothing to borrow, because `own` bounds every measure that `other` bounds. */
+function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefined {
+  const names = new Set(own.expect.map(({ text }) => withoutBound(text)));
+  const borrowed = other.expect.filter(
+    (each): each is Measured => each.kind === 'measured' && !names.has(withoutBound(each.text)),
+  );
+  if (borrowed.length === 0) return undefined;
+  return {
+    scenario: { ...own, expect: [...own.expect, ...borrowed] },
+    checked: (run) => ({
+      ...run,
+      evaluations: [
+        ...run.evaluations,
+        ...borrowed.map((each) => evaluateMeasured(each, metricsIn(each, run.measures))),
+      ],
+    }),
+  };
+}
+
+/** Adds the rows and expectations of `extended` to a design's own result, except for measures that it does not record. */
+function withBorrowed(own: Result, extended: Result | undefined): Result {
+  if (extended === undefined) return own;
+  const recorded = extended.expectations.slice(own.expectations.length).filter(({ checked }) => checked > 0);
+  return { ...own, expectations: [...own.expectations, ...recorded], rows: extended.rows };
+}
+
+// Adds the utilisation of metered resources, such as disks, to a comparison. The rows of a result cover only stations.
+
+const nameOf = ({ group, resource }: ResourceResult): string => `${group} ${resource}`;
+
+/** The interval from 0 to 1 is a placeholder. Without it, the paired difference would get no confidence interval. */
+const meteredRows = ({ resources = [], seeds }: Result): readonly Row[] =>
+  resources.flatMap((each) => {
+    const { isStation, utilisation: value } = each;
+    if (isStation || value === null) return [];
+    const subject = { metric: 'utilisation', of: nameOf(each), operation: 'all', unit: 'ratio' } as const;
+    return { ...subject, value, ciLow: 0, ciHigh: 1, runs: seeds.length };
+  });
+
+/** The rows of each result, plus rows for each metered resource that is the busiest of its group in any result. */
+function rowsWithMetered(results: readonly Result[]): readonly (readonly Row[])[] {
+  const busiest = results.flatMap(({ resources = [] }) =>
+    resources
+      .filter(({ group, utilisation }) =>
+        resources.every((other) => other.group !== group || (other.utilisation ?? 0) <= (utilisation ?? 0)),
+      )
+      .map(nameOf),
+  );
+  return results.map((result) => [
+    ...result.rows,
+    ...meteredRows(result).filter(({ of }) => busiest.includes(of)),
+  ]);
+}

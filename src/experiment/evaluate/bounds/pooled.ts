@@ -4,39 +4,42 @@
  * The value comes from the merged data of all runs, never from an average of percentiles. The differences between the
  * runs give its error. A single run of a steady system is split into time windows instead.
  */
-
-import { countAbove, countOf, finiteCountOf, valuesNeeded } from '../../../analysis/metrics/histogram.js';
-import type { Measure } from '../../../analysis/metrics/measure.js';
-import { measure } from '../../../analysis/metrics/measure.js';
+import {
+  countAbove,
+  countOf,
+  finiteCountOf,
+  minOf,
+  valuesNeeded,
+} from '../../../analysis/metrics/histogram.js';
+import { type Measure, measure } from '../../../analysis/metrics/measure.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import type { Sample } from '../../../analysis/metrics/sample.js';
-import { sizeOf } from '../../../analysis/metrics/sample.js';
+import { type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
+import { isShare } from '../../../analysis/metrics/share-counts.js';
 import type { Row } from '../../../analysis/results/result.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
-import type { Interval } from '../../../analysis/stats/interval.js';
-import { CONFIDENCE, sectionedInterval } from '../../../analysis/stats/interval.js';
-import type { Counts } from '../../../analysis/stats/share-interval.js';
-import { shareInterval, shareSample } from '../../../analysis/stats/share-interval.js';
+import { roughRange, shareError } from '../../../analysis/stats/independent.js';
+import { CONFIDENCE, type Interval, sectionedInterval } from '../../../analysis/stats/interval.js';
+import { type Counts, shareInterval, shareSample } from '../../../analysis/stats/share-interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
 import { worst } from '../../../analysis/verdict.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
-import type { Bound } from '../../../scenario/expectations/bound.js';
-import { evaluateBound, SUCCEEDED_MIN } from '../../../scenario/expectations/bound.js';
+import { type Bound, evaluateBound, SUCCEEDED_MIN } from '../../../scenario/expectations/bound.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
-import type { Compared } from '../../../scenario/expectations/holds.js';
-import { holds } from '../../../scenario/expectations/holds.js';
-import type { Measured } from '../../../scenario/expectations/measured.js';
-import { evaluateMeasured, metricsIn, sharesByRun } from '../../../scenario/expectations/measured.js';
-import { UNITS } from '../../../scenario/expectations/units.js';
+import { type Compared, holds } from '../../../scenario/expectations/holds.js';
+import {
+  evaluateMeasured,
+  type Measured,
+  metricsIn,
+  sharesByRun,
+} from '../../../scenario/expectations/measured.js';
+import { UNITS, unitOf } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isAbsolute, isSteady, sampleOfMeasure } from '../statistics/shares.js';
-import type { PerRun, PooledRuns } from '../statistics/statistics.js';
-import { FEW_RUNS, intervalOf } from '../statistics/statistics.js';
+import { FEW_RUNS, intervalOf, type PerRun, type PooledRuns } from '../statistics/statistics.js';
 import { timesOf } from '../statistics/tails.js';
-import { whyUnreliable } from '../statistics/trust.js';
+import { isOfQueues, whyUnreliable } from '../statistics/trust.js';
 import { roundUp } from '../steadiness.js';
-import { excessOf, isRefuted, tailExcess } from './evidence.js';
 import {
   type Finding,
   findingOf,
@@ -48,7 +51,6 @@ import {
   type Test,
   unanimous,
 } from './finding.js';
-import { inSteadyState } from './long-run.js';
 import { findPerRun } from './per-run.js';
 
 /** What one run contributes to the tests of a bound, besides its value. */
@@ -265,4 +267,115 @@ export function qualifiersOf(measured: Measure): Pick<Row, 'missing' | 'at_least
     return { missing: measured.why, at_least_ms: measured.atLeast / UNITS.duration.scale };
   if (measured.kind === 'nothing' || (measured.succeeded ?? 1) === 1) return {};
   return { succeeded: measured.succeeded! };
+}
+
+// Shows after one or two runs that a bound is violated by a wide margin, so that a hopeless value needs no more runs.
+//
+// A bound on a percentile or a share allows a share of bad operations: `p99 < 200ms` allows 1 % of slow ones. If the
+// bound holds, a run's share of bad operations divided by the allowed share has a mean of at most 1. The probability
+// that the product of these ratios ever reaches x is then at most 1/x. This needs only independent runs. It holds for
+// any distribution, so bursts, temporary faults and load profiles do not affect it, and neither do repeated checks.
+//
+// Source: Ville's inequality; Ramdas, Grünwald, Vovk and Shafer, "Game-theoretic statistics and safe anytime-valid
+// inference", Statistical Science 38 (2023).
+
+/** The minimum operations per run. With fewer, run sizes vary so much that the mean of the runs' shares is biased. */
+const OPERATIONS_MIN = 1000;
+
+/** Returns a run's share of bad operations divided by the allowed share, or 0 if the run is no evidence. */
+function excessOf(bound: Bound, run: Metrics, { clients }: Pick<Scenario, 'clients'>): number {
+  const { metric, comparison, of, station, during } = bound;
+  const group = clients.find(({ name }) => name === of);
+  // In a closed loop, slow runs have fewer operations, so their shares would get too much weight.
+  if (group === undefined || group.arrivals.kind === 'closed') return 0;
+  if (station !== undefined || during !== 'always') return 0;
+  const isUpper = comparison.startsWith('<');
+  if (metric.kind === 'quantile') {
+    const times = timesOf(run, bound);
+    return tailExcess(bound, metric.quantile, {
+      part: countAbove(times, bound.bound),
+      count: countOf(times),
+    });
+  }
+  if (!isShare(bound) || isAbsolute(bound)) return 0;
+  const measured = measure(run, bound);
+  if (measured.kind !== 'measured' || measured.checked < OPERATIONS_MIN) return 0;
+  return isUpper ? measured.value / bound.bound : (1 - measured.value) / (1 - bound.bound);
+}
+
+/** Like {@link excessOf}, for a run in which `part` of `count` values exceed the bound of a percentile. */
+const tailExcess = ({ comparison }: Compared, quantile: number, { part, count }: Counts): number =>
+  comparison.startsWith('<') && quantile < 1 && count >= OPERATIONS_MIN ? part / count / (1 - quantile) : 0;
+
+/** Whether the excesses of the runs show a violation with this two-sided confidence. */
+const isRefuted = (excesses: readonly number[], confidence: number): boolean =>
+  excesses.reduce((product, each) => Math.min(Number.MAX_VALUE, product * each), 1) >= 2 / (1 - confidence);
+
+/** From this many runs on, the differences between the runs replace the rough range. */
+const RUNS_MIN = 5;
+/** A bias below this share is ignored, as it is for runs that are long enough. */
+const BIAS_MAX = 0.01;
+
+/**
+ * Adjusts the findings on latencies and queue lengths if the runs are too short to reach a steady state.
+ *
+ * Runs start with empty queues, so short runs underestimate these metrics. Their interval is widened upwards by that
+ * bias. A few short runs do not even show their own variance, so a rough range from queueing theory takes its place.
+ *
+ * @param intervalAt the interval of the metric in runs of this length
+ */
+function inSteadyState(
+  bound: Bound,
+  found: Finding,
+  intervalAt: (confidence: number) => Interval | undefined,
+  all: PooledRuns,
+): Finding {
+  const why = whyUnreliable(bound, all.steadiness);
+  const { value = Infinity, test } = found;
+  if (why === undefined || value === Infinity || test === undefined) return found;
+  if (why === 'growing') return { ...found, qualifiers: { missing: why } };
+  const { missing } = all.steadiness.reliability(bound.of, bound.station?.resource, bound.operation).rough;
+  const hasVariance = all.merged.runs >= RUNS_MIN && isOfQueues(bound);
+  if (hasVariance && missing < BIAS_MAX) return found;
+
+  const rangeAt = (confidence: number): Interval => {
+    const measured = all.merged.runs > 1 ? intervalAt(confidence) : undefined;
+    if (hasVariance && measured) return { low: measured.low, high: measured.high / (1 - missing) };
+    const { low, high } = roughRangeOf(bound, value, confidence, all);
+    return { low: Math.max(low, measured?.low ?? 0), high };
+  };
+  const byRange = intervalTest(boundedBy(bound)!, value, rangeAt);
+  // The bias cannot explain a value that is too high.
+  const isTooHigh = all.merged.runs > 1 && value > bound.bound;
+  const combined: Test = (standard) => {
+    const verdict = byRange(standard);
+    return verdict === 'inconclusive' && isTooHigh ? (test(standard) ?? verdict) : verdict;
+  };
+  return { ...found, interval: rangeAt(CONFIDENCE), test: combined, isRough: true };
+}
+
+/** The possible steady-state values of the metric. */
+function roughRangeOf(
+  bound: Bound,
+  value: number,
+  confidence: number,
+  { steadiness, merged }: PooledRuns,
+): Interval {
+  const { metric, of, operation, station } = bound;
+  // Utilisation and throughput rise while a station fills, so the observed value is only a lower bound.
+  if (!isOfQueues(bound)) return { low: value, high: Infinity };
+  const { independent, missing } = steadiness.reliability(of, station?.resource, operation).rough;
+  if (metric.kind === 'delayed') {
+    const error = independent === 0 ? 1 : shareError(value, independent, confidence);
+    return { low: value - error, high: (value + error) / (1 - missing) };
+  }
+  const { low, high } = roughRange(
+    value,
+    independent,
+    metric.kind === 'quantile' ? metric.quantile : undefined,
+    confidence,
+  );
+  // Queueing only adds to the time that even the fastest request needs.
+  const fastest = unitOf(bound) === 'duration' ? (minOf(timesOf(merged, bound)) ?? 0) : 0;
+  return { low: Math.max(low, fastest), high: high / (1 - missing) };
 }

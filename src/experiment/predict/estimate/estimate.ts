@@ -1,20 +1,21 @@
 /** `foretell estimate`: arithmetic on the means of a scenario, without a simulation. */
-
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { exp, log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
+import type { Selector } from '../../../language/selectors/selector.js';
 import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { downtimeOf, partOf } from './availability.js';
+import type { Fault } from '../../../sim/faults/index.js';
 import { groupOf } from './group-totals.js';
-import { endlessLoopIn } from './loop.js';
-import { covers } from './network.js';
+import { fewestNodes, type Member } from './groups.js';
+import { covers, touches } from './network.js';
 import { type Loaded, resourcesOf } from './resources.js';
 import { isClosed, type Started, settle, startSources } from './sources.js';
 import { System } from './system.js';
-import { merged, type Source, withShare } from './visit.js';
+import { merged, type Need, type Source, type Visit, withShare } from './visit.js';
 
 /** `factor` is the multiple of the current load at which the resource saturates. */
 type Filling = { readonly each: Loaded; readonly factor: number };
@@ -169,4 +170,88 @@ function ignoredIn(
       where.has('') ? what : `${what} (${[...where].join(', ')})`,
     ),
   ];
+}
+
+/** For a rare, recurring fault: the nodes that it stops, and the share of the time that they are down. */
+function downtimeOf({ action, every, duration }: Fault): { of: Selector; share: number } | undefined {
+  if (every === undefined || duration === undefined || (action.kind !== 'crash' && action.kind !== 'pause'))
+    return undefined;
+  return { of: (action as { readonly nodes: Selector }).nodes, share: Math.min(1, duration / every) };
+}
+
+/** `assumed` is the availability of a node that no recurring fault hits. */
+function partOf(
+  need: Need,
+  group: Member,
+  faults: readonly Fault[],
+  assumed: number,
+): EstimateResult['availability'][number]['parts'][number] {
+  const hits = faults.flatMap((fault) => downtimeOf(fault) ?? []).filter(({ of }) => touches(of, group));
+  const running = fewestNodes(group);
+  const together = sumOf(hits, ({ of, share }) => (covers(of, group) ? share : 0));
+  // A fault of a role, such as the primary, always hits the node that a request needs.
+  const nodesHit = (of: Selector) =>
+    of.kind === 'role' && need.of === 1
+      ? running
+      : of.kind === 'random'
+        ? Math.max(of.count, (of.share ?? 0) * running)
+        : 1;
+  const alone = sumOf(hits, ({ of, share }) => (covers(of, group) ? 0 : (share * nodesHit(of)) / running));
+  const down = hits.length === 0 ? 1 - assumed : Math.min(1, alone);
+  const up = Math.max(0, 1 - together);
+  return {
+    ...need,
+    node: up * (1 - down),
+    isAssumed: hits.length === 0,
+    availability: up * (1 - fewerThan(need.nodes, need.of, down)),
+  };
+}
+
+/** The probability that fewer than `least` of `nodes` independent nodes are up. */
+function fewerThan(least: number, nodes: number, down: number): number {
+  if (least > nodes || down === 1) return 1;
+  if (down === 0) return 0;
+  let logWays = 0;
+  const sum = sumOf(numbersFrom(0, least), (up) => {
+    if (up > 0) logWays += log((nodes - up + 1) / up);
+    return exp(logWays + up * log(1 - down) + (nodes - up) * log(down));
+  });
+  return Math.min(1, sum);
+}
+
+/** Growth is compared over this many passes, because it may reach the visits of a loop in turn. */
+const PASSES = 12;
+const TOLERANCE = 1e-6;
+
+/** Call this if the system does not settle. Returns the groups of the loop, with the first repeated at the end. */
+function endlessLoopIn(system: System): readonly string[] | undefined {
+  const { visits } = system;
+  const [first, second, third] = [0, 1, 2].map(() => {
+    for (let pass = 0; pass < PASSES; pass++) system.pass();
+    return visits.map(({ ratio }) => ratio);
+  }) as [number[], number[], number[]];
+  // In a loop that requests can leave, the increments shrink.
+  const growing = visits.filter((_, i) => {
+    const [earlier, later] = [second[i]! - first[i]!, third[i]! - second[i]!];
+    return !Number.isFinite(later) || (later > TOLERANCE * third[i]! && later > earlier * (1 - TOLERANCE));
+  });
+  const untried = new Set(growing);
+  const search = (path: readonly Visit[], at: Visit): readonly Visit[] | undefined => {
+    if (path.includes(at)) return [...path.slice(path.indexOf(at)), at];
+    if (!untried.delete(at)) return undefined;
+    for (const { to, times } of at.tally.calls) {
+      const loop = times > 0 ? search([...path, at], to) : undefined;
+      if (loop !== undefined) return loop;
+    }
+    return undefined;
+  };
+  const loop = growing
+    .flatMap((visit) => [search([], visit) ?? []])
+    .find(({ length }) => length > 0)
+    ?.map(({ group }) => group.name);
+  if (loop === undefined) return undefined;
+  // Begin with the group at which requests enter the loop.
+  const entered = visits.find((visit) => !system.isRoot(visit) && loop.includes(visit.group.name))!;
+  const entry = loop.indexOf(entered.group.name);
+  return [...loop.slice(entry, -1), ...loop.slice(0, entry + 1)];
 }

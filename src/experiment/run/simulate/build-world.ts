@@ -1,7 +1,6 @@
 /** Builds the world of a run from a scenario. */
-
 import { windowStep } from '../../../analysis/metrics/windows.js';
-import { numbersFrom } from '../../../kernel/collect.js';
+import { mapped, numbersFrom } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import { createFastQueue } from '../../../kernel/queue/fast.js';
 import { createReferenceQueue } from '../../../kernel/queue/reference.js';
@@ -15,14 +14,14 @@ import type { Models } from '../../../scenario/source.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { measuresOfSteps } from '../../../sim/steps/measures.js';
-import { compileLink } from '../../../sim/world/network.js';
+import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
 import { partMeasures } from '../../../sim/world/part-measures.js';
 import type { WatchFor } from '../../../sim/world/resource/watch.js';
+import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
 import { slotsIn } from './deployments.js';
-import { linkRules } from './link-rules.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
@@ -110,4 +109,24 @@ function numberNodes(
     next += count;
   }
   return numbers;
+}
+
+/** Builds the rules for link overrides. Their endpoints are resolved when the first message is sent. */
+function linkRules(scenario: Scenario, world: () => World): readonly LinkRule[] {
+  return mapped(scenario.network.links, (link, i): LinkRule => {
+    const compiled = compileLink(link);
+    let ends: { readonly from: ReadonlySet<NodeId>; readonly to: ReadonlySet<NodeId> } | undefined;
+    const find = () => {
+      const draw = world().stream(`links/${i}`);
+      return {
+        from: new Set(resolve(world(), link.from, draw)),
+        to: new Set(resolve(world(), link.to, draw)),
+      };
+    };
+    return (from, to) => {
+      ends ??= find();
+      if (ends.from.has(from) && ends.to.has(to)) return compiled;
+      return link.both && ends.from.has(to) && ends.to.has(from) ? compiled : undefined;
+    };
+  });
 }

@@ -5,25 +5,25 @@
  *
  * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
  */
-
 import { KeyTally } from '../../../analysis/metrics/key-tally.js';
 import type { Observed } from '../../../analysis/metrics/metrics.js';
 import { Slices } from '../../../analysis/metrics/slices.js';
+import type { Visit } from '../../../analysis/metrics/station/recorder.js';
 import type { ClientRecord, FaultRecord, RunRecord } from '../../../analysis/run-record.js';
 import { isAbort } from '../../../kernel/error-code.js';
 import type { Instant } from '../../../kernel/time.js';
 import { type Classifier, classifier } from '../../../language/keys/classes.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { holds } from '../../../scenario/expectations/holds.js';
+import { isOfMeasure } from '../../../scenario/expectations/metrics.js';
 import { statisticOf, type Windowed } from '../../../scenario/expectations/windowed.js';
 import { isBadFor, type WorstKey } from '../../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Watch } from '../../../sim/workload/recorder.js';
 import type { MeasureRegistry } from '../../../sim/world/measures.js';
-import type { WatchFor } from '../../../sim/world/resource/watch.js';
+import type { StationWatch, TimeSource, WatchFor } from '../../../sim/world/resource/watch.js';
 import { recordedPeriod } from '../disturbed-bounds.js';
 import type { MissCounter } from './hopeless.js';
-import { type StationFeed, stationFeed } from './station-slices.js';
 
 export interface SliceRecorder {
   /** Wraps the observers of stations and of a client group without a history. */
@@ -154,4 +154,80 @@ function addOperation(
     sink.add(from, Number(isAnswered === (kind === 'availability')), key);
   else if (kind === 'degraded') sink.add(from, Number(operation.degraded === true), key);
   else sink.add(from, isAnswered ? completedAt! - from : Infinity, key);
+}
+
+interface StationFeed extends StationWatch {
+  /** Called at the end of the run. */
+  finish(): void;
+}
+
+/** Records the time slices for a bound on a resource, and forwards every event to the resource's usual observer. */
+function stationFeed(watch: StationWatch, clock: TimeSource, bound: Bound, slices: Slices): StationFeed {
+  const { metric, operation, station } = bound;
+  const { kind } = metric;
+  const isLevel = kind === 'utilisation' || kind === 'queue';
+  /** The number of requests that have not left yet, indexed by the slice in which they arrived. */
+  const open = new Float64Array(slices.length);
+  let [servers, level, since] = [0, 0, 0];
+  const count = (at: number, change: number) => {
+    const slice = slices.sliceOf(at);
+    if (slice >= 0) open[slice]! += change;
+  };
+  const integrate = () => {
+    slices.addLevel(since, clock.now, level);
+    since = clock.now;
+  };
+  const add = ({ arrivedAt, served, delayed }: Visit, isServed: boolean) => {
+    if (kind === 'dropped') slices.add(arrivedAt, Number(!isServed));
+    else if (kind === 'delayed') slices.add(arrivedAt, Number(delayed));
+    else if (isServed && kind === 'throughput') slices.add(clock.now, 1);
+    else if (isServed && !isLevel)
+      slices.add(arrivedAt, clock.now - arrivedAt - (station!.statistic === 'wait' ? served : 0));
+  };
+  return {
+    get window() {
+      return watch.window;
+    },
+    join(more) {
+      watch.join(more);
+      servers += more;
+    },
+    begin: () => watch.begin(),
+    end: () => watch.end(),
+    foundFull: () => watch.foundFull(),
+    shift(waiting, busy, present) {
+      watch.shift(waiting, busy, present);
+      if (!isLevel) return;
+      integrate();
+      level += kind === 'queue' ? waiting : busy;
+    },
+    arrived() {
+      watch.arrived();
+      count(clock.now, 1);
+    },
+    refused(why) {
+      watch.refused(why);
+      count(clock.now, -1);
+      if (kind === 'dropped') slices.add(clock.now, 1);
+    },
+    left(visit, why) {
+      watch.left(visit, why);
+      if (visit.counted) count(visit.arrivedAt, -1);
+      if (operation === undefined || visit.class === operation) add(visit, why === undefined);
+      // A level, such as utilisation, has no individual samples, so the requests are counted as its checks.
+      const slice = isLevel ? slices.sliceOf(visit.arrivedAt) : -1;
+      if (slice >= 0) slices.count[slice]!++;
+    },
+    finish() {
+      if (isLevel) integrate();
+      if (kind === 'utilisation') for (let i = 0; i < slices.length; i++) slices.sum[i]! /= servers;
+      // The utilisation of unlimited servers is undefined.
+      if (kind === 'utilisation' && servers === Infinity) slices.count.fill(0);
+      // The class of a request is not known before it leaves.
+      if (!isOfMeasure(metric) || operation !== undefined) return;
+      open.forEach((left, slice) => {
+        for (let i = 0; i < left; i++) slices.add(slices.startOf(slice) + 1, Infinity);
+      });
+    },
+  };
 }

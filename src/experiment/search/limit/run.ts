@@ -5,32 +5,28 @@
  * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
  * highest load that is proven to be sustained.
  */
-
-import type { LimitResult } from '../../../analysis/results/limit.js';
-import type { SizingResult } from '../../../analysis/results/sweep.js';
-import { isBracketed } from '../../../analysis/results/sweep.js';
+import type { LimitResult, Needs } from '../../../analysis/results/limit.js';
+import { isBracketed, type SizingResult } from '../../../analysis/results/sweep.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import { SECOND } from '../../../kernel/time.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type Setting, withInherited } from '../../../scenario/settings.js';
-import { accepts } from '../../../scenario/source.js';
+import { accepts, ifMistake, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
-import type { Axis } from '../size/axis.js';
-import { loadAxis } from '../size/axis.js';
+import { type Axis, axisNear, axisOf, loadAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import type { SizeEvaluation } from '../size/evaluate.js';
 import { isCostly } from '../size/guide.js';
-import type { TestedValue } from '../size/outcome.js';
-import { verdictsOf } from '../size/outcome.js';
+import { type TestedValue, verdictsOf } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
-import { needsOf } from './needs.js';
 import { runOverloads } from './overload.js';
 
 export interface Limited {
@@ -236,3 +232,63 @@ const isWide = ({ answer, nextCheaper }: SizingResult, precision = 0): boolean =
   answer !== null &&
   nextCheaper !== null &&
   (nextCheaper.verdict !== 'fail' || nextCheaper.number - answer.number > precision * nextCheaper.number);
+
+/** The search tries at most this multiple of the node count that linear scaling predicts. */
+const BEYOND = 2;
+
+/**
+ * Finds how many nodes the bottleneck group needs to sustain the scenario's highest load.
+ *
+ * @param loads the highest load that the current nodes sustain, and the lowest above it that fails
+ * @param group the group that has the bottleneck
+ */
+async function needsOf(
+  sizing: Sizing,
+  load: Load,
+  { held, fails }: { readonly held: number; readonly fails: number },
+  group: string,
+  runner: Runner,
+): Promise<Needs | undefined> {
+  const { source, request } = sizing;
+  const { scenario, models } = source.loadAgain(sizing.fixed);
+  // The `count` of a group that a model resizes is only its initial size.
+  if (resizerOf(group, scenario.nodes, models) !== undefined) return undefined;
+  const nodes = scenario.nodes.find(({ name }) => name === group);
+  const highest = await highestLoad(sizing, load);
+  if (nodes === undefined || highest.load < fails) return undefined;
+  const estimate = Math.ceil((nodes.count * highest.load) / held);
+  const range = { from: nodes.count, to: BEYOND * estimate, whole: true, open: false };
+  const axis = axisNear(
+    axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }),
+    estimate,
+    1.1,
+  );
+  const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
+  if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
+  const sized = await runSizing(
+    { ...sizing, fixed, axis, request: { ...request, goal: 'smallest', precision: 0 }, isFollowUp: true },
+    runner,
+  );
+  if (sized === undefined || sized.interrupted || sized.undecided) return undefined;
+  return {
+    ...highest,
+    group,
+    count: sized.chosen?.number ?? null,
+    most: Math.max(...sized.tried.map(({ number }) => number)),
+  };
+}
+
+/** Finds the highest load in the file, including the named variants in its `sweep` mapping. */
+async function highestLoad({ source, fixed }: Sizing, load: Load): Promise<Pick<Needs, 'name' | 'load'>> {
+  let highest: Pick<Needs, 'name' | 'load'> = { name: null, load: load.stated };
+  for (const { path, values } of await sweepOf(source))
+    for (const value of path.includes('.') ? [] : values) {
+      // Settings from the command line are applied last, so they take precedence.
+      const other = await source
+        .load([{ path, value }, ...fixed])
+        .then(({ scenario }) => loadOf(scenario), ifMistake(undefined));
+      if (other?.unit === load.unit && other.stated > highest.load)
+        highest = { name: value, load: other.stated };
+    }
+  return highest;
+}

@@ -4,24 +4,27 @@
  * The verdicts on the bounds are those of `foretell run`. A search adds two things. It checks the cost apart from the
  * other bounds, and it asks for longer runs if these end before the queues reach a steady state.
  */
-
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { warningsIn } from '../../../analysis/results/notes.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
-import type { Verdict } from '../../../analysis/verdict.js';
-import { worst } from '../../../analysis/verdict.js';
-import type { Duration } from '../../../kernel/time.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Verdict, worst } from '../../../analysis/verdict.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
+import { reachedFrom } from '../../../scenario/called-groups.js';
 import { isBounded, isStatistical } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isPermanent } from '../../../sim/faults/index.js';
-import type { Evaluator, EvaluatorOptions } from '../../evaluate/evaluator.js';
-import { createEvaluator } from '../../evaluate/evaluator.js';
-import type { FamilyNotes } from '../../evaluate/family-notes.js';
-import { trackFamilyNotes } from '../../evaluate/family-notes.js';
+import {
+  createEvaluator,
+  type Evaluator,
+  type EvaluatorOptions,
+  type KeptRun,
+} from '../../evaluate/evaluator.js';
+import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
@@ -29,11 +32,10 @@ import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { roundUp } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
-import type { RunSummary } from '../../run/summary.js';
-import { fingerprintOf } from '../../run/summary.js';
+import { resourcesOf } from '../../explain/utilisation.js';
+import { relevantResources } from '../../run/key-classes.js';
+import { fingerprintOf, type RunSummary } from '../../run/summary.js';
 import type { Collector } from '../../run/variants.js';
-import { type Busiest, busiest } from './load.js';
-import { durationForShares } from './shares.js';
 
 export interface SizeEvaluatorOptions extends Pick<EvaluatorOptions, 'loads' | 'tolerance'> {
   /** All seeds that may be used. */
@@ -196,3 +198,73 @@ const isOfPlace = ({ action }: Scenario['faults'][number]): boolean =>
 
 const keepsDown = (fault: Scenario['faults'][number]): boolean =>
   isPermanent(fault) && ['crash', 'outage', 'pause'].includes(fault.action.kind);
+
+interface Busiest {
+  /** Offered load of the busiest resource, relative to its capacity, or `null` if no resource is limited. */
+  readonly load: number | null;
+  /** The resources that are about as busy as any, the one with the highest load first. */
+  readonly busiest: readonly Pick<ResourceMetrics, 'group' | 'name' | 'capacity'>[];
+}
+
+/** Resources that wait for each other saturate together. Their utilisations are within this ratio. */
+const ALIKE = 0.95;
+
+/** The load includes rejected work and work that waits in a growing backlog, even if that backlog is upstream. */
+function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busiest {
+  const all = relevantResources(scenario, metrics);
+  const loadOf = (resource: ResourceMetrics): number => {
+    const { group, offered, completed, rejected } = resource;
+    const own = completed > 0 && (growing || rejected > 0) ? offered / completed : 1;
+    const inFront = (growing ? all : [])
+      .filter((each) => each.completed > 0 && reachedFrom(scenario.nodes, each.group).has(group))
+      .map((each) => (each.offered - each.rejected) / each.completed);
+    return utilisationOf(resource)! * Math.max(1, own, ...inFront);
+  };
+  const found = resourcesOf(scenario, metrics, [], undefined)
+    .filter(({ utilisation }, _, [first]) => utilisation >= ALIKE * first!.utilisation)
+    .map(({ group, resource }) => all.find((each) => each.group === group && each.name === resource)!)
+    .sort((a, b) => loadOf(b) - loadOf(a));
+  return { load: found[0] ? loadOf(found[0]) : null, busiest: found };
+}
+
+/**
+ * Runs are lengthened at most until an error rate equal to the bound would produce this many errors. That sample is
+ * large enough to pass a rate that is 30 % below the bound.
+ */
+const FAILURES_MAX = 200;
+/** Runs are lengthened by this factor at a time, because most values are decided long before the maximum length. */
+const STEP = 20;
+const GROWTH_MIN = 1.5;
+/** Limits on the effort for one value. */
+const EVENTS_MAX = 200_000_000;
+const RUN_OPERATIONS_MAX = 1_000_000;
+const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
+
+/** Returns the duration of the next, longer runs of a steady system, or `undefined` if the limits on the effort are reached. */
+function durationForShares(
+  results: readonly ExpectationResult[],
+  { duration, warmUp, maxEvents }: Scenario,
+  all: readonly KeptRun[],
+): Duration | undefined {
+  const [runs, events, span] = [all.length, sumOf(all, (run) => run.events), duration - warmUp];
+  const growths = results.map(({ reason, metric, checked: count }) => {
+    if (
+      metric?.unit !== 'ratio' ||
+      metric.maximum ||
+      (reason?.kind !== 'too few' && reason?.kind !== 'close')
+    )
+      return 0;
+    const { bound } = metric;
+    const failures = count * Math.min(bound, 1 - bound);
+    let growth = Math.min(
+      FAILURES_MAX / failures,
+      (RUN_OPERATIONS_MAX * runs) / count,
+      Math.min(EVENTS_MAX, (runs * maxEvents) / 2) / events,
+      DURATION_MAX / span,
+    );
+    while (growth / STEP >= GROWTH_MIN) growth /= STEP;
+    return growth;
+  });
+  const growth = Math.max(0, ...growths);
+  return growth < GROWTH_MIN ? undefined : roundUp(warmUp + growth * span);
+}

@@ -1,22 +1,25 @@
 /** Connects the search (`search.ts`) with the evaluation of single values (`evaluate.ts`). All use the same seeds. */
 
+import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { scaleOf } from '../../evaluate/bounds/finding.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
+import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf } from '../../run/constant-load.js';
+import type { RunOutcome } from '../../run/job.js';
 import { collectFinished } from '../../run/variants.js';
+import { needsPilots } from '../../run/warm-up.js';
 import { valuesLeft } from './bracket.js';
-import type { SizeEvaluation, SizeEvaluatorOptions } from './evaluate.js';
-import { createSizeEvaluator } from './evaluate.js';
+import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
 import { guideOf, isCostly } from './guide.js';
 import { type Describe, outcomeOf, type SizingOutcome, type TestedValue, verdictsOf } from './outcome.js';
-import { scoutValue } from './scout.js';
-import type { Found } from './search.js';
 import {
   bestSoFar,
   cheapestFirst,
+  type Found,
   type Goal,
   type Range,
   resumeSearch,
@@ -297,3 +300,64 @@ export async function evaluateValue(
       );
   }
 }
+
+/** One run suffices if the tightest metric uses less or more of its bound than this. */
+const UNCLEAR = { from: 0.95, to: 1.1 };
+
+/**
+ * Finds out with one run, or with a few, on which side of the bounds a value probably lies.
+ *
+ * Most values of a search only lead to the next one. If runs are large, only the answer and the next cheaper value
+ * therefore get all the runs that a verdict needs.
+ *
+ * Returns `undefined` if it is interrupted, or if the value needs a full evaluation.
+ */
+async function scoutValue(
+  value: { readonly number: number } & Values,
+  options: SizeEvaluatorOptions & {
+    scenarioAt(number: number): Scenario;
+    readonly run: RunValue;
+    loadsOf?(scenario: Scenario): SizeEvaluatorOptions['loads'];
+  },
+): Promise<TestedValue | undefined> {
+  const { scenarioAt, run, seeds, loadsOf } = options;
+  const scenario = scenarioAt(value.number);
+  const variant = { ...scenario, stopsIfHopeless: !needsPilots(scenario) };
+  const evaluator = await run(variant, seeds.slice(0, RUNS_FOR_SPREAD), value, (warm) => {
+    const { add, evaluation } = createSizeEvaluator(warm, { ...options, loads: loadsOf?.(warm) });
+    let wanted = 1;
+    return {
+      evaluation,
+      add(outcome: RunOutcome) {
+        add(outcome);
+        const used = usedIn(evaluation());
+        if (used === undefined || (used > UNCLEAR.from && used < UNCLEAR.to)) wanted = RUNS_FOR_SPREAD;
+      },
+      get wanted() {
+        return wanted;
+      },
+    };
+  });
+  const evaluation = evaluator?.evaluation();
+  const used = evaluation && usedIn(evaluation);
+  if (evaluation === undefined || used === undefined) return undefined;
+  const { duration } = scenario;
+  return {
+    number: value.number,
+    evaluation,
+    duration,
+    requestedDuration: duration,
+    leaning: used <= 1 ? 'pass' : 'fail',
+  };
+}
+
+/** The share of its bound that the tightest metric uses, or `undefined` if the runs do not show it. */
+function usedIn({ verdict, reasons, bounds, load }: SizeEvaluation): number | undefined {
+  if (verdict === 'fail' || reasons.some(isOfInvalidRun)) return Infinity;
+  if (bounds.some(({ metric }) => metric.missing === 'too few')) return undefined;
+  const used = Math.max(0, ...bounds.map(usedBy));
+  // A saturated queue can meet a bound for the length of a run.
+  return used <= 1 && (load ?? 0) >= SATURATED ? undefined : used;
+}
+
+const SATURATED = 0.99;

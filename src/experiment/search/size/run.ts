@@ -1,30 +1,31 @@
 /** Sizing: varies one number of a scenario to find the smallest or largest value that meets the bounds. */
-
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
-import { quoted } from '../../../kernel/text.js';
+import { listed, quoted } from '../../../kernel/text.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { percentNotation } from '../../../language/quantity-format.js';
+import type { AnyModel } from '../../../model/model.js';
+import { resizedBy } from '../../../scenario/resized.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { ScenarioFile } from '../../../scenario/source.js';
-import { ifMistake } from '../../../scenario/source.js';
+import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { seedsText } from '../../evaluate/until-ci.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { RunOptions } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
+import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
 import { type Models, seedsOf } from '../../run/simulate.js';
+import { fingerprintOf } from '../../run/summary.js';
+import { collectFinished } from '../../run/variants.js';
 import type { Axis } from './axis.js';
-import { adviceOnMinimum, identicalNeighbour } from './effect.js';
-import type { EffortLimits, SizingOptions } from './find.js';
-import { findSize } from './find.js';
+import { type EffortLimits, findSize, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf } from './guide.js';
-import type { SizingOutcome } from './outcome.js';
-import type { Goal } from './search.js';
+import type { SizingOutcome, TestedValue } from './outcome.js';
+import type { Goal, Range } from './search.js';
 import { isLoad } from './slo.js';
-import { survivalNotes } from './surviving.js';
-import { createValueRuns } from './value-runs.js';
+import { createValueRuns, type RunValue } from './value-runs.js';
 
 export interface SizingRequest {
   readonly vary?: string;
@@ -191,4 +192,101 @@ export function rerunOf(
     ...(precision === undefined ? [] : [`--precision ${percentNotation(precision)}`]),
   ];
   return `${args.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
+}
+
+/** Returns at most one warning, and none unless every tested value fails. */
+function survivalNotes(
+  tried: readonly TestedValue[],
+  scenarioAt: (number: number) => Scenario,
+): readonly string[] {
+  if (tried.some(({ evaluation }) => evaluation.verdict !== 'fail')) return [];
+  const losses = tried.map(({ number, evaluation }) => lossesIn(scenarioAt(number), evaluation.downNodes));
+  const always = [...losses.at(-1)!].filter(([group]) => losses.every((each) => each.has(group)));
+  return always.length === 0 ? [] : [`The fault stops ${listed(always.map(([, text]) => text))}`];
+}
+
+function lossesIn({ nodes }: Scenario, downNodes: readonly string[]): ReadonlyMap<string, string> {
+  const losses = new Map<string, string>();
+  for (const { name, count } of nodes) {
+    const down = new Set(downNodes.filter((node) => node.split('/')[0] === name)).size;
+    if (2 * down > count)
+      losses.set(name, count === 1 ? `the only node of ${name}` : `${down} of the ${count} nodes of ${name}`);
+  }
+  return losses;
+}
+
+// Detects when the varied parameter had no effect: the answer passes, but the neighbouring value gives identical runs.
+
+/** The part of the options of a sizing search that is needed to run one more value. */
+interface Search {
+  readonly range: Range;
+  readonly seeds: readonly string[];
+  readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
+  readonly run: RunValue;
+}
+
+/**
+ * Returns the answer's neighbour if both give identical runs, or all values the same metrics. The neighbour is the next whole number, or else
+ * the nearest tested value. If a cheaper value does not pass, the parameter is known to have an effect.
+ */
+async function identicalNeighbour(
+  { chosen, nextCheaper, tried, goal }: SizingOutcome,
+  { range, scenarioAt, run, seeds }: Search,
+): Promise<number | undefined> {
+  if (chosen === undefined || nextCheaper !== null) return undefined;
+  const distance = (number: number) => Math.abs(number - chosen.number);
+  const [nearest] = tried
+    .filter((each) => each !== chosen)
+    .sort((a, b) => distance(a.number) - distance(b.number));
+  if (nearest !== undefined && hasSameMetrics(tried)) return nearest.number;
+  const number = range.whole ? chosen.number + (goal === 'smallest' ? 1 : -1) : nearest?.number;
+  if (number === undefined || number < range.from || number > range.to) return undefined;
+  const own = chosen.evaluation.fingerprints;
+  if (nearest?.number === number)
+    return nearest.evaluation.fingerprints.every((each, i) => each === (own[i] ?? each)) ? number : undefined;
+  const scenario = scenarioAt(
+    number,
+    chosen.duration > chosen.requestedDuration ? chosen.duration : undefined,
+  );
+  const value = { number, tried: tried.length, left: 0 };
+  const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
+  const isSame = () => values.every((each, i) => each === own[i]);
+  await run(scenario, seeds.slice(0, own.length), value, () => ({
+    add,
+    // Compare one run at a time, because the first run usually differs already.
+    get wanted() {
+      return values.length + Number(isSame());
+    },
+  }));
+  return values.length === own.length && isSame() ? number : undefined;
+}
+
+/** Whether all values gave exactly the same metrics. A metric that sits at 0 or 100 % proves nothing by being equal. */
+function hasSameMetrics(tried: SizingOutcome['tried']): boolean {
+  const [first = [], ...others] = tried.map(({ evaluation }) =>
+    evaluation.bounds.map(({ metric }) => metric),
+  );
+  const varies = first.some(
+    ({ value, ciLow, ciHigh }) => value !== null && ciLow! < value && value < ciHigh!,
+  );
+  return (
+    varies &&
+    tried.every(({ evaluation }) => evaluation.verdict === 'pass') &&
+    others.every((each) => isSameData(each, first))
+  );
+}
+
+/** If the varied value is the minimum size of a group that starts with more nodes, advises how to test that minimum. */
+function adviceOnMinimum(
+  answer: Scenario,
+  neighbour: Scenario,
+  models: ReadonlyMap<string, AnyModel>,
+): string | undefined {
+  const rangesOf = ({ nodes }: Scenario) =>
+    nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
+  const others = rangesOf(neighbour);
+  const { group, min = Infinity } = rangesOf(answer).find(({ min }, i) => min !== others[i]?.min) ?? {};
+  const { count = 0 } = answer.nodes.find(({ name }) => name === group) ?? {};
+  if (count <= min) return undefined;
+  return `${group} starts with ${count} nodes and never shrinks to the minimum. To test the minimum, set the group's count to ${min}`;
 }
