@@ -34,3 +34,6 @@ export const coldCache = (): CacheOverTime => ({
     },
   ],
 });
+
+/** The datasets of families are not part of the type `ReportData`. */
+export const coldCacheDatasets = () => ({ cacheOverTime: coldCache() });

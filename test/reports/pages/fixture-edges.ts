@@ -1,7 +1,7 @@
 /** Extreme report data: a small readable run, an oversized run, and an almost empty one. */
 
 import type { OperationRow, ReportData } from '../../../src/analysis/results/result.js';
-import { coldCache } from './fixture-cache.js';
+import { coldCacheDatasets } from './fixture-cache.js';
 import { FAULTS, NODES, round } from './fixture-parts.js';
 import { stationWindows } from './fixture-station-parts.js';
 import { healthyRun, staleRead } from './fixtures.js';
@@ -62,7 +62,7 @@ export function smallRun(): ReportData {
     latencyOverTime: failing.latencyOverTime.filter((row) => row.time_s < 4),
     throughputOverTime: failing.throughputOverTime.filter((row) => row.time_s < 4),
     latencyPercentiles: failing.latencyPercentiles.filter((row) => row.operation === 'read'),
-    cacheOverTime: coldCache(),
+    ...coldCacheDatasets(),
     tables: [],
     stationsOverTime: stationWindows(4, ['db disk', 'db network']),
     theories: [],

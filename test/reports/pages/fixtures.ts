@@ -2,7 +2,7 @@
 
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { unmet } from '../../support/reasons.js';
-import { coldCache } from './fixture-cache.js';
+import { coldCacheDatasets } from './fixture-cache.js';
 import {
   FAULTS,
   history,
@@ -104,7 +104,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     detail,
     ...tables,
     measures: MEASURES,
-    cacheOverTime: coldCache(),
+    ...coldCacheDatasets(),
     tables: [],
     stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
