@@ -79,7 +79,7 @@ export class Edge {
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
   readonly pace: Pace | Throttle | undefined;
-  /** Whether attempts must pass the checks in `gates.ts` before they start. */
+  /** Whether attempts must pass the gates in `calls.ts` before they start. */
   hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   readonly keyPools: KeyPools<Attempt> | undefined;

@@ -10,7 +10,7 @@ import type { CallsPort } from './port.js';
 export interface Engine {
   readonly port: CallsPort;
   readonly ledger: Ledger;
-  /** Counts the next attempt, and starts it as soon as the checks in `gates.ts` allow. */
+  /** Counts the next attempt, and starts it as soon as the gates in `calls.ts` allow. */
   attempt(operation: Operation): void;
   /** Starts an attempt now; fails it if that is impossible. */
   start(operation: Operation): void;

@@ -2,7 +2,7 @@
  * Registers: read and write, and compare-and-set.
  *
  * `read` returns the value, `write` sets it, and `cas` takes `[expected, new]`. Unlike in Knossos, a read that returns
- * `null` saw the value `null`. For recorded histories, see `check-history/null-reads.ts`.
+ * `null` saw the value `null`. For recorded histories, see `check-history.ts`.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';

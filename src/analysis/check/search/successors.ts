@@ -6,7 +6,7 @@
  * - An operation takes effect only when a completing operation needs it (just-in-time linearization: G. Lowe,
  *   Testing for linearizability, 2017).
  * - A read takes effect as soon as it is legal, because it changes nothing.
- * - Operations that can take effect unobserved before an overwrite are not tried (`overwrites.ts`).
+ * - Operations that can take effect unobserved before an overwrite are not tried.
  * - If two operations commute or are identical, only one of their two orders is tried.
  */
 import { type Configuration, isDone, isOptional, isSet, type Path, setDone } from './configuration.js';

@@ -14,7 +14,7 @@ import { type Merged, placeOf } from './merge.js';
 import { fieldOf } from './value-text.js';
 
 export interface Facts {
-  /** The major changes of a step, or else its minor changes; see `counters.ts`. */
+  /** The major changes of a step, or else its minor changes. */
   changesOf(step: Merged): readonly Change[];
   hasMajorChange(step: Merged): boolean;
   /** Whether a change is in a collection that holds its entries only for a while. */
