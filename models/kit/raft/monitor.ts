@@ -145,7 +145,7 @@ function started(tracker: Tracker, seen: Seen, state: State): Found {
 function checkAfterChange(tracker: Tracker, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
   tracker.latestTerm = Math.max(tracker.latestTerm, state.term);
-  if (state.attempt !== seen.attempt) noteAttempt(tracker, seen, state, now);
+  if (state.attempt !== seen.attempt) noteAttempt(tracker, seen, state);
   if (state.role === 'candidate' && state.byTransfer) seen.transferTerm = state.term;
   const { base } = seen;
   const end = base + seen.entries.length;

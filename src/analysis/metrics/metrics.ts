@@ -256,11 +256,8 @@ export function mergeOperationStats(target: OperationStats, source: OperationSta
 }
 
 export function entryOf(metrics: Metrics, client: string, operation: string): OperationMetrics {
-  let operations = metrics.clients.get(client);
-  if (operations === undefined) {
-    operations = new Map();
-    metrics.clients.set(client, operations);
-  }
+  const operations =
+    metrics.clients.get(client) ?? put(metrics.clients, client, new Map<string, OperationMetrics>());
   let entry = operations.get(operation);
   if (entry === undefined) {
     const windows = new Array<OperationStats | undefined>(windowCount(metrics)).fill(undefined);

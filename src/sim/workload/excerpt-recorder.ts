@@ -9,6 +9,7 @@ import type { Reported } from '../../analysis/history/history.js';
 import { LiveOutages, type Tracked } from '../../analysis/metrics/live-outages.js';
 import type { Outages } from '../../analysis/metrics/outages.js';
 import { type ClientRecord, OPERATIONS_SHOWN } from '../../analysis/run-record.js';
+import { put } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
@@ -65,11 +66,8 @@ export class ExcerptRecorder implements Recorder {
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
     this.position.next = this.positions.next;
     const kept = this.keeps(now) ? this.excerpt.invoke(session, request, now, intendedAt) : -1;
-    let own = this.byOperation.get(request.f);
-    if (own === undefined) {
-      own = new LiveOutages(this.period);
-      this.byOperation.set(request.f, own);
-    }
+    const own =
+      this.byOperation.get(request.f) ?? put(this.byOperation, request.f, new LiveOutages(this.period));
     const id = this.streaming.invoke(session, request, now, intendedAt);
     const timing = (this.timings?.push(now, Infinity) ?? 0) - 1;
     this.open[id] = { kept, timing, inAll: this.all.begin(now), own, inOwn: own.begin(now) };

@@ -165,9 +165,8 @@ function checkHolds(tracker: Tracker, id: NodeId, state: State, committed: Commi
 }
 
 /** Records when a pre-vote round began, and when each node had last heard from a leader. */
-export function noteAttempt(tracker: Tracker, seen: Seen, state: State, now: Instant): void {
+export function noteAttempt(tracker: Tracker, seen: Seen, state: State): void {
   seen.attempt = state.attempt;
-  seen.attemptAt = now;
   seen.heardByThen = tracker.nodes.all.map((node) => node.heardAt);
 }
 

@@ -50,9 +50,7 @@ export interface Seen {
    * crash.
    */
   transferTerm: number;
-  /** The time at which the node's latest pre-vote round began. */
-  attemptAt: Instant;
-  /** For each node of the group, the time of its last contact with a leader before `attemptAt`. */
+  /** For each node of the group, the time of its last contact with a leader before this node's latest pre-vote round. */
   heardByThen: readonly Instant[];
   /** The node's own record of its last contact with a leader, on its own clock. */
   heardNote: number;
@@ -119,7 +117,6 @@ export const newSeen = (id: NodeId): Seen => ({
   votes: 0,
   attempt: -Infinity,
   transferTerm: 0,
-  attemptAt: -Infinity,
   heardByThen: [],
   heardNote: -Infinity,
   heardAt: -Infinity,

@@ -76,8 +76,6 @@ export interface ValueCodes {
   code(value: Json): string;
   /** The codes of all items of a list, cached by the list object, which must not change. */
   codes(list: readonly Json[]): string;
-  /** The value at position `index` of a sequence of codes. */
-  valueAt(sequence: string, index: number): Json;
   values(sequence: string): Json[];
 }
 
@@ -109,7 +107,6 @@ export function createValueCodes(): ValueCodes {
       }
       return text;
     },
-    valueAt,
     values: (sequence) => Array.from({ length: sequence.length / 2 }, (_, index) => valueAt(sequence, index)),
   };
 }

@@ -4,6 +4,7 @@
  * Values must be written once per key, so that each read identifies its write. Values written several times are marked
  * as ambiguous, and ignored.
  */
+import { put } from '../../../kernel/collect.js';
 import type { Json, Outcome } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
 
@@ -108,12 +109,7 @@ export function indexWrites(transactions: readonly Transaction[], exclusive: boo
       const ofKey = strays.get(key) ?? new Map<Identity, number>();
       strays.set(key, ofKey);
       const identity = identityOf(value);
-      let version = ofKey.get(identity);
-      if (version === undefined) {
-        version = versions.push(value) - 1;
-        ofKey.set(identity, version);
-      }
-      return version;
+      return ofKey.get(identity) ?? put(ofKey, identity, versions.push(value) - 1);
     },
   };
 }

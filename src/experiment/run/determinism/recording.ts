@@ -4,6 +4,7 @@
  */
 
 import type { EventSeen } from '../../../analysis/results/determinism.js';
+import { put } from '../../../kernel/collect.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { WatchedEvent } from '../../../kernel/watched.js';
@@ -134,12 +135,7 @@ export class Recording {
   }
 
   private kindNumber(kind: string): number {
-    let number = this.numberOf.get(kind);
-    if (number === undefined) {
-      number = this.kinds.push(kind) - 1;
-      this.numberOf.set(kind, number);
-    }
-    return number;
+    return this.numberOf.get(kind) ?? put(this.numberOf, kind, this.kinds.push(kind) - 1);
   }
 
   private grow(): void {

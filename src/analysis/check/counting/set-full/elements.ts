@@ -4,6 +4,7 @@
  * "Last" means the read that began last. Reads are scanned backwards, so the first scanned read that lacks an element
  * is the last read without it. The time is therefore linear in the total size of the reads.
  */
+import { put } from '../../../../kernel/collect.js';
 import type { Json, Operation } from '../../../history/history.js';
 import { compareJson, listOf } from '../../objects/value.js';
 import { createNumbering, type Numbering } from '../numbering.js';
@@ -104,11 +105,7 @@ function recordDuplicate(
   rank: number,
   read: Operation,
 ): void {
-  let noted = duplicates.get(number);
-  if (noted === undefined) {
-    noted = { value, count: 1, read, rank, times: 1 };
-    duplicates.set(number, noted);
-  }
+  const noted = duplicates.get(number) ?? put(duplicates, number, { value, count: 1, read, rank, times: 1 });
   noted.times = (noted.rank === rank ? noted.times : 1) + 1;
   noted.rank = rank;
   if (noted.times > noted.count) {
