@@ -11,8 +11,7 @@
  * `kit/raft/storage.ts` writes all state that must survive a crash.
  */
 
-import type { Model, NodeId, NodeView } from '../../src/model/index.js';
-import { electsLeader } from '../../src/model/index.js';
+import { electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';

@@ -3,8 +3,7 @@
 import { SECOND } from '../../../src/model/index.js';
 import { cacheHits } from '../api.js';
 import { ignores } from './freshness.js';
-import type { Response } from './response.js';
-import { relayedOf } from './response.js';
+import { type Response, relayedOf } from './response.js';
 import type { Copy, Ctx, Read, State } from './types.js';
 
 /** Counts a miss when the read begins to wait, because it may never get a response. */

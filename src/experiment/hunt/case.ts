@@ -14,8 +14,7 @@ import type { ConditionRecord, RunRecord, ViolationRecord } from '../../analysis
 import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
-import { evaluate } from '../../scenario/expectations/index.js';
+import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../explain/detail/context.js';

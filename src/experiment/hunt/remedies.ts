@@ -4,22 +4,17 @@ import type { Advised } from '../../analysis/results/advice.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import type { Setting } from '../../scenario/settings.js';
-import type { ScenarioFile } from '../../scenario/source.js';
-import { ifMistake } from '../../scenario/source.js';
+import { ifMistake, type ScenarioFile } from '../../scenario/source.js';
 import { effectOf, type ShortHunt } from '../explain/interventions/advise.js';
 import { createBench } from '../explain/interventions/bench.js';
 import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
 import { searchRemedies } from '../explain/interventions/remedies.js';
-import type { Score } from '../explain/interventions/score.js';
-import { scorerOf } from '../explain/interventions/score.js';
-import type { Runner } from '../run/runs.js';
-import { runAll } from '../run/runs.js';
+import { type Score, scorerOf } from '../explain/interventions/score.js';
+import { type Runner, runAll } from '../run/runs.js';
 import { seedAt } from '../run/seeds.js';
-import type { Cases } from './generate.js';
-import { createCases } from './generate.js';
-import type { HuntRequest } from './run.js';
-import { casesOf } from './run.js';
+import { type Cases, createCases } from './generate.js';
+import { casesOf, type HuntRequest } from './run.js';
 
 /** The length of a confirming hunt. It is `factor` times the number of runs that the failure took to find. */
 const HUNT_RUNS = { screen: 20, min: 50, factor: 5, max: 1000 };

@@ -1,8 +1,7 @@
 /** Describes a scenario's stations in the terms of queueing theory. All times are in seconds. */
 
 import type { Discipline } from '../../kernel/discipline.js';
-import type { Distribution } from '../../language/distributions/index.js';
-import { inSeconds } from '../../language/distributions/index.js';
+import { type Distribution, inSeconds } from '../../language/distributions/index.js';
 import type { Queue } from '../../model/model.js';
 import { OperationKinds } from '../../model/operations.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';

@@ -10,12 +10,10 @@ import { bySeedOf } from '../../experiment/evaluate/evaluator.js';
 import { unrepeatable } from '../../experiment/run/determinism/unrepeatable.js';
 import { simulate } from '../../experiment/run/simulate.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
-import { keywordAndDataOf } from '../../scenario/expectations/index.js';
+import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
-import type { Run, Runnable } from './run.js';
-import { evaluatorOf, outcomeOfRun } from './run.js';
+import { evaluatorOf, outcomeOfRun, type Run, type Runnable } from './run.js';
 
 /** The result of an expectation over several runs. */
 export interface EvaluatedExpectation {

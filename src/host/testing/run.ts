@@ -1,8 +1,7 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
-import type { Evaluator } from '../../experiment/evaluate/evaluator.js';
-import { createEvaluator } from '../../experiment/evaluate/evaluator.js';
+import { createEvaluator, type Evaluator } from '../../experiment/evaluate/evaluator.js';
 import { addsRuns, BUDGET } from '../../experiment/evaluate/stopping.js';
 import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';

@@ -17,8 +17,7 @@ import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
 import { busiestNodeOf, imbalanceOf, stationKey } from '../../analysis/metrics/station.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
-import type { Compared } from './holds.js';
-import { holds } from './holds.js';
+import { type Compared, holds } from './holds.js';
 import { formatOf, type Metric } from './metrics.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 

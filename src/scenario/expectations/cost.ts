@@ -12,8 +12,7 @@ import {
   WHOLE_SYSTEM,
 } from '../../analysis/cost.js';
 import { formatBeside } from '../../analysis/format.js';
-import type { Interval } from '../../analysis/stats/interval.js';
-import { CONFIDENCE, mean } from '../../analysis/stats/interval.js';
+import { CONFIDENCE, type Interval, mean } from '../../analysis/stats/interval.js';
 import { intervalAround } from '../../analysis/stats/skewness.js';
 import { describe, fail, isSign, ok } from '../../language/expression.js';
 import { type Money, moneyPer } from '../money.js';

@@ -29,8 +29,7 @@ import {
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { SUCCEEDED_MIN } from './bound.js';
-import type { Compared } from './holds.js';
-import { holds } from './holds.js';
+import { type Compared, holds } from './holds.js';
 import type { MeasureMetric } from './metrics.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 

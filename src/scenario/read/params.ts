@@ -10,8 +10,7 @@ import {
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
 import { expandSuffix } from '../../language/large-number.js';
-import type { Outside } from '../../language/outside.js';
-import { NOTHING_OUTSIDE } from '../../language/outside.js';
+import { NOTHING_OUTSIDE, type Outside } from '../../language/outside.js';
 import { expectedQuantity, parseQuantity } from '../../language/quantity.js';
 import {
   entriesOf,

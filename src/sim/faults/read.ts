@@ -9,8 +9,7 @@ import type { Selector } from '../../language/selectors/selector.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import { checkSelector, type Groups } from '../declared-groups.js';
 import { printNodes } from './fault.js';
-import type { Fault, FaultAction } from './index.js';
-import { type AnyFault, FAULTS, faultsWith, faultText } from './index.js';
+import { type AnyFault, FAULTS, type Fault, type FaultAction, faultsWith, faultText } from './index.js';
 
 /** Maximum number of faults in a plan, repetitions included. */
 const FAULTS_MAX = 10_000;

@@ -3,8 +3,7 @@
 import type { Message, Reply } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
-import type { NetworkPort } from './network.js';
-import { type CompiledLink, type LinkRule, Network } from './network.js';
+import { type CompiledLink, type LinkRule, Network, type NetworkPort } from './network.js';
 import type { Node } from './node.js';
 
 /** What the network needs from the world. */

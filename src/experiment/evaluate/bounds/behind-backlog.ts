@@ -3,8 +3,7 @@
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
-import { groupOf, withoutWindow } from '../../../scenario/expectations/index.js';
+import { type Expectation, groupOf, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues } from '../steadiness/clients.js';

@@ -7,8 +7,7 @@ import { worst } from '../../../analysis/verdict.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { formatDuration } from '../../../kernel/format.js';
 import { boundedBy, isCorrectness, isLowerBetter } from '../../../scenario/expectations/bounded.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
-import { summaryOf } from '../../../scenario/expectations/index.js';
+import { type Expectation, summaryOf } from '../../../scenario/expectations/index.js';
 import { type Finding, findingOf, type SeedEvaluation } from './finding.js';
 
 export function findWorstRun(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Finding {

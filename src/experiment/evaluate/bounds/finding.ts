@@ -4,11 +4,9 @@ import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { Row } from '../../../analysis/results/result.js';
 import type { Interval } from '../../../analysis/stats/interval.js';
-import type { ShareSample } from '../../../analysis/stats/share-interval.js';
-import { shareInterval } from '../../../analysis/stats/share-interval.js';
+import { type ShareSample, shareInterval } from '../../../analysis/stats/share-interval.js';
 import type { Verdict } from '../../../analysis/verdict.js';
-import type { Compared } from '../../../scenario/expectations/holds.js';
-import { holds } from '../../../scenario/expectations/holds.js';
+import { type Compared, holds } from '../../../scenario/expectations/holds.js';
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 
 /** How strong the evidence for a verdict must be. */

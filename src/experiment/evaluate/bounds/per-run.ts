@@ -8,16 +8,14 @@
 import type { Evaluation } from '../../../analysis/check/evaluation.js';
 import { formatBeside, formatCount } from '../../../analysis/format.js';
 import type { WorstWindow } from '../../../analysis/results/worst-window.js';
-import type { Interval } from '../../../analysis/stats/interval.js';
-import { CONFIDENCE, mean } from '../../../analysis/stats/interval.js';
+import { CONFIDENCE, type Interval, mean } from '../../../analysis/stats/interval.js';
 import { intervalAround } from '../../../analysis/stats/skewness.js';
 import { worst } from '../../../analysis/verdict.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { evaluateCost } from '../../../scenario/expectations/cost.js';
 import { holds } from '../../../scenario/expectations/holds.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
-import { isMetric } from '../../../scenario/expectations/index.js';
+import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from '../../../scenario/expectations/spread.js';
 import { UNITS } from '../../../scenario/expectations/units.js';

@@ -9,17 +9,14 @@ import { normalQuantile } from '../../../kernel/math/normal.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
-import { groupOf, isMetric } from '../../../scenario/expectations/index.js';
+import { type Expectation, groupOf, isMetric } from '../../../scenario/expectations/index.js';
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isAbsolute } from '../statistics/shares.js';
-import type { Metric } from '../statistics/statistics.js';
-import { FEW_RUNS } from '../statistics/statistics.js';
+import { FEW_RUNS, type Metric } from '../statistics/statistics.js';
 import { roundUp } from '../steadiness.js';
-import type { Finding, SeedEvaluation, Standard } from './finding.js';
-import { finiteValuesOf, isUniform } from './finding.js';
+import { type Finding, finiteValuesOf, isUniform, type SeedEvaluation, type Standard } from './finding.js';
 import { commonWindow } from './per-run.js';
 
 /**

@@ -1,7 +1,6 @@
 /** Reports the utilisation of stations at peak load, because the mean utilisation hides peaks. */
 
-import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import { AT_PEAK } from '../../../analysis/metrics/metrics.js';
+import { AT_PEAK, type Metrics } from '../../../analysis/metrics/metrics.js';
 import { imbalanceOf } from '../../../analysis/metrics/station.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import type { Row } from '../../../analysis/results/result.js';

@@ -18,8 +18,7 @@ import { type Metrics, statsOf, windowsOf } from '../../../analysis/metrics/metr
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import { groupsOf } from '../../../analysis/stats/batches.js';
-import type { Interval } from '../../../analysis/stats/interval.js';
-import { CONFIDENCE } from '../../../analysis/stats/interval.js';
+import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
 import { countHolding } from '../../../kernel/collect.js';
 

@@ -8,8 +8,7 @@ import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { imbalanceOf, type StationMetrics } from '../../../analysis/metrics/station.js';
 import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
-import type { Memory } from './length.js';
-import { missingShare } from './length.js';
+import { type Memory, missingShare } from './length.js';
 
 /** What a scenario states about a group's queues. */
 export interface StatedQueue {

@@ -10,8 +10,7 @@ import type { Failure, Result, RunDetail } from '../../../analysis/results/resul
 import { isOvershadowed } from '../../../analysis/results/subject.js';
 import { isIdle, type RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
-import type { Expectation } from '../../../scenario/expectations/index.js';
-import { isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
+import { type Expectation, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { circumstances } from './circumstances.js';
 import { contextOf, withClientNames } from './context.js';

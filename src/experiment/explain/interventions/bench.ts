@@ -2,10 +2,8 @@
 
 import { numbersFrom, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { LoadedScenario } from '../../../scenario/source.js';
-import { ifMistake } from '../../../scenario/source.js';
-import type { Evaluator } from '../../evaluate/evaluator.js';
-import { createEvaluator } from '../../evaluate/evaluator.js';
+import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
+import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point, RunOutcome } from '../../run/job.js';
@@ -13,8 +11,7 @@ import type { Progress, Runner } from '../../run/runs.js';
 import { seedAt } from '../../run/seeds.js';
 import { runVariants } from '../../run/variants.js';
 import type { Editable } from './candidate.js';
-import type { Observation } from './observation.js';
-import { observationOf } from './observation.js';
+import { type Observation, observationOf } from './observation.js';
 
 export interface Bench {
   /** The scenario with these changes, or `undefined` if the parser rejects them. */

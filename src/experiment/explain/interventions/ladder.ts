@@ -3,8 +3,7 @@
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { durationNotation } from '../../../language/quantity-format.js';
-import type { NumberIn } from '../../../scenario/vary.js';
-import { numbersIn } from '../../../scenario/vary.js';
+import { type NumberIn, numbersIn } from '../../../scenario/vary.js';
 
 export interface Rung {
   readonly text: string;

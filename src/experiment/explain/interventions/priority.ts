@@ -16,10 +16,8 @@ import { groupOf } from '../../../scenario/expectations/index.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Candidate } from './candidate.js';
-import { addsCapacity } from './candidate.js';
-import type { Observation } from './observation.js';
-import { pressureAt } from './observation.js';
+import { addsCapacity, type Candidate } from './candidate.js';
+import { type Observation, pressureAt } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
 export interface Clues {

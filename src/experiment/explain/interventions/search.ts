@@ -8,11 +8,9 @@
 
 import { greatest, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { Candidate } from './candidate.js';
-import { addsCapacity, isFree } from './candidate.js';
+import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureAt } from './observation.js';
-import type { Clues } from './priority.js';
-import { priorityIn } from './priority.js';
+import { type Clues, priorityIn } from './priority.js';
 import type { Score } from './score.js';
 
 /** A candidate at one of its sizes. */

@@ -3,10 +3,8 @@
  * are bisected to their smallest round size.
  */
 
-import type { Score } from './score.js';
-import { compareCosts } from './score.js';
-import type { Attempt, Search } from './search.js';
-import { canJoin, extended, pressureIn, relieves } from './search.js';
+import { compareCosts, type Score } from './score.js';
+import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } from './search.js';
 
 /** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
 const UTILISATION_MAX = 0.9;

@@ -10,8 +10,7 @@
 import { digitsOf, roundedDown, roundedUp, smallerNumbers } from '../../../kernel/samples.js';
 import { type Duration, END_OF_TIME, MILLISECOND } from '../../../kernel/time.js';
 import { keywordOf } from '../../../language/keyword.js';
-import type { Fault } from '../../../sim/faults/index.js';
-import { FAULTS, shrinkActions } from '../../../sim/faults/index.js';
+import { FAULTS, type Fault, shrinkActions } from '../../../sim/faults/index.js';
 import type { Scope } from '../../../sim/faults/shrink/selectors.js';
 import { withAction, withText } from './refer.js';
 

@@ -1,7 +1,6 @@
 /** Finds and replaces references to nodes and groups in faults, links, parameters and policies. */
 
-import type { Selector } from '../../../language/selectors/selector.js';
-import { groupsOf } from '../../../language/selectors/selector.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import type { Policy } from '../../../model/policy.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';

@@ -2,8 +2,7 @@
 import { finiteSource, mva } from '../../../analysis/stats/theory.js';
 import { type Distribution, inSeconds, mean } from '../../../language/distributions/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { TheoryStation } from '../../run/stated-stations.js';
-import { exponentialMean, isPlain } from '../../run/stated-stations.js';
+import { exponentialMean, isPlain, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flows } from './flows.js';
 import type { StationTheory } from './known.js';
 import { steady } from './processes.js';

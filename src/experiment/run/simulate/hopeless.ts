@@ -6,8 +6,7 @@
  */
 
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
-import type { Instant } from '../../../kernel/time.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
 import { allowedBy, isBadFor } from '../../../scenario/expectations/worst-key.js';

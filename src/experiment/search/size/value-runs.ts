@@ -7,8 +7,7 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { checkpointAfter } from '../../evaluate/stopping.js';
 import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
-import type { Collector } from '../../run/variants.js';
-import { runVariant } from '../../run/variants.js';
+import { type Collector, runVariant } from '../../run/variants.js';
 
 /** The number of values that a search has evaluated, and an estimate of how many will follow the current one. */
 export interface Values {

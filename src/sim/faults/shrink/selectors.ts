@@ -5,8 +5,7 @@
  */
 import { smallerCounts } from '../../../kernel/samples.js';
 import type { Instant } from '../../../kernel/time.js';
-import type { Selector } from '../../../language/selectors/selector.js';
-import { groupsOf } from '../../../language/selectors/selector.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 
 /** The groups that selectors can name, and the run's end if known. Every `Scenario` is a `Scope`. */
 export interface Scope {
