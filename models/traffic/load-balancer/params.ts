@@ -1,7 +1,7 @@
 /** The parameters of the load balancer, and the defaults of the programs that it can behave like. */
-
 import {
   type AppliesWhen,
+  change,
   choice,
   count,
   counts,
@@ -16,9 +16,8 @@ import {
   type SettingsOf,
   withChanges,
 } from '../../../src/model/index.js';
-import { shared, upstreamParams } from '../../kit/params.js';
+import { FAILURE_TIMEOUT_CHANGES, shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { changes } from './changes.js';
 
 export const NGINX = 'nginx@1.22';
 export const HAPROXY = 'haproxy@2.6';
@@ -199,6 +198,46 @@ const definitions = {
   ),
 };
 
+/** The changes to a load balancer that are worth trying when an expectation fails. */
+const changes = {
+  prefer: [
+    change.to('zone', ['latency', 'cost'], { from: ['none'] }),
+    change.to('none', 'overload', { givesUp: 'locality' }),
+  ],
+  balance: [
+    change.to('least-connections', ['latency', 'overload', 'imbalance', 'faults'], {
+      from: ['round-robin', 'smooth-weighted', 'static-round-robin', 'first', 'random'],
+    }),
+    change.to('least-connections', 'overload', {
+      from: ['hash', 'ip-hash', 'consistent-hash'],
+      givesUp: 'affinity',
+    }),
+    change.to('round-robin', 'faults', { from: ['least-connections', 'peak-ewma'] }),
+  ],
+  loadBound: change.to(125, 'overload', { givesUp: 'strict affinity' }),
+  balancePer: change.to('request', ['latency', 'overload'], { givesUp: 'sticky sessions' }),
+  connections: change.to('keep-alive', 'latency', { from: ['close'] }),
+  resolve: change.to('ttl', 'faults'),
+  connectTimeout: change.less('faults'),
+  maxRequests: change.limit('requests'),
+  maxConnections: change.limit('connection slots', { givesUp: 'protection of the upstream' }),
+  queueLimit: change.more('errors', { start: 100 }),
+  queueTimeout: change.more('errors'),
+  attempts: [change.more(['faults', 'errors']), change.less('overload')],
+  redispatch: change.to(true, 'faults'),
+  retryTimeouts: change.to(true, 'faults'),
+  retryErrors: change.to(true, 'errors'),
+  resend: change.to('idempotent', 'safety'),
+  check: [change.to('connect', 'faults'), change.to('request', 'faults')],
+  checkInterval: change.less('faults'),
+  checkTimeout: change.more('errors'),
+  fall: FAILURE_TIMEOUT_CHANGES,
+  maxFails: [change.less('faults', { start: 6 }), change.more('errors')],
+  failTimeout: change.less('errors'),
+  panicBelow: change.to('50%', 'errors'),
+  slowStart: change.more('faults', { start: '15s' }),
+};
+
 export const params = withChanges(definitions, changes);
 
 export type Params = ParamsOf<typeof params>;
@@ -239,10 +278,6 @@ export const isHash = ({ balance }: Params): boolean =>
 
 /** Checks combinations of parameters. Here, `upstream` has one entry for each group. */
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const weighted = new Map(
-    ['upstream', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
-  );
-  const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const mayWait =
     p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
@@ -265,28 +300,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
         'node groups other than the load balancer itself',
       ),
     ),
-    rule(
-      p.upstream.length > 0 && p.weights.length > weightsMax,
-      'weights',
-      `at most ${weightsMax} weights, which is the number of servers including backup servers`,
-    ),
-    rule(
-      p.weights.length > 0 && p.weights.length < p.upstream.length,
-      'weights',
-      'one weight for each group in upstream, or one weight for each server',
-    ),
-    rule(
-      p.weights.length > 0 &&
-        ['upstream', 'backup'].flatMap(groupsOf).some(({ changesSize }) => changesSize) &&
-        (p.upstream.length === 1 || p.weights.length !== p.upstream.length),
-      'weights',
-      'no weights, or one for each of several groups in upstream, because the number of servers changes during the run',
-    ),
-    rule(
-      p.weights.some((weight) => weight > WEIGHT_MAX),
-      'weights',
-      `weights of at most ${WEIGHT_MAX}`,
-    ),
+    ...checkWeights(p, groupsOf),
     rule(
       p.loadBound < Infinity && p.balance !== 'consistent-hash',
       'loadBound',
@@ -325,6 +339,37 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'connect or request, because HAProxy needs an active health check to bring back a server that maxFails has ejected',
     ),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
+  ];
+}
+
+function checkWeights(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const weighted = new Map(
+    ['upstream', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
+  );
+  const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
+  return [
+    rule(
+      p.upstream.length > 0 && p.weights.length > weightsMax,
+      'weights',
+      `at most ${weightsMax} weights, which is the number of servers including backup servers`,
+    ),
+    rule(
+      p.weights.length > 0 && p.weights.length < p.upstream.length,
+      'weights',
+      'one weight for each group in upstream, or one weight for each server',
+    ),
+    rule(
+      p.weights.length > 0 &&
+        ['upstream', 'backup'].flatMap(groupsOf).some(({ changesSize }) => changesSize) &&
+        (p.upstream.length === 1 || p.weights.length !== p.upstream.length),
+      'weights',
+      'no weights, or one for each of several groups in upstream, because the number of servers changes during the run',
+    ),
+    rule(
+      p.weights.some((weight) => weight > WEIGHT_MAX),
+      'weights',
+      `weights of at most ${WEIGHT_MAX}`,
+    ),
   ];
 }
 

@@ -5,18 +5,33 @@
  * in memory.
  */
 
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { stationKey } from '../../analysis/metrics/station.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
-import type { FaultResult, ReportData, Result, Row, RunDetail } from '../../analysis/results/result.js';
+import type {
+  FaultResult,
+  ReportData,
+  ResourceResult,
+  Result,
+  Row,
+  RunDetail,
+} from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
+import type { WindowSeries } from '../../analysis/results/worst-window.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { invariant } from '../../kernel/invariant.js';
-import { MILLISECOND } from '../../kernel/time.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
-import { isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
+import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { UNITS, unitOf } from '../../scenario/expectations/units.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
-import type { KeptRun } from '../evaluate/evaluator.js';
-import { bySeedOf, createEvaluator } from '../evaluate/evaluator.js';
+import { dailyIn, varies } from '../../scenario/time-of-day.js';
+import type { SeedEvaluation } from '../evaluate/bounds/finding.js';
+import { typicalRun } from '../evaluate/bounds/per-run.js';
+import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
@@ -36,13 +51,13 @@ import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { LostRun } from '../run/job.js';
+import { burstOf } from '../run/load.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
-import { resourceResults } from './resources.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputNotes, unknownNotes } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
-import { windowSeriesOf } from './window-series.js';
+import { busiestOf, peakFactor } from './utilisation.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {
@@ -80,111 +95,20 @@ export function createAggregate(
   tracker?: SteadinessTracker,
 ): Aggregate {
   const evaluator = createEvaluator(scenario, { loads: theory.loads, steadiness: tracker });
-  const { runs, lost, merged, steadiness } = evaluator;
-  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
-  let statistics: readonly Metric[] = [];
-  let tails = createTails([]);
-  let shares = createShares([]);
-  const readings: RunMetrics[] = [];
+  const { runs, merged } = evaluator;
+  const statistics = trackStatistics(scenario, evaluator);
   const families = trackFamilyNotes(scenario);
   const sizes = trackSizes(scenario);
-
   const traffic = describeTraffic(scenario);
-  let measures: ReportData['measures'] | undefined;
-  const measured = () =>
-    (measures ??= measureRows(
-      runs.map((run) => run.measures),
-      isSteady(steadiness),
-    ));
-
-  const estimates = () => estimate(statistics, readings, { merged, tails, shares, steadiness });
-
-  const result: Aggregate['result'] = (inputs) => {
-    invariant(runs.length > 0, 'a result has at least one run');
-    const isAborted = runs.some(({ aborted }) => aborted !== undefined);
-    const rows = rowsOf(estimates(), readings);
-    const expectations = evaluator.expectations();
-    const metrics = expectations.flatMap(({ metric }) => metric ?? []);
-    const ofMeasures = tableRows(measured(), runs.length);
-    const costs = costRows(scenario, runs);
-    const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
-    const ofFamilies = families.notes([...ofMeasures, ...rows]);
-    const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
-    const notes = [
-      ...ofFamilies.filter((note) => note !== onBacklog),
-      ...warnings.map((text) => ({ text: `${text}.` })),
-    ];
-    const nominal = {
-      expectations,
-      rows: [
-        ...rows,
-        ...peakRows(scenario, merged),
-        ...sizes.rows(),
-        ...failureRows(scenario, merged),
-        ...outageRows(scenario, runs),
-        ...ofMeasures,
-        ...maximumRows(ofMeasures, metrics),
-        ...costs,
-        ...boundedRows(metrics, [...rows, ...costs], runs.length),
-        ...warmUpRow(scenario, runs.length),
-      ].map((row) => withTheory(row, theory)),
-    };
-    const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
-    const final = widened ?? nominal;
-    const { verdict, reasons } = outcomeOf(
-      scenario,
-      final.expectations,
-      runs,
-      lost,
-      isAborted
-        ? []
-        : [
-            ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
-            ...neverSucceeded(scenario, expectations, merged),
-            ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
-          ],
-    );
-    return {
-      scenario: scenario.name,
-      question: scenario.question,
-      version,
-      seeds: runs.map(({ seed }) => seed),
-      verdict,
-      reasons,
-      digest: combineDigests(runs.map(({ digest }) => digest)),
-      expectations: final.expectations,
-      informational: evaluator.informational(),
-      rows: final.rows,
-      resources: resourceResults(scenario, merged),
-      steadiness: steadinessResultOf(steadiness, scenario, runs.length),
-      ...(notes.length > 0 && { notes }),
-      ...(traffic !== undefined && { traffic }),
-      ...(widened && { uncertainty: widened.uncertainty }),
-      ...sizes.fields(),
-      ...extensionOf(scenario, runs),
-      faults: faultsOf(runs),
-      files: {},
-    };
-  };
-
+  const tracked = { scenario, version, theory, evaluator, statistics, families, sizes, traffic };
   return {
     get wanted() {
       return evaluator.wanted;
     },
     add(run) {
-      if (runs.length === 0) {
-        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
-        const all = statistics.map(({ what }) => what);
-        tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
-        shares = createShares(all);
-      }
-      tails.add(run.metrics);
-      shares.add(run.metrics);
-      evaluator.add({ kind: 'finished', summary: run });
-      measures = undefined;
+      statistics.add(run);
       sizes.add(run);
       families.add(run);
-      readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
     },
     throughput: () => throughputOverTime(scenario, merged),
     sizeCourse: (of) => sizes.course(merged, of),
@@ -197,17 +121,17 @@ export function createAggregate(
         }),
       ),
     lose: evaluator.add,
-    result,
+    result: (inputs) => resultOf(tracked, inputs),
     report(of, detail) {
       const windows = windowSeriesOf(scenario, (i) => bySeedOf(runs, 'evaluations', i));
       return {
         result: of,
         detail,
-        ...chartsOf(scenario, estimates(), merged, theory),
+        ...chartsOf(scenario, statistics.estimates(), merged, theory),
         ...(windows.length > 0 && { windows }),
         ...(of.sizes && { sizeCourse: sizes.course(merged, of) }),
         tables: [],
-        measures: measured(),
+        measures: statistics.measured(),
         theories: theory.theories,
       };
     },
@@ -215,6 +139,122 @@ export function createAggregate(
       invariant(runs.length > 0, 'there is a run to show');
       return mostInformative(scenario.expect, runs);
     },
+  };
+}
+
+type Evaluator = ReturnType<typeof createEvaluator>;
+
+/** Reads the metrics of each run, passes the run to the evaluator, and estimates the metrics over all runs. */
+function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
+  const { runs, merged, steadiness } = evaluator;
+  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
+  let statistics: readonly Metric[] = [];
+  let tails = createTails([]);
+  let shares = createShares([]);
+  const readings: RunMetrics[] = [];
+  let measures: ReportData['measures'] | undefined;
+  return {
+    add(run: RunSummary): void {
+      if (runs.length === 0) {
+        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
+        const all = statistics.map(({ what }) => what);
+        tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
+        shares = createShares(all);
+      }
+      tails.add(run.metrics);
+      shares.add(run.metrics);
+      evaluator.add({ kind: 'finished', summary: run });
+      measures = undefined;
+      readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
+    },
+    readings,
+    estimates: () => estimate(statistics, readings, { merged, tails, shares, steadiness }),
+    measured: () =>
+      (measures ??= measureRows(
+        runs.map((run) => run.measures),
+        isSteady(steadiness),
+      )),
+  };
+}
+
+interface Tracked {
+  readonly scenario: Scenario;
+  readonly version: string;
+  readonly theory: ScenarioTheory;
+  readonly evaluator: Evaluator;
+  readonly statistics: ReturnType<typeof trackStatistics>;
+  readonly families: ReturnType<typeof trackFamilyNotes>;
+  readonly sizes: ReturnType<typeof trackSizes>;
+  readonly traffic: ReturnType<typeof describeTraffic>;
+}
+
+function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefined): Result {
+  const { scenario, version, theory, evaluator, statistics, families, sizes, traffic } = tracked;
+  const { runs, lost, merged, steadiness } = evaluator;
+  invariant(runs.length > 0, 'a result has at least one run');
+  const isAborted = runs.some(({ aborted }) => aborted !== undefined);
+  const rows = rowsOf(statistics.estimates(), statistics.readings);
+  const expectations = evaluator.expectations();
+  const metrics = expectations.flatMap(({ metric }) => metric ?? []);
+  const ofMeasures = tableRows(statistics.measured(), runs.length);
+  const costs = costRows(scenario, runs);
+  const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
+  const ofFamilies = families.notes([...ofMeasures, ...rows]);
+  const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
+  const notes = [
+    ...ofFamilies.filter((note) => note !== onBacklog),
+    ...warnings.map((text) => ({ text: `${text}.` })),
+  ];
+  const nominal = {
+    expectations,
+    rows: [
+      ...rows,
+      ...peakRows(scenario, merged),
+      ...sizes.rows(),
+      ...failureRows(scenario, merged),
+      ...outageRows(scenario, runs),
+      ...ofMeasures,
+      ...maximumRows(ofMeasures, metrics),
+      ...costs,
+      ...boundedRows(metrics, [...rows, ...costs], runs.length),
+      ...warmUpRow(scenario, runs.length),
+    ].map((row) => withTheory(row, theory)),
+  };
+  const widened = typeof inputs === 'object' ? widen(scenario, nominal, inputs) : undefined;
+  const final = widened ?? nominal;
+  const { verdict, reasons } = outcomeOf(
+    scenario,
+    final.expectations,
+    runs,
+    lost,
+    isAborted
+      ? []
+      : [
+          ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
+          ...neverSucceeded(scenario, expectations, merged),
+          ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
+        ],
+  );
+  return {
+    scenario: scenario.name,
+    question: scenario.question,
+    version,
+    seeds: runs.map(({ seed }) => seed),
+    verdict,
+    reasons,
+    digest: combineDigests(runs.map(({ digest }) => digest)),
+    expectations: final.expectations,
+    informational: evaluator.informational(),
+    rows: final.rows,
+    resources: resourceResults(scenario, merged),
+    steadiness: steadinessResultOf(steadiness, scenario, runs.length),
+    ...(notes.length > 0 && { notes }),
+    ...(traffic !== undefined && { traffic }),
+    ...(widened && { uncertainty: widened.uncertainty }),
+    ...sizes.fields(),
+    ...extensionOf(scenario, runs),
+    faults: faultsOf(runs),
+    files: {},
   };
 }
 
@@ -282,6 +322,66 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
       affected: records.flat().reduce((sum, { affected }) => sum + affected, 0),
       unit: (effective ?? records[0]![0]!).unit,
       idleSeeds: runs.filter((_, run) => records[run]!.some(isIdle)).map(({ seed }) => seed),
+    };
+  });
+}
+
+/** Lists the busiest resource (see `busiestOf`), the others in order of decreasing utilisation, and the plain queues. */
+function resourceResults(scenario: Scenario, metrics: Metrics): readonly ResourceResult[] {
+  const used = resourcesIn(metrics).filter(
+    ({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0,
+  );
+  const busiest = busiestOf(scenario, used);
+  const rank = (each: ResourceMetrics) => (each === busiest ? 2 : (utilisationOf(each) ?? -1));
+  const hasPeak =
+    dailyIn(scenario.clients).some((each) => varies(each, scenario)) ||
+    burstOf(scenario.clients, scenario.duration) !== undefined;
+  return used
+    .toSorted((a, b) => rank(b) - rank(a))
+    .map((resource) => {
+      const { group, name, time, offered, completed, rejected, waiting } = resource;
+      const utilisation = utilisationOf(resource) ?? null;
+      return {
+        group,
+        resource: name,
+        isStation: metrics.stations.has(stationKey(group, name)),
+        offered_per_s: (offered * SECOND) / time,
+        completed_per_s: (completed * SECOND) / time,
+        rejected_per_s: (rejected * SECOND) / time,
+        queue: waiting / time,
+        utilisation,
+        ...(hasPeak &&
+          utilisation !== null && {
+            peakUtilisation: Math.min(1, utilisation * peakFactor(resource, metrics)),
+          }),
+        ...(resource.busiestNode && { node: resource.busiestNode }),
+      };
+    });
+}
+
+/** For each per-window bound, the metric over time in a typical run. */
+function windowSeriesOf(
+  { expect, warmUp, duration, clients }: Scenario,
+  evaluationsOf: (index: number) => readonly SeedEvaluation[],
+): readonly WindowSeries[] {
+  const [daily] = dailyIn(clients);
+  return expect.flatMap((each, i) => {
+    const run = each.kind === 'in every' && typicalRun(boundedBy(each)!, evaluationsOf(i));
+    if (!run || run.evaluation.worst === undefined) return [];
+    const { from, to, course } = run.evaluation.worst;
+    const { scale } = UNITS[unitOf(each.inner)];
+    return {
+      text: each.text,
+      name: withoutBound(each.inner.text),
+      seed: run.seed,
+      window_s: each.window / SECOND,
+      span: [warmUp / SECOND, duration / SECOND],
+      worst: [from / SECOND, to / SECOND],
+      points: course.map(({ at, value }) => ({
+        time_s: at / SECOND,
+        value: value === Infinity ? null : value / scale,
+      })),
+      ...(daily && { clock: { day_s: daily.day! / SECOND, start_h: daily.start! / SECOND / 3600 } }),
     };
   });
 }

@@ -5,26 +5,24 @@
  * either run does. The confidence interval of a difference is computed from the pairs (`stats/paired.ts`). A pair with
  * a lost run is ignored.
  */
-
-import type { Result, Row } from '../../analysis/results/result.js';
+import type { ResourceResult, Result, Row } from '../../analysis/results/result.js';
 import type { SizeCourse } from '../../analysis/results/sizes.js';
 import { isRowOf } from '../../analysis/results/subject.js';
 import type { ComparedRow } from '../../analysis/results/sweep.js';
 import { pairedComparison } from '../../analysis/stats/paired.js';
 import { invariant } from '../../kernel/invariant.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Precision, trackPrecision } from '../evaluate/precision.js';
 import { ANY_LENGTH } from '../evaluate/steadiness.js';
 import { createAggregate } from '../explain/aggregate.js';
-import type { ScenarioTheory } from '../predict/theory.js';
-import { NO_THEORY } from '../predict/theory.js';
+import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
 import type { RunSummary } from '../run/summary.js';
-import { borrowingOf, withBorrowed } from './compare/borrowed.js';
-import { meteredRows, rowsWithMetered } from './compare/metered.js';
 
 /** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
-export type Both<T> = readonly [T, T];
+export type ScenarioPair<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly version: string;
@@ -38,7 +36,7 @@ export interface ComparisonOptions {
 
 export interface Comparison {
   /** Adds the next pair, in the order of seeds. */
-  take(pair: Both<RunOutcome>): void;
+  take(pair: ScenarioPair<RunOutcome>): void;
   /** The number of pairs that are known to be needed, if `untilCi` is set. */
   readonly wanted: number | undefined;
   /** Seeds of the complete pairs. */
@@ -47,7 +45,7 @@ export interface Comparison {
   readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
   /** Results of both sides; at least one pair must be complete. */
   result(): {
-    readonly results: Both<Result>;
+    readonly results: ScenarioPair<Result>;
     readonly rows: readonly ComparedRow[];
     /** The group sizes over time for each scenario, if either scenario has a group that changes size. */
     readonly courses: readonly SizeCourse[];
@@ -58,7 +56,7 @@ export interface Comparison {
 type PerRun = Map<string, Map<string, number>>;
 
 export function createComparison(
-  scenarios: Both<Scenario>,
+  scenarios: ScenarioPair<Scenario>,
   { version, untilCi, theories = [] }: ComparisonOptions,
 ): Comparison {
   const aggregates = scenarios.map((scenario, side) => createAggregate(scenario, version, theories[side]));
@@ -69,7 +67,7 @@ export function createComparison(
   const trackers = scenarios.map((scenario) =>
     untilCi === undefined ? undefined : trackPrecision(scenario, untilCi),
   );
-  const perRun: Both<PerRun> = [new Map(), new Map()];
+  const perRun: ScenarioPair<PerRun> = [new Map(), new Map()];
   const paired: string[] = [];
   let taken = 0;
   return {
@@ -149,8 +147,8 @@ const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
 
 /** Lists the rows of the first scenario in their order, followed by the rows that only the second scenario has. */
 function comparedRows(
-  results: Both<Result>,
-  perRun: Both<PerRun>,
+  results: ScenarioPair<Result>,
+  perRun: ScenarioPair<PerRun>,
   seeds: readonly string[],
 ): readonly ComparedRow[] {
   const [first = [], second = []] = rowsWithMetered(results);
@@ -179,7 +177,11 @@ function comparedRows(
 }
 
 /** Compares an infinite value with a finite value, based on which runs of each scenario have a value. */
-function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<ComparedRow, 'verdict'> {
+function byRuns(
+  row: Row,
+  perRun: ScenarioPair<PerRun>,
+  seeds: readonly string[],
+): Pick<ComparedRow, 'verdict'> {
   const [a, b] = perRun.map((side) => seeds.map((seed) => (side.get(keyOf(row))?.has(seed) ? 0 : 1)));
   return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
 }
@@ -197,7 +199,7 @@ function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<Compared
 function comparedRow(
   a: Row | undefined,
   b: Row | undefined,
-  perRun: Both<PerRun>,
+  perRun: ScenarioPair<PerRun>,
   seeds: readonly string[],
   isKept: (row: Row) => boolean,
 ): ComparedRow {
@@ -246,3 +248,67 @@ const isDrawn = ({ metric, operation, quantile }: Row): boolean =>
   operation === 'all' &&
   (DRAWN.includes(metric) ||
     (metric === 'latency' && quantile !== undefined && DRAWN_QUANTILES.includes(quantile)));
+
+// When only one of two compared designs has a bound on a measure, the other design "borrows" that bound. Every run
+// records its measures, so the borrowed bound is checked afterwards, without changing that design's runs or verdict.
+
+interface Borrowing {
+  /** The scenario with the borrowed expectations after its own. */
+  readonly scenario: Scenario;
+  /** Converts a run of the original scenario into a run of `scenario`, by evaluating the borrowed expectations. */
+  checked(run: RunSummary): RunSummary;
+}
+
+/** Returns `undefined` if there is nothing to borrow, because `own` bounds every measure that `other` bounds. */
+function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefined {
+  const names = new Set(own.expect.map(({ text }) => withoutBound(text)));
+  const borrowed = other.expect.filter(
+    (each): each is Measured => each.kind === 'measured' && !names.has(withoutBound(each.text)),
+  );
+  if (borrowed.length === 0) return undefined;
+  return {
+    scenario: { ...own, expect: [...own.expect, ...borrowed] },
+    checked: (run) => ({
+      ...run,
+      evaluations: [
+        ...run.evaluations,
+        ...borrowed.map((each) => evaluateMeasured(each, metricsIn(each, run.measures))),
+      ],
+    }),
+  };
+}
+
+/** Adds the rows and expectations of `extended` to a design's own result, except for measures that it does not record. */
+function withBorrowed(own: Result, extended: Result | undefined): Result {
+  if (extended === undefined) return own;
+  const recorded = extended.expectations.slice(own.expectations.length).filter(({ checked }) => checked > 0);
+  return { ...own, expectations: [...own.expectations, ...recorded], rows: extended.rows };
+}
+
+// Adds the utilisation of metered resources, such as disks, to a comparison. The rows of a result cover only stations.
+
+const nameOf = ({ group, resource }: ResourceResult): string => `${group} ${resource}`;
+
+/** The interval from 0 to 1 is a placeholder. Without it, the paired difference would get no confidence interval. */
+const meteredRows = ({ resources = [], seeds }: Result): readonly Row[] =>
+  resources.flatMap((each) => {
+    const { isStation, utilisation: value } = each;
+    if (isStation || value === null) return [];
+    const subject = { metric: 'utilisation', of: nameOf(each), operation: 'all', unit: 'ratio' } as const;
+    return { ...subject, value, ciLow: 0, ciHigh: 1, runs: seeds.length };
+  });
+
+/** The rows of each result, plus rows for each metered resource that is the busiest of its group in any result. */
+function rowsWithMetered(results: readonly Result[]): readonly (readonly Row[])[] {
+  const busiest = results.flatMap(({ resources = [] }) =>
+    resources
+      .filter(({ group, utilisation }) =>
+        resources.every((other) => other.group !== group || (other.utilisation ?? 0) <= (utilisation ?? 0)),
+      )
+      .map(nameOf),
+  );
+  return results.map((result) => [
+    ...result.rows,
+    ...meteredRows(result).filter(({ of }) => busiest.includes(of)),
+  ]);
+}

@@ -29,7 +29,7 @@ import type { Cluster, Target } from './generate/cluster.js';
 import { groupOf } from './generate/nodes.js';
 import { generateTimeout, rounded } from './generate/times.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-import { isNamed, nameOf } from './message-names.js';
+import { isNamed, messageName } from './message-names.js';
 import { partition } from './partition.js';
 import { pause } from './pause.js';
 import { constantOf, weightOfDraw } from './shrink/constants.js';
@@ -195,14 +195,7 @@ function watch(
     action.with !== 'crash' && world.trace?.mark(candidate!.id, kernel.now, text);
   const hit = () => {
     if (isOver) return;
-    const byReceiver = groupedBy(rule.held.splice(0), ({ to }) => to);
-    const reached = sample([...byReceiver.keys()], action.reaching ?? Infinity, draw);
-    const own = [...byReceiver].flatMap(([receiver, held]) => {
-      const hold: Rule = { action: 'hold', blocks: () => false, affected: 0, held: [...held] };
-      if (reached.includes(receiver)) return hold;
-      network.discard(hold);
-      return [];
-    });
+    const own = holdForSome(world, rule.held.splice(0), action.reaching ?? Infinity, draw);
     holds.push(...own);
     network.rules.push(...own);
     const node = candidate!;
@@ -259,6 +252,18 @@ function watch(
   };
 }
 
+/** Keeps holding the messages for `reaching` receivers, with one rule for each, and discards the other messages. */
+function holdForSome({ network }: World, messages: Rule['held'], reaching: number, draw: Stream): Rule[] {
+  const byReceiver = groupedBy(messages, ({ to }) => to);
+  const reached = sample([...byReceiver.keys()], reaching, draw);
+  return [...byReceiver].flatMap(([receiver, held]) => {
+    const hold: Rule = { action: 'hold', blocks: () => false, affected: 0, held: [...held] };
+    if (reached.includes(receiver)) return hold;
+    network.discard(hold);
+    return [];
+  });
+}
+
 function triggerOf(world: World, { sends, becomes }: Interrupt, draw: Stream) {
   const seen = new Set<string>();
   const matching = new Set(becomes && resolve(world, becomes, draw));
@@ -269,7 +274,7 @@ function triggerOf(world: World, { sends, becomes }: Interrupt, draw: Stream) {
   };
   return {
     matches(node: NodeId, message: Message): boolean {
-      seen.add(nameOf(message));
+      seen.add(messageName(message));
       return (
         (becomes !== undefined && isNew(node, becomes)) || (sends !== undefined && isNamed(message, sends))
       );

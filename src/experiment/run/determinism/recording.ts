@@ -4,6 +4,7 @@
  */
 
 import type { EventSeen } from '../../../analysis/results/determinism.js';
+import { put } from '../../../kernel/collect.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { WatchedEvent } from '../../../kernel/watched.js';
@@ -63,7 +64,7 @@ export function readEvent(index: number, event: WatchedEvent, kernel: Kernel): R
 }
 
 /** Describes the event in readable text. */
-export function seen(kernel: Kernel, { index, at, what, a, b, kind }: RecordedEvent): EventSeen {
+export function describeEvent(kernel: Kernel, { index, at, what, a, b, kind }: RecordedEvent): EventSeen {
   const text = kernel.describerOf(what)?.describe(a, b, kind) ?? `event of kind ${what} (${a}, ${b})`;
   return { number: index + 1, at, text };
 }
@@ -134,12 +135,7 @@ export class Recording {
   }
 
   private kindNumber(kind: string): number {
-    let number = this.numberOf.get(kind);
-    if (number === undefined) {
-      number = this.kinds.push(kind) - 1;
-      this.numberOf.set(kind, number);
-    }
-    return number;
+    return this.numberOf.get(kind) ?? put(this.numberOf, kind, this.kinds.push(kind) - 1);
   }
 
   private grow(): void {
