@@ -33,9 +33,7 @@ export function huntOverview(result: HuntResult): Overview {
   const [first] = failures;
   const past = regressionsText(result);
   // Failures and inconclusive runs have their own lines.
-  const others = reasons
-    .filter(({ kind }) => kind !== 'failure' && kind !== 'unchecked')
-    .map(huntReasonText);
+  const others = reasons.filter(({ kind }) => kind !== 'failure' && kind !== 'unchecked').map(huntReasonText);
   const advice = adviceRemarks(result);
   return {
     topic: 'Is the design correct under random faults?',

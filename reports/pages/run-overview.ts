@@ -108,7 +108,10 @@ function precisionText(expectation: ExpectationResult, { uncertainty }: Judged['
   const [low, high] = ends.map(
     (each) => each !== null && formatBeside(each, metric!.bound, formatterOf(metric!)),
   );
-  const interval = low && high && low !== high ? `95 % interval${uncertainty ? ' over seeds and inputs' : ''}: ${joinedRange(low, high)}` : '';
+  const interval =
+    low && high && low !== high
+      ? `95 % interval${uncertainty ? ' over seeds and inputs' : ''}: ${joinedRange(low, high)}`
+      : '';
   return (interval + caveatText(expectation)).replace(/^,? /, '');
 }
 

@@ -50,7 +50,11 @@ export async function sizeSeveral(
     { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
     () =>
       withReport(new Map([['rows.csv', cheapestCsv(result)]]), options, (of) =>
-        of.renderCheapest(result, { ...options, assumptions, origin: originOf([source], search.request.set) }),
+        of.renderCheapest(result, {
+          ...options,
+          assumptions,
+          origin: originOf([source], search.request.set),
+        }),
       ),
     cheapestSummary,
     options,

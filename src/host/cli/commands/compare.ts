@@ -18,7 +18,14 @@ import type { LoadedScenario } from '../../../scenario/source.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
-import { homeOf, keepAndPrint, type OutputOptions, originOf, scenarioNameOf, withReport } from '../results.js';
+import {
+  homeOf,
+  keepAndPrint,
+  type OutputOptions,
+  originOf,
+  scenarioNameOf,
+  withReport,
+} from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
