@@ -12,6 +12,7 @@ import {
   pointOf,
   type Settings,
   scenarioOf,
+  shipped,
   textOf,
 } from './support/small-scenario.js';
 
@@ -33,6 +34,17 @@ test.each(files)('%s parses, opens with its question and names the schema', (fil
   expect(text).toMatch(
     /^# yaml-language-server: \$schema=(\.\.\/\.\.\/\.\.\/scenarios|\.\.)\/foretell\.schema\.json\n#/,
   );
+});
+
+test('every built-in model is used by a scenario for users', () => {
+  const used = new Map(shipped.map((file) => [file, scenarioOf(file).nodes.map(({ model }) => model)]));
+  const unused = () => {
+    const names = new Set([...used.values()].flat());
+    return [...models.keys()].filter((name) => !names.has(name));
+  };
+  expect(unused()).toEqual([]);
+  used.delete('regions/dns-resolver.yaml'); // negative control
+  expect(unused()).toEqual(['regions/resolver']);
 });
 
 /** A short scenario for each family. A family that is not listed uses the first passing scenario in its folder. */
