@@ -1,7 +1,7 @@
 /**
  * CPU time per request of a load balancer with least connections, with 10 and with 1,000 servers.
  *
- *     npm run build && node dist/bench/balancer.js [rounds]
+ *     npm run bench -- balancer [rounds]
  *
  * Whole runs include clients, network and servers. Runs without a balancer show the cost of the larger system alone.
  * The sizes are measured alternately, and the median of the rounds is reported.

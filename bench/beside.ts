@@ -1,7 +1,7 @@
 /**
  * Compares the speed of this build with that of another commit.
  *
- *     npm run bench:beside -- [rows] [--turns 9] [--commit e1379b4]
+ *     npm run bench -- beside [rows] [--turns 9] [--commit e1379b4]
  *
  * The two builds run each benchmark alternately, each time in a new process. The result is the median ratio of their
  * CPU times, with a confidence interval. The command fails if a benchmark is significantly slower than its target.

@@ -1,7 +1,7 @@
 /**
  * CPU time per request of the eviction policies and of `lru-cache`, on one trace: Zipf(1) over a million keys.
  *
- *     npm run build && node dist/bench/caching.js [rounds] [policy…]
+ *     npm run bench -- caching [rounds] [policy…]
  *
  * Each miss is inserted. Keys are small integers, the best case for `lru-cache`’s Map. All contenders run alternately
  * in one process, and the median of the rounds is reported. Our policies run both with `prefetch`, as for a trace, and

@@ -1,7 +1,7 @@
 /**
  * Compares the CPU time of a store that has a capacity with that of a `service` in front of a store that has none.
  *
- *     npm run build && node dist/bench/capacity.js [rounds]
+ *     npm run bench -- capacity [rounds]
  *
  * The two systems take turns in one process. The target is a ratio of at most 1.
  */

@@ -1,7 +1,7 @@
 /**
  * Time and memory to check linearizability and the session guarantees. Prints one line per history.
  *
- * Run with `node --expose-gc dist/bench/check.js` for accurate memory measurements.
+ * Run with `npm run bench -- check`, which passes `--expose-gc` for accurate memory measurements.
  */
 import { checkCausal } from '../src/analysis/check/causal.js';
 import { checkLinearizable } from '../src/analysis/check/linearizability.js';

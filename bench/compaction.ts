@@ -2,7 +2,7 @@
  * Compares the write rate at which the resource `compaction` saturates, and the write amplification of a short run, with
  * long simulations of the LSM tree and with the textbook formula.
  *
- *     npm run build && node dist/bench/compaction.js
+ *     npm run bench -- compaction
  */
 import { defaultTree, longAndShort } from './rocksdb/long-runs.js';
 

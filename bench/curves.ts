@@ -1,7 +1,7 @@
 /**
  * An LRU curve of ten sizes over 100 million requests: under two minutes, within 2 GiB.
  *
- *     npm run build && node dist/bench/curves.js [millions of requests] [millions of keys] [generated|oracleGeneral|csv]
+ *     npm run bench -- curves [millions of requests] [millions of keys] [generated|oracleGeneral|csv]
  *
  * Runs `foretell cache` on Zipf-distributed keys, with caches from 0.1 % of the keys to all of them. The files have 64-bit
  * ids or texts as keys, and sizes in bytes; each takes up to 3 GB in the temporary folder. Times are CPU times.

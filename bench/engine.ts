@@ -2,7 +2,7 @@
  * Compares the CPU time of a store that has a storage engine with the same store without one, and shows that memory
  * does not depend on the amount of data.
  *
- *     npm run build && node --expose-gc dist/bench/engine.js [rounds]
+ *     npm run bench -- engine [rounds]
  *
  * The systems take turns in one process. The target is a ratio of at most 1.25.
  */

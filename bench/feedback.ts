@@ -2,7 +2,7 @@
  * Compares the blind search of hunts with a search that keeps and mutates the cases which reach new orders of messages,
  * as Mallory does (Meng et al., CCS 2023).
  *
- *     npm run build && node dist/bench/feedback.js [seconds per row]
+ *     npm run bench -- feedback [seconds per row]
  *
  * Each row counts how often a published error is found in the same CPU time. The corpus is cleared after each find.
  */

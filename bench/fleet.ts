@@ -2,7 +2,7 @@
  * Compares the wall-clock time of two workers with `--jobs 2`. The workers may take 1.15 times as long, and must
  * produce the same bytes.
  *
- *     npm run build && node dist/bench/fleet.js [turns]
+ *     npm run bench -- fleet [turns]
  *
  * Needs `redis-server` and two idle cores. Redis, the workers and the sender share them. Each turn has new workers, so
  * that their threads start and warm up within the measured time, like those of `--jobs`.

@@ -1,6 +1,6 @@
 /**
  * The cost of latency histograms: ns per recorded value, per merge and per quantile, and the memory of one histogram,
- * for narrow and wide ranges of values. Run: `node dist/bench/histogram.js`.
+ * for narrow and wide ranges of values. Run: `npm run bench -- histogram`.
  */
 import { performance } from 'node:perf_hooks';
 import {

@@ -1,7 +1,7 @@
 /**
  * The speed of a hunt: cases per second on one core, and the time to shrink a failure.
  *
- *     npm run build && node dist/bench/hunt.js [seconds]
+ *     npm run bench -- hunt [seconds]
  *
  * Each case is generated, run and checked: a 3-node Raft, 100 operations, 2 faults, linearizability and all invariants.
  * Shrinking is measured on the first failures of misconfigured 5-node clusters, with up to 12 faults each. Results are

@@ -1,7 +1,7 @@
 /**
  * The time and the memory that importing a million spans takes, beside `JSON.parse` of the same lines.
  *
- *     npm run build && node dist/bench/import.js [copies]
+ *     npm run bench -- import [copies]
  *
  * The file repeats the traces of the tutorial under new ids. It takes about 1 GB in the temporary folder.
  */

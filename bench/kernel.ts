@@ -1,7 +1,7 @@
 /**
  * Compares the kernel and the network with hand-written equivalents.
  *
- *     npm run build && node dist/bench/kernel.js
+ *     npm run bench -- kernel
  *
  * Contenders run alternately in one process, and each value is the median of its rounds. Only the ratios matter.
  */

@@ -1,7 +1,7 @@
 /**
  * CPU time per request with a concurrency limit for each of a thousand and of a million keys.
  *
- *     npm run build && node dist/bench/key-limit.js [rounds]
+ *     npm run bench -- key-limit [rounds]
  *
  * The sizes are measured alternately, and the median of the ratios is reported.
  */

@@ -1,7 +1,7 @@
 /**
  * Memory and CPU time of a token bucket for each of a thousand and of a million keys.
  *
- *     npm run build && node dist/bench/limiters.js [rounds]
+ *     npm run bench -- limiters [rounds]
  *
  * Keys are drawn uniformly, the worst case for the CPU's caches. The sizes are measured alternately, and the median of
  * the rounds is reported.

@@ -2,9 +2,9 @@
  * Memory use of one long run. Clients send requests to a service, which calls a queue with a timeout, a retry budget
  * and a circuit breaker. Live memory must not grow with the number of operations.
  *
- *     npm run build && node dist/bench/memory.js          up to 10 million operations
- *     npm run build && node dist/bench/memory.js 100      up to 100 million: takes a while
- *     npm run build && node dist/bench/memory.js 3 1      3 million messages through a broker with one node
+ *     npm run bench -- memory       up to 10 million operations
+ *     npm run bench -- memory 100   up to 100 million: takes a while
+ *     npm run bench -- memory 3 1   3 million messages through a broker with one node
  */
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';

@@ -1,7 +1,7 @@
 /**
  * Measures the coordinator's peak memory in a sweep of a million points. The target is 1 GiB, in any result order.
  *
- *     npm run build && node dist/bench/million.js [points to run] [thousands of points in all]
+ *     npm run bench -- million [points to run] [thousands of points in all]
  *
  * Two workers run 12,000 of the points. One of them is paused again and again, so that later outcomes wait for its chunk.
  * The other points are stored beforehand and out of order, as copies of a real one with its clients' rows, and `--resume`

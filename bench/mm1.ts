@@ -2,8 +2,8 @@
  * Customers per second for M/M/1 at 90 % load. Compares the public model API (zero-latency links, digest on, all
  * waiting and sojourn times recorded) with hand-written loops that record nothing.
  *
- *     npm run build && node dist/bench/mm1.js            1 million customers a round, memory up to 10 million
- *     npm run build && node dist/bench/mm1.js 100        memory up to 100 million customers: takes minutes
+ *     npm run bench -- mm1       1 million customers a round, memory up to 10 million
+ *     npm run bench -- mm1 100   memory up to 100 million customers: takes minutes
  *
  * Contenders run alternately in one process, and each value is the median of its rounds. Only the ratios matter.
  */

@@ -1,7 +1,7 @@
 /**
  * CPU time of a run with monitoring, relative to the same run without it. The ratio should be at most 1.1.
  *
- *     npm run build && node dist/bench/monitoring.js [rounds]
+ *     npm run bench -- monitoring [rounds]
  *
  * The runs are measured alternately, and the median of the rounds is reported.
  */

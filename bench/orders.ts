@@ -1,7 +1,7 @@
 /**
  * Compares Foretell with a hand-written event loop and with SimPy on `scenarios/services/orders.yaml`.
  *
- *     npm run build && node dist/bench/orders.js
+ *     npm run bench -- orders
  *
  * The contenders take turns, each time in a new process. The command fails if their latencies disagree.
  */

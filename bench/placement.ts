@@ -1,7 +1,7 @@
 /**
  * The cost of placement: the same scenario with and without zones, in alternating rounds.
  *
- *     npm run build && node dist/bench/placement.js
+ *     npm run bench -- placement
  *
  * The latency between zones equals that within a zone, so both runs simulate the same events, and only one of them looks up
  * the distance of each message.

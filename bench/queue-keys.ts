@@ -1,7 +1,7 @@
 /**
  * CPU time per message of a queue with a limit per key, for a million keys against a thousand.
  *
- *     npm run build && node dist/bench/queue-keys.js [rounds]
+ *     npm run bench -- queue-keys [rounds]
  *
  * The sizes are measured alternately, and the median of the rounds is reported. The target is a ratio of at most 1.2.
  */

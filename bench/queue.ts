@@ -1,7 +1,7 @@
 /**
  * Event queues under the hold model: each event popped is scheduled again after a delay.
  *
- *     npm run build && node dist/bench/queue.js [pending…]
+ *     npm run bench -- queue [pending…]
  *
  * Prints, per workload and number of pending events, millions of events per second of the default queue
  * through its interface, of a hand-written loop over a binary heap on typed arrays, and of heap-js with

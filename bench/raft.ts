@@ -1,7 +1,7 @@
 /**
  * Measures the simulation speed of a 5-node Raft cluster under faults, with the history and the digest enabled.
  *
- *     npm run build && node dist/bench/raft.js [runs]
+ *     npm run bench -- raft [runs]
  *
  * Prints simulated seconds per second, of the runs alone and with their histories checked, in one thread: the
  * median over the runs, because machines are noisy.

@@ -1,6 +1,6 @@
 /**
  * The cost of random draws, in nanoseconds: per call of the deterministic math and of the engine's own, per draw of
- * each distribution, and per stream created. Run as `node dist/bench/random.js`; only the ratios matter.
+ * each distribution, and per stream created. Run as `npm run bench -- random`; only the ratios matter.
  */
 
 import { exp, expm1, gammaP, log, log1p, normalQuantile, pow } from '../src/kernel/math.js';

@@ -1,7 +1,7 @@
 /**
  * The events and the allocated bytes of one request. Unlike times, they do not depend on the load of the machine.
  *
- *     npm run build && node --single-threaded dist/bench/requests.js [FILE [PATH=VALUE ...]]
+ *     npm run bench -- requests [FILE [PATH=VALUE ...]]
  *
  * The flag makes V8 optimise at the same points in every process. The command prints one line of JSON for each file.
  */

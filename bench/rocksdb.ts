@@ -1,10 +1,10 @@
 /**
  * Compares the LSM tree with RocksDB's db_bench (Debian: rocksdb-tools). Each setting takes one to three minutes.
  *
- *   node dist/bench/rocksdb.js                              measures the settings of rocksdb/settings.ts
- *   node dist/bench/rocksdb.js --save                       also replaces rocksdb/measured.json
- *   node dist/bench/rocksdb.js --replay                     uses rocksdb/measured.json instead of db_bench
- *   node dist/bench/rocksdb.js --num=50000 --compaction_style=1     measures one other setting; see BASE for the flags
+ *   npm run bench -- rocksdb                                    measures the settings of rocksdb/settings.ts
+ *   npm run bench -- rocksdb --save                             also replaces rocksdb/measured.json
+ *   npm run bench -- rocksdb --replay                           uses rocksdb/measured.json instead of db_bench
+ *   npm run bench -- rocksdb --num=50000 --compaction_style=1   measures one other setting; see BASE for the flags
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

@@ -1,7 +1,7 @@
 /**
  * The cost of groups that change size: CPU time per request beside a fixed group, and memory over a simulated week.
  *
- *     npm run build && node dist/bench/scaling.js [rounds]
+ *     npm run bench -- scaling [rounds]
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

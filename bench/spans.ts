@@ -1,7 +1,7 @@
 /**
  * The time and memory cost of tracing a run with spans.
  *
- *     npm run build && node dist/bench/spans.js
+ *     npm run bench -- spans
  *
  * To measure the cost of the hooks in untraced runs, compare with a commit without them: `bench/beside.ts`.
  */

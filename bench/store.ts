@@ -1,7 +1,7 @@
 /**
  * CPU time to simulate, and to check, 100,000 transactions of four operations on three shards.
  *
- * Run with `node dist/bench/store.js [isolation] [kind of transaction]`.
+ * Run with `npm run bench -- store [isolation] [kind of transaction]`.
  */
 import { store } from '../models/transactions/store.js';
 import { evaluateLevel } from '../src/analysis/check/isolation.js';

@@ -2,7 +2,7 @@
  * CPU time to simulate one message through `streaming/log` with batches of 100, and through `messaging/queue`.
  *
  * Each broker has the same producers and the same consumer steps. The row `no broker` sends the requests straight to a
- * service, which shows the cost that no broker model can avoid. Run with `node dist/bench/streaming.js [row]`.
+ * service, which shows the cost that no broker model can avoid. Run with `npm run bench -- streaming [row]`.
  */
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/run/simulate.js';

@@ -1,7 +1,7 @@
 /**
  * The speed-up of a sweep from one thread to one thread per core. Both must produce the same bytes.
  *
- *     npm run build && node dist/bench/sweep.js [rounds]
+ *     npm run bench -- sweep [rounds]
  *
  * The sweep runs through the command line, so times include start-up and each thread's JIT warm-up. The two variants
  * run alternately, and each value is the median of its rounds.

@@ -1,7 +1,7 @@
 /**
  * CPU time per probe and peak memory of SWIM, among 100 and among 1,000 members.
  *
- *     npm run build && node dist/bench/swim.js [rounds]
+ *     npm run bench -- swim [rounds]
  *
  * Both sizes make the same number of probes, and one member crashes in each run. The sizes are measured alternately,
  * and the median of the rounds is reported. The first round only warms up the compiler.

@@ -2,7 +2,7 @@
  * The time to find transaction anomalies. Prints one line per history, for correct and faulty stores.
  *
  * Histories come from an in-memory store in which all clients overlap. Faulty stores put all transactions into one
- * strongly connected component. Run with `node dist/bench/transactions.js [transactions]`.
+ * strongly connected component. Run with `npm run bench -- transactions [transactions]`.
  */
 
 import type { IsolationLevel } from '../src/analysis/check/transactions/levels.js';

@@ -1,7 +1,7 @@
 /**
  * The cost and the accuracy of a warm start.
  *
- * Run with `node dist/bench/warm-start.js` for the cost, or with `accuracy [part of a name]` for the hit ratios.
+ * Run with `npm run bench -- warm-start` for the cost, or with `accuracy [part of a name]` for the hit ratios.
  */
 
 import { preparationOf } from '../src/experiment/run/simulate/preparation.js';

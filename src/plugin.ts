@@ -9,14 +9,13 @@
  */
 
 export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';
-export type { Explainer } from './analysis/check/explainer.js';
 export { WHOLE_SYSTEM } from './analysis/cost.js';
 export { isOwnKeys } from './analysis/history/own-keys.js';
-export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
-export type { Chart, Span, Spec } from './analysis/results/chart.js';
-export type { ReportData, Row } from './analysis/results/result.js';
-export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
-export type { FaultRecord, RunRecord } from './analysis/run-record.js';
+export { eventsOf, resultOf } from './analysis/observed.js';
+export type { Chart, Spec } from './analysis/results/chart.js';
+export type { ReportData } from './analysis/results/result.js';
+export type { SweepResult } from './analysis/results/sweep.js';
+export type { RunRecord } from './analysis/run-record.js';
 export { courseOf } from './experiment/evaluate/group-sizes/course.js';
 export { afterName } from './experiment/evaluate/statistics/measures.js';
 export { queuesBefore } from './experiment/evaluate/steadiness/clients.js';
@@ -25,69 +24,53 @@ export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
 export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
-export { createStreams, type Stream } from './kernel/random.js';
-export { andThen, numberOf, quantityOf, wholeOf } from './language/arguments.js';
+export { createStreams } from './kernel/random.js';
+export { andThen, quantityOf } from './language/arguments.js';
 export { openLoop } from './language/arrivals/index.js';
-export type { ArrivalProcess } from './language/arrivals/process.js';
 export { mean } from './language/distributions/index.js';
 export { plainKeyword } from './language/distributions/keyword.js';
-export type { Distribution, DistributionKeyword } from './language/distributions/types.js';
-export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
+export type { Distribution } from './language/distributions/types.js';
+export { describe, fail, isSign, ok, readExpression } from './language/expression.js';
 export { byDefault, field } from './language/field.js';
-export { classifier, type KeyClass } from './language/keys/classes.js';
+export { classifier } from './language/keys/classes.js';
 export { keyBands } from './language/keys/index.js';
-export type { KeyBand, KeyChoice } from './language/keys/key-choice.js';
 export type { Read } from './language/problem.js';
-export type { QuantityProblem } from './language/quantity.js';
 export { durationNotation } from './language/quantity-format.js';
 export { didYouMean, oneOf } from './language/suggest.js';
-export type { MeasuresSpec } from './model/params.js';
 export { groupsCalledBy, groupsNamed, reachedFrom } from './scenario/called-groups.js';
 export { transactionsAt, unseenWrites } from './scenario/expectations/client-keywords.js';
 export { withoutWindow } from './scenario/expectations/index.js';
 export {
-  type BoundedMetric,
   type Evidence,
   type ExpectationData,
   type ExpectationKeyword,
-  type Misuse,
-  type Subject,
   wholeGroup,
   withoutBound,
 } from './scenario/expectations/keyword.js';
 export { readWithin } from './scenario/expectations/within.js';
-export { defineDataset, defineFamily, defineKeyword, type FamilyDefinition } from './scenario/family.js';
+export { defineDataset, defineFamily, defineKeyword } from './scenario/family.js';
 export { stepsOf } from './scenario/node-group.js';
 export type {
-  Dataset,
   DatasetRun,
   Family,
   FamilyChart,
   NodeGroup,
   NoteWriter,
-  ParamSetting,
-  Predictor,
-  Preparation,
-  Preparer,
   Product,
   Proposer,
   Scenario,
 } from './scenario/scenario.js';
-export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
-export type { Active } from './sim/faults/action.js';
-export type { FaultKeyword } from './sim/faults/fault.js';
+export { type Groups, namesOf } from './sim/declared-groups.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { readCallee } from './sim/steps/callee.js';
-export type { Execution, RunStep } from './sim/steps/execution.js';
+export type { Execution } from './sim/steps/execution.js';
 export { allSteps, groupsCalled } from './sim/steps/parts.js';
 export { readStepArguments, stepsIn } from './sim/steps/shared-syntax.js';
 export type { OnNode, Step, StepKeyword } from './sim/steps/step.js';
-export type { ClientGroup } from './sim/workload/client-group.js';
 export {
   defineObserver,
   type Observation,
-  type ObservedGroup,
   type ObservedNode,
   type ObservedRun,
 } from './sim/world/observed-run.js';

@@ -1,10 +1,10 @@
 /**
  * Measures how often the 95 % intervals of results cover the theoretical value, for each queue and metric.
  *
- *     npm run coverage                 100 experiments of 10 runs of each queue: about ten minutes
- *     npm run coverage -- 400 20       400 experiments of 20 runs
- *     npm run coverage -- one-run      coverage of single runs (see coverage-one-run.mjs)
- *     npm run coverage -- until-ci     coverage of --until-ci (see coverage-one-run.mjs)
+ *     npm run campaign -- coverage            100 experiments of 10 runs of each queue: about ten minutes
+ *     npm run campaign -- coverage 400 20     400 experiments of 20 runs
+ *     npm run campaign -- coverage one-run    coverage of single runs (see coverage-one-run.mjs)
+ *     npm run campaign -- coverage until-ci   coverage of --until-ci (see coverage-one-run.mjs)
  *
  * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
  * coverage between the bounds printed last in 99.9 % of cases.

@@ -2,9 +2,9 @@
  * Measures the coverage of intervals from single runs and from `--until-ci`, how many are shown, and the run time
  * needed.
  *
- *     npm run coverage -- one-run                  400 runs each of 30 s and 5 min, and 100 of the recommended length
- *     npm run coverage -- one-run 100 25 "M/M/1"   fewer runs, and only systems with M/M/1 in their name
- *     npm run coverage -- until-ci 100 0.05        100 experiments that stop when the means are known to within 5 %
+ *     npm run campaign -- coverage one-run                  400 runs each of 30 s and 5 min, and 100 of the recommended length
+ *     npm run campaign -- coverage one-run 100 25 "M/M/1"   fewer runs, and only systems with M/M/1 in their name
+ *     npm run campaign -- coverage until-ci 100 0.05        100 experiments that stop when the means are known to within 5 %
  *     … measured                                   uses measured utilisation instead of the theoretical one
  *
  * The recommended length is found iteratively: a run of 30 s recommends a length, and a run of that length may

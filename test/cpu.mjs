@@ -1,8 +1,8 @@
 /**
  * Runs `npm test` stage by stage, and prints its CPU time by stage, by folder and for the slowest files. Linux only.
  *
- *     npm run test:cpu                   everything; remove `dist` first to include a full build
- *     npm run test:cpu -- test/analysis/check     only these tests, the slow ones too
+ *     npm run campaign -- test-cpu                       everything; remove `dist` first to include a full build
+ *     npm run campaign -- test-cpu test/analysis/check   only these tests, the slow ones too
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

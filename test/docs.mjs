@@ -1,5 +1,6 @@
 /**
- * Generates the JSON Schema of scenario files, the reference pages in docs/reference, and the index of scenarios.
+ * Generates the JSON Schema of scenario files, the reference pages in docs/reference, the index of scenarios, and the
+ * list of public names.
  *
  *     npm run docs                    writes into the repository
  *     node test/docs.mjs FOLDER       writes the same paths under another folder
@@ -10,6 +11,7 @@ import { cliPage } from './reference/cli.mjs';
 import { languagePages } from './reference/language.mjs';
 import { modelApiPage } from './reference/model-api.mjs';
 import { modelPages } from './reference/models.mjs';
+import { publicNames } from './reference/public-names.mjs';
 import { resultsPage } from './reference/results.mjs';
 import { scenarioIndex } from './reference/scenarios.mjs';
 import { schema } from './reference/schema.mjs';
@@ -37,3 +39,4 @@ write('scenarios/foretell.schema.json', JSON.stringify(schema, null, 2));
 for (const [name, [title, ...blocks]] of Object.entries(pages))
   write(`docs/reference/${name}`, [title, NOTICE, ...blocks].filter(Boolean).join('\n\n'));
 write('scenarios/README.md', scenarioIndex());
+write('test/golden/public-names.txt', publicNames().join('\n'));

@@ -46,7 +46,11 @@ const OURS = '^(src|models|reports)/';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];
-const PLUGIN_API = ['src/plugin.ts', '(src/analysis|reports/charts)/toolkit.ts'];
+const PLUGIN_API = [
+  'src/plugin.ts',
+  'src/analysis/stats/theory.ts',
+  '(src/analysis|reports/charts)/toolkit.ts',
+];
 
 const RULES = [
   ...Object.entries(MAY_IMPORT).map(([folder, others]) =>

@@ -1,8 +1,8 @@
 /**
  * Checks that every supported Node version gives the same results for the same scenarios and seeds.
  *
- *     npm run test:node-versions
- *     npm run test:node-versions -- programs    (only the paths that contain this text, compared with the running version)
+ *     npm run campaign -- node-versions
+ *     npm run campaign -- node-versions programs   (only the paths that contain this text, compared with the running version)
  *
  * The npm package `node` provides the versions other than the running one. Each version runs `golden-digests.mjs` on
  * the built package and prints its actual version number. Its digests are compared with `golden/digests.txt`.

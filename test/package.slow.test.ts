@@ -99,7 +99,7 @@ test('partitioning, sketches and queueing theory are exported', () => {
   const project = projectOutside({ type: 'module', without: ['fast-check', 'vitest'] });
   writeFileSync(
     join(project.folder, 'libraries.js'),
-    `import { countMin, hashOf, keyOf, layoutOf, member, partitionerOf } from 'foretell/partitioning';
+    `import { countMin, hashOf, keyOf, layoutOf, member, partitionerOf } from 'foretell/kit';
 import { erlangC } from 'foretell/theory';
 const sketch = countMin.create(100, 3);
 countMin.add(sketch, hashOf('a'), 2);

@@ -1,8 +1,8 @@
 /** The demands of caches. Hit ratios are for the steady state, with requests that are independent of each other. */
 import { type Demand, demand, exp, type Load, type MeansOf, SECOND } from '../../src/model/index.js';
 import { callOneOf } from '../kit/routing-demand.js';
-import { headersOf } from './api.js';
 import type { patternParams } from './cache/params.js';
+import { headersOf } from './http-head.js';
 import { hasPlainRatio } from './plain-ratio.js';
 
 type Patterns = MeansOf<typeof patternParams>;

@@ -17,7 +17,7 @@ import {
 } from '../../src/model/index.js';
 import { serverParams, shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
-import { headersOf, injectedResponse } from './api.js';
+import { headersOf, injectedResponse } from './http-head.js';
 import { relayedOf, responseOf, withStatus } from './http-proxy/response.js';
 import { readHeaders } from './plugin/headers.js';
 

@@ -1,4 +1,4 @@
-/** Per-key rate limiters, published as `foretell/limiters`. The caller supplies the current time. */
+/** Per-key rate limiters. The caller supplies the current time. */
 import { gcra, leakyBucket, nginx, tokenBucket } from './limiters/buckets.js';
 import type { Limiter, Quota } from './limiters/types.js';
 import { fixedWindow, haproxy, slidingCounter, slidingLog } from './limiters/windows.js';

@@ -1,7 +1,7 @@
 /** The parameters and the request handler of services, which run the scenario's steps on limited threads and cores. */
 
+import type { StepsByOperation } from '../../src/model/index.js';
 import {
-  type Caller,
   type CallResult,
   type Context,
   change,
@@ -13,7 +13,6 @@ import {
   type Request,
   steps,
   type Ticket,
-  type Wait,
   type WorkOptions,
   withChanges,
 } from '../../src/model/index.js';
@@ -21,6 +20,8 @@ import { checkWeights, FAIR, turnOf } from './fairness.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
 import { serverParams, shared } from './params.js';
 import { rule } from './rule.js';
+
+type Caller = Parameters<StepsByOperation>[2];
 
 const definitions = {
   ...serverParams(),
@@ -124,10 +125,10 @@ class Serving implements Process {
   constructor(
     private readonly request: Request,
     private readonly ctx: Ctx,
-    private readonly caller: Caller | undefined,
+    private readonly caller: Caller,
   ) {}
 
-  next(result?: unknown): IteratorResult<Wait, void> {
+  next(result?: unknown): ReturnType<Process['next']> {
     const { request, ctx } = this;
     if (this.steps === undefined) {
       const { priorities, discipline, operations }: Params = ctx.params;
@@ -153,7 +154,7 @@ class Serving implements Process {
     return DONE;
   }
 
-  return(): IteratorResult<Wait, void> {
+  return(): ReturnType<Process['next']> {
     this.steps?.return(undefined as never);
     return DONE;
   }

@@ -10,7 +10,7 @@ import type { Model } from '../../src/model/index.js';
 import { delivers, enqueues } from '../../src/model/index.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
-import { broker } from './api.js';
+import { broker } from './contract.js';
 import { COMMANDS } from './queue/admin.js';
 import {
   checkConsumers,

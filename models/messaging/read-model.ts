@@ -22,7 +22,7 @@ import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, syncDisk, withEngine, wrote } from '../kit/engine/store.js';
 import { shared } from '../kit/params.js';
 import { connected, executed, written } from '../kit/store-demand.js';
-import { type Change, changeIn, delivery } from './api.js';
+import { type Change, changeIn, delivery } from './contract.js';
 
 const definitions = {
   upstream: shared.upstream('This is the database that the model copies and forwards writes to'),

@@ -7,7 +7,7 @@
  * Use `queueing/source` for requests that need no response. To model a finite population, use a client group with
  * `arrivals: closed(think=…)`. To model a closed queueing network, also set the parameter `next`.
  */
-import { demand, type Model, type NodeId, type Route, scalable } from '../../src/model/index.js';
+import { demand, type Model, type NodeId, scalable } from '../../src/model/index.js';
 import { checkWeights } from '../kit/fairness.js';
 import { checkOverload, overloadOf } from '../kit/overload.js';
 import { UNTIMED } from '../kit/routing-demand.js';
@@ -101,7 +101,7 @@ const usl =
     1 / (1 + sigma * (n - 1) + kappa * n * (n - 1));
 
 /** Returns the next node that a request visits, if any. One random number selects both the group and the member. */
-function nextOf(routes: readonly Route[], ctx: Ctx): NodeId | undefined {
+function nextOf(routes: Ctx['params']['next'], ctx: Ctx): NodeId | undefined {
   if (routes.length === 0) return undefined;
   let draw = ctx.random();
   for (const { members, share } of routes) {

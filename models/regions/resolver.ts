@@ -1,6 +1,6 @@
 /** A DNS cache that callers share. Its answers carry the remaining TTL, so TTLs do not add up in a chain of caches. */
+import type { ControlPlane } from '../../src/model/index.js';
 import {
-  type Address,
   type Context,
   change,
   type Duration,
@@ -9,7 +9,6 @@ import {
   type Instant,
   MILLISECOND,
   type Model,
-  type NameQuery,
   nameService,
   type Request,
   SECOND,
@@ -18,6 +17,11 @@ import {
 import { shared } from '../kit/params.js';
 import { rule } from '../kit/rule.js';
 import { NOT_A_SERVER } from './routing/record.js';
+
+type NameQuery = Parameters<ControlPlane['lookUp']>[1];
+
+/** `undefined` if the name server does not respond. */
+type Answer = ReturnType<ControlPlane['lookUp']>;
 
 const UNBOUND = 'unbound@1.17';
 /**
@@ -78,7 +82,7 @@ export const resolver: Model<Resolver> = {
   on: { request: (_state, request, ctx) => ctx.fail(request, NOT_A_SERVER) },
 };
 
-function lookUp(state: State, query: NameQuery, ctx: Context<Resolver>): Address | undefined {
+function lookUp(state: State, query: NameQuery, ctx: Context<Resolver>): Answer {
   const control = ctx.controlPlane();
   const now = control.now();
   const region = control.placeOf(query.caller)?.region;
@@ -98,7 +102,7 @@ function lookUp(state: State, query: NameQuery, ctx: Context<Resolver>): Address
   return known !== undefined && ctx.params.serveExpired ? { group: known.group, ttl: EXPIRED_TTL } : fresh;
 }
 
-function ask(state: State, query: NameQuery, now: Instant, ctx: Context<Resolver>): Address | undefined {
+function ask(state: State, query: NameQuery, now: Instant, ctx: Context<Resolver>): Answer {
   if (now >= state.forgetsAt)
     Object.assign(state, { timeout: TIMEOUT.min, retryAt: undefined, forgetsAt: now + TIMEOUT.record });
   let retryAt = state.retryAt ?? now;

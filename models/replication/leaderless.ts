@@ -17,7 +17,6 @@ import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
 import { replayResources } from '../kit/replay.js';
 import { connected, executed, replayed, written } from '../kit/store-demand.js';
-import { quorumSystem } from './api.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
@@ -30,6 +29,7 @@ import { onTimeoutExpired } from './leaderless/silence.js';
 import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
 import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } from './leaderless/types.js';
+import { quorumSystem } from './quorums-trait.js';
 
 const withoutEngine = withCapacityParams<Leaderless>({
   name: 'replication/leaderless',

@@ -9,7 +9,7 @@ import {
   SECOND,
 } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
-import type { Fetch, Fetched, LogRecord, Metadata, PartitionName } from './api.js';
+import type { Fetch, Fetched, LogRecord, Metadata, PartitionName } from './protocol.js';
 
 type Caller = Pick<Context<never>, 'call'>;
 

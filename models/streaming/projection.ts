@@ -21,8 +21,8 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { type Change, changeIn } from '../messaging/api.js';
-import type { LogRecord, Metadata, PartitionName } from './api.js';
 import { askLeaders, BACKOFF, checkUpstream, fetchRecords, WAIT_MAX } from './partition-reader.js';
+import type { LogRecord, Metadata, PartitionName } from './protocol.js';
 
 const definitions = {
   upstream: shared.upstream(

@@ -2,50 +2,20 @@
 
 export { listed } from '../kernel/text.js';
 export { bank } from './check/counting/bank.js';
-export { nameOf, type Setting } from './check/delivery/checker.js';
+export { nameOf } from './check/delivery/checker.js';
 export { describeWait } from './check/delivery/lag.js';
 export { DELIVERY_CHECKERS, summaryOf } from './check/delivery.js';
 export { calmAt, overAt } from './check/healing.js';
 export { jsonKey } from './check/objects/value.js';
-export type { StaleRead } from './check/staleness.js';
-export {
-  evaluateSent,
-  refOf,
-  type Sent,
-  stepsOf,
-  type TransactionEvidence,
-} from './check/transactions/of-run.js';
+export { evaluateSent, refOf, stepsOf } from './check/transactions/of-run.js';
 export { csvOf } from './csv.js';
-export {
-  formatBeside,
-  formatCount,
-  formatDuration,
-  formatInstant,
-  formatRate,
-  formatRatio,
-} from './format.js';
-export type { DeliveryName } from './history/counting-names.js';
-export {
-  type Drop,
-  type Fate,
-  type Flow,
-  fateOf,
-  firstOk,
-  isGivenUp,
-  type MessageHistory,
-  type Moment,
-  type Onward,
-  type Transfer,
-  type Wait,
-  waitsOf,
-} from './history/deliveries.js';
-export type { HistoryEvent, Operation } from './history/history.js';
+export { formatBeside, formatCount, formatInstant, formatRate } from './format.js';
+export { type Flow, fateOf, firstOk, isGivenUp, waitsOf } from './history/deliveries.js';
+export type { Operation } from './history/history.js';
 export { writeJsonlHistory } from './history/jsonl.js';
 export { countOf, finiteCountOf, maxOf } from './metrics/histogram.js';
 export { measureQuantile } from './metrics/measure.js';
-export { type Metrics, type OperationStats, windowsOf } from './metrics/metrics.js';
+export { windowsOf } from './metrics/metrics.js';
 export { wholeWindows, windowStep } from './metrics/windows.js';
 export { list, number, numberOrNull, record, type TypeOf, text } from './results/definition.js';
-export type { SizeCourse } from './results/sizes.js';
 export { shareInterval } from './stats/share-interval.js';
-export { kStaleness, missProbability, type Quorum, type WarsResult, wars } from './stats/theory.js';

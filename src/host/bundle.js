@@ -79,13 +79,10 @@ await init();
 const bundle = await rolldown({
   input: {
     bench: 'bench/shipped.ts',
-    cache: 'models/kit/cache.ts',
-    caching: 'models/kit/eviction/index.ts',
     cli: 'src/host/cli/main.ts',
     index: 'src/index.ts',
-    limiters: 'models/kit/limiters.ts',
+    kit: 'models/kit/index.ts',
     model: 'src/model/index.ts',
-    partitioning: 'models/kit/partitioners/index.ts',
     testing: 'src/host/testing/index.ts',
     theory: 'src/analysis/stats/theory.ts',
     plugin: 'src/plugin.ts',

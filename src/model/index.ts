@@ -1,8 +1,6 @@
 /** The API for models: everything that a model may import. */
 
 export { objectList } from '../kernel/collect.js';
-export type { Discipline } from '../kernel/discipline.js';
-export type { ErrorCode } from '../kernel/error-code.js';
 export { Fifo } from '../kernel/fifo.js';
 export { formatDuration, formatRatio } from '../kernel/format.js';
 export { invariant } from '../kernel/invariant.js';
@@ -10,27 +8,25 @@ export type { Json } from '../kernel/json.js';
 export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
-export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
+export { MICROSECOND, MILLISECOND, SECOND } from '../kernel/time.js';
 export { leastConnections, peakEwma } from './balancing/least.js';
 export { type Candidate, isBusier, type Picker } from './balancing/picker.js';
 export { powerOfChoices } from './balancing/random.js';
 export { NO_SERVER, Ranking } from './balancing/ranking.js';
-export { roundRobin, smoothWeighted } from './balancing/round-robin.js';
+export { smoothWeighted } from './balancing/round-robin.js';
 export { change, withChanges } from './change.js';
-export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
+export type { Context, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type {
   ControlPlane,
-  Deployment,
   DesiredChanged,
   EndpointsChanged,
   Instance,
   InstanceChanged,
-  ResourceUsage,
 } from './control-plane.js';
 export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
 export { dataLossMeasures } from './data-loss.js';
-export { type Demand, demand, type Load, type MeansOf, type ModelDemand } from './demand.js';
-export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
+export { type Demand, demand, type Load, type MeansOf } from './demand.js';
+export type { Channel, FaultEffect, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   costsPerItem,
   defineChannel,
@@ -47,11 +43,10 @@ export {
   readsStoredValues,
   startsOperations,
 } from './extensions.js';
-export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
+export type { Ticket, WorkOptions } from './job.js';
 export type {
   CallResult,
   ConnectionEvent,
-  Failure,
   Message,
   NodeId,
   Ping,
@@ -60,38 +55,23 @@ export type {
   Reply,
   Request,
   RequestSpec,
-  UnknownOutcome,
 } from './message.js';
 export { CONNECT, unknownOutcome } from './message.js';
 export type { Meter, MeterSpec } from './meter.js';
 export type {
-  AdminRequest,
   AnyModel,
   Assumptions,
   Handler,
   Model,
   NamedGroup,
   NodeView,
-  Overload,
-  Queue,
   Resource,
   Router,
 } from './model.js';
 export { defineModel, OWN_QUEUE } from './model.js';
-export type { Balance, Monitor, MonitoredGroup, Violation } from './monitor.js';
+export type { Monitor, MonitoredGroup, Violation } from './monitor.js';
 export type { ModelTypes } from './names.js';
-export type { OperationKinds } from './operations.js';
-export type {
-  AppliesWhen,
-  Caller,
-  Draw,
-  DrawByOperation,
-  ListProblem,
-  MeasureSpec,
-  ParamSpec,
-  ParamsSpec,
-  Route,
-} from './params.js';
+export type { AppliesWhen, Draw, ListProblem, MeasuresSpec, ParamSpec, ParamsSpec } from './params.js';
 export {
   bandwidth,
   choice,
@@ -116,14 +96,13 @@ export {
   size,
   steps,
 } from './params.js';
-export type { Address, NameQuery, NameService, Place } from './places.js';
 export { nameService, rankByPlace, tiersByRank } from './places.js';
 export type { Callee, Policy } from './policy.js';
-export type { BackgroundTask, Call, Process, Wait } from './process.js';
-export { EPOCH_MS, type Socket, type SocketEvents } from './program.js';
-export { type Given, numbersByKeyClass, type ScopeGroup, structured } from './structured.js';
-export { type ServerHost, type TcpServer, tcpServer } from './tcp-server.js';
-export type { Access, Buffered, Condition, MicroOp, ScanPurpose } from './transaction.js';
+export type { Process } from './process.js';
+export { EPOCH_MS } from './program.js';
+export { type Given, numbersByKeyClass, structured } from './structured.js';
+export { type ServerHost, tcpServer } from './tcp-server.js';
+export type { Access, MicroOp } from './transaction.js';
 export {
   completed,
   holds,
@@ -136,3 +115,5 @@ export {
   TXN,
   valueAfter,
 } from './transaction.js';
+export type { Socket, SocketEvents } from './program.js';
+export type { Call } from './process.js';

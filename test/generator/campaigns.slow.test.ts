@@ -1,6 +1,6 @@
 /**
  * `limit` must find the planted bottleneck of random systems, and `run` must find the planted harmful fault.
- * `npm run generator` tests 100 systems.
+ * `npm run campaign -- generator` tests 100 systems.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

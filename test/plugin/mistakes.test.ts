@@ -9,8 +9,9 @@ import { problemOfFamily } from '../../src/host/files/family-problems.js';
 import { loadScenario } from '../../src/host/files/scenario-file.js';
 import { UsageError } from '../../src/kernel/thrown.js';
 import { defineChannel } from '../../src/model/index.js';
-import { defineFamily, eventsOf, type FamilyDefinition } from '../../src/plugin.js';
+import { defineFamily, eventsOf } from '../../src/plugin.js';
 import { converges } from '../../src/scenario/expectations/converges.js';
+import type { FamilyDefinition } from '../../src/scenario/family.js';
 import { compute } from '../../src/sim/steps/compute.js';
 
 const problemOf = (parts: object) =>

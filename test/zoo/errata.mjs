@@ -1,8 +1,8 @@
 /**
  * Hunts the published errors of Paxos and Viewstamped Replication with default settings, and shrinks each failure.
  *
- *     npm run zoo:errata                  hunts each error from several starting seeds (about half an hour)
- *     npm run zoo:errata -- recovery      selects the errors whose names contain this word
+ *     npm run campaign -- errata            hunts each error from several starting seeds (about half an hour)
+ *     npm run campaign -- errata recovery   selects the errors whose names contain this word
  *
  * Exits with 1 if an error is found too rarely, or if a counterexample keeps too many operations.
  */

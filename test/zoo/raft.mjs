@@ -1,10 +1,10 @@
 /**
  * Runs every Raft hunt on the unmodified model, and prints a table of the seeds that passed.
  *
- *     npm run zoo:raft                     runs a million seeds of each hunt, or as many as --runs says
- *     npm run zoo:raft -- --for 8h         limits the total time, which the hunts share equally
- *     npm run zoo:raft -- --write          also writes the table to README.md
- *     npm run zoo:raft -- --on redis://…   runs on a fleet; use --jobs 2 for local threads
+ *     npm run campaign -- raft                  runs a million seeds of each hunt, or as many as --runs says
+ *     npm run campaign -- raft --for 8h         limits the total time, which the hunts share equally
+ *     npm run campaign -- raft --write          also writes the table to README.md
+ *     npm run campaign -- raft --on redis://…   runs on a fleet; use --jobs 2 for local threads
  *
  * The script resumes the previous campaign of the same build, even after Ctrl-C or kill -9. Results and failures are
  * written to out/campaign. The exit code is 1 if a seed failed or was inconclusive.
@@ -54,7 +54,7 @@ for (const [i, file] of files.entries())
   results.push(await hunt(file, (until - performance.now()) / (files.length - i)));
 
 const table = [
-  `The unmodified Raft model was hunted from seed 1 by \`npm run zoo:raft\` with version ${results[0].version}.`,
+  `The unmodified Raft model was hunted from seed 1 by \`npm run campaign -- raft\` with version ${results[0].version}.`,
   '',
   '| hunt | clean seeds | failed | inconclusive | operations | faults |',
   '| --- | ---: | ---: | ---: | ---: | ---: |',

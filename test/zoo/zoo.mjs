@@ -1,12 +1,12 @@
 /**
  * The bug zoo: hunts every mutant in the catalogue, checks that an expected checker finds it, and shrinks the failure.
  *
- *     npm run zoo                          runs 20 campaigns per mutant and writes README.md (almost an hour)
- *     npm run zoo -- --quick               runs one campaign per mutant and skips the rarest bugs (a few minutes)
- *     npm run zoo -- --only lease reads    selects the mutants whose names contain all of these words
- *     npm run zoo -- --clean 10000         runs this many seeds of each hunt on the unmodified models; none may fail
- *     npm run zoo -- --jobs 2              sets the number of processes (default: one per core)
- *     npm run zoo -- --catalogue FILE      reads the mutants from this file
+ *     npm run campaign -- zoo                      runs 20 campaigns per mutant and writes README.md (almost an hour)
+ *     npm run campaign -- zoo --quick              runs one campaign per mutant and skips the rarest bugs (a few minutes)
+ *     npm run campaign -- zoo --only lease reads   selects the mutants whose names contain all of these words
+ *     npm run campaign -- zoo --clean 10000        runs this many seeds of each hunt on the unmodified models; none may fail
+ *     npm run campaign -- zoo --jobs 2             sets the number of processes (default: one per core)
+ *     npm run campaign -- zoo --catalogue FILE     reads the mutants from this file
  *
  * Exits with 1 if a mutant is missed, or found by a checker that is not among the expected ones.
  */

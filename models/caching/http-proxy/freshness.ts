@@ -1,6 +1,6 @@
 /** Decides whether a response is cacheable, and how long it may be served fresh or stale (RFC 9111 §3, §4.2; RFC 5861). */
 import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
-import type { HttpHeaders } from '../api.js';
+import type { HttpHeaders } from '../http-head.js';
 import { NGINX, SQUID, VARNISH } from './programs.js';
 import { isNotFound, type Response } from './response.js';
 import type { Copy, Ctx, State } from './types.js';

@@ -15,7 +15,7 @@ import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/para
 import { cacheParams } from '../../kit/cache.js';
 import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { HEADERS } from '../api.js';
+import { HEADERS } from '../http-head.js';
 import { hitRatio } from '../plain-ratio.js';
 import { start } from '../start.js';
 import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';

@@ -1,8 +1,8 @@
 /** Translates between HTTP statuses and the results of calls. */
 
 import type { Instant, Json, Relayed } from '../../../src/model/index.js';
-import type { HttpHead } from '../api.js';
-import { httpHead } from '../api.js';
+import type { HttpHead } from '../http-head.js';
+import { httpHead } from '../http-head.js';
 
 export type Response = Relayed & { readonly http: HttpHead };
 

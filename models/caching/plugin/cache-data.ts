@@ -1,6 +1,5 @@
 /** Collects time series for the cache charts: hits, fetches, the load on the store, and client latency. */
 
-import type { Metrics, OperationStats } from '../../../src/analysis/toolkit.js';
 import {
   countOf,
   finiteCountOf,
@@ -20,6 +19,10 @@ import {
   sumOf,
 } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
+
+type Metrics = Parameters<typeof windowsOf>[0];
+
+type OperationStats = ReturnType<typeof windowsOf>[number];
 
 /** The data that is kept from each run. */
 interface CacheRun {

@@ -3,7 +3,6 @@
 import {
   frame,
   highest,
-  listed,
   measuredText,
   notDrawn,
   number,
@@ -13,6 +12,7 @@ import {
   varyingParameters,
   windowStep,
 } from '../../../reports/charts/toolkit.js';
+import { listed } from '../../../src/analysis/toolkit.js';
 import type { FamilyChart, SweepResult } from '../../../src/plugin.js';
 import { cacheData } from './cache-data.js';
 import { type CacheVariant, cacheGrid, hitRatioOf, isFailing, measuredOf } from './cache-grid.js';

@@ -1,13 +1,14 @@
 /** Parses the cache headers of an HTTP response from a list such as `[max-age=60, set-cookie]` or from a single string. */
+
 import * as z from 'zod';
-import type { QuantityProblem } from '../../../src/plugin.js';
+import type { ListProblem } from '../../../src/model/index.js';
 import { didYouMean, oneOf } from '../../../src/plugin.js';
-import { HEADERS, takesSeconds } from '../api.js';
+import { HEADERS, takesSeconds } from '../http-head.js';
 
 const EXPECTED = 'cache headers, such as [max-age=60, stale-if-error=600]';
 
 /** Returns the headers in lower case, or the problem with the first malformed header. */
-export function readHeaders(given: unknown): readonly string[] | QuantityProblem {
+export function readHeaders(given: unknown): readonly string[] | ListProblem {
   const items = [given].flat();
   if (items.some((item) => typeof item !== 'string'))
     return { expected: EXPECTED, received: JSON.stringify(given), hint: undefined };

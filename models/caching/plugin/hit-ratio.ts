@@ -14,7 +14,7 @@ import {
   varyingParameters,
   WIDTH,
 } from '../../../reports/charts/toolkit.js';
-import type { Chart, SweepPoint, SweepResult } from '../../../src/plugin.js';
+import type { Chart, SweepResult } from '../../../src/plugin.js';
 
 const PANELS_MAX = 6;
 /** The width of a vertical axis and the gap beside it. */
@@ -36,7 +36,8 @@ export const hitRatio: Chart<SweepResult> = {
     const names = policies.slice(0, SERIES.length);
     const drawn = panels.slice(0, PANELS_MAX);
     const columns = drawn.length === 4 ? 2 : Math.min(3, drawn.length);
-    const hitAt = ({ rows }: SweepPoint) => rows.find(({ measured }) => measured === 'hit');
+    const hitAt = ({ rows }: SweepResult['points'][number]) =>
+      rows.find(({ measured }) => measured === 'hit');
     const concat = drawn.map((heading, i) =>
       curvePanel({
         rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),

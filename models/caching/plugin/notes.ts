@@ -1,5 +1,6 @@
 /** Reports the hit ratio and the start of each cache. A cache gets at most one warning, so that the advice is consistent. */
-import { formatRatio, wholeWindows, windowStep } from '../../../src/analysis/toolkit.js';
+import { wholeWindows, windowStep } from '../../../src/analysis/toolkit.js';
+import { formatRatio } from '../../../src/model/index.js';
 import {
   changeOf,
   durationNotation,

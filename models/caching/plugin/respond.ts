@@ -11,8 +11,8 @@ import {
   hitsNodes,
   pickOne,
 } from '../../../src/plugin.js';
-import type { InjectedResponse } from '../api.js';
-import { injectedResponse } from '../api.js';
+import type { InjectedResponse } from '../http-head.js';
+import { injectedResponse } from '../http-head.js';
 import { headersField } from './headers.js';
 
 export interface Respond extends OnNodes, InjectedResponse {

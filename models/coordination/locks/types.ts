@@ -1,11 +1,6 @@
 /** The state, messages and measures of a node of the lock service. */
-import {
-  type Context,
-  elapsed,
-  type MeasureSpec,
-  type MeterSpec,
-  type Request,
-} from '../../../src/model/index.js';
+import type { MeasuresSpec } from '../../../src/model/index.js';
+import { type Context, elapsed, type MeterSpec, type Request } from '../../../src/model/index.js';
 import type { LocalLog } from '../../kit/local-log.js';
 import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { params } from './params.js';
@@ -46,7 +41,7 @@ export const measures = {
   }),
   hold: elapsed({ kind: 'duration', doc: 'time for which a lock is held' }),
   expired: { kind: 'share', doc: 'locks that were freed by the end of their lease' },
-} satisfies Record<string, MeasureSpec>;
+} satisfies MeasuresSpec;
 
 export interface Locks {
   params: typeof params;

@@ -1,12 +1,14 @@
 /** The expectations `mutual-exclusion` and `fenced`, with their counterexamples. */
-import { formatCount, formatDuration, formatInstant } from '../../../src/analysis/toolkit.js';
+
+import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
+import { formatDuration } from '../../../src/model/index.js';
+import type { RunRecord } from '../../../src/plugin.js';
 import {
   type Evaluation,
   type Evidence,
   type ExpectationData,
   type ExpectationKeyword,
   evaluation,
-  type FaultRecord,
   nothingChecked,
   ok,
   resultOf,
@@ -94,7 +96,7 @@ function heldText(held: Held): string {
   return `${node} ${role === 'leader' ? 'led' : 'held'} ${nameOf(held)}${token === undefined ? '' : ` with token ${token}`} ${period}.`;
 }
 
-function faultsText(faults: readonly FaultRecord[]): readonly string[] {
+function faultsText(faults: RunRecord['faults']): readonly string[] {
   const texts = faults
     .slice(0, FAULTS_MAX)
     .map(

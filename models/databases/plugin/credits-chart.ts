@@ -1,7 +1,7 @@
 /** Charts the burst credits of a disk, and extrapolates the line until the credits run out. */
 import { group, metricsUpTo, runFrame, SERIES, tidy, WIDTH } from '../../../reports/charts/toolkit.js';
-import { formatDuration, windowStep } from '../../../src/analysis/toolkit.js';
-import { SECOND } from '../../../src/model/index.js';
+import { windowStep } from '../../../src/analysis/toolkit.js';
+import { formatDuration, SECOND } from '../../../src/model/index.js';
 import { defineDataset, type FamilyChart, type ReportData, type Spec } from '../../../src/plugin.js';
 import { type Credits, creditsOf } from './engine-notes.js';
 

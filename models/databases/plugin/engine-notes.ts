@@ -1,6 +1,6 @@
 /** Notes on the storage engine of any store. */
-import { formatCount, formatDuration, formatRate, windowStep } from '../../../src/analysis/toolkit.js';
-import { SECOND } from '../../../src/model/index.js';
+import { formatCount, formatRate, windowStep } from '../../../src/analysis/toolkit.js';
+import { formatDuration, SECOND } from '../../../src/model/index.js';
 import type { NoteWriter } from '../../../src/plugin.js';
 
 /** A credit balance counts as steady if it falls by less than this fraction per hour. */

@@ -1,7 +1,4 @@
-/**
- * The API `foretell/partitioning`: thirteen partitioning algorithms, their hash functions, and sketches for
- * frequencies, membership and cardinality.
- */
+/** Thirteen partitioning algorithms, their hash functions, and sketches for frequencies, membership and cardinality. */
 
 export { limitsOf } from './algorithms/bounded.js';
 export { pin } from './algorithms/cells.js';

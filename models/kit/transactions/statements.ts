@@ -3,7 +3,7 @@
  * validates them at commit.
  */
 
-import { type Access, isWrite, type Json, type ScanPurpose, valueAfter } from '../../../src/model/index.js';
+import { type Access, isWrite, type Json, valueAfter } from '../../../src/model/index.js';
 import { serviceTime } from '../capacity.js';
 import { readsFromDisk } from '../engine/store.js';
 import { continued, open, refuse } from './branch.js';
@@ -102,7 +102,7 @@ function lockFor(leader: Leader, op: Access): Wait['wants'] {
   return locksAhead ? 'exclusive' : 'shared';
 }
 
-const purposeOf = (op: Access) => (op[0] === 'scan' ? (op[2] as ScanPurpose | null) : null);
+const purposeOf = (op: Access) => (op[0] === 'scan' ? op[2] : null);
 
 /**
  * Whether a read must wait until the key's writer has committed or aborted. It must wait if the writer's commit could

@@ -1,13 +1,12 @@
 /** Checks the deliveries of a simulated run. */
 
-import type { DeliveryName, Fate, Flow, Setting } from '../../../src/analysis/toolkit.js';
+import type { Flow } from '../../../src/analysis/toolkit.js';
 import {
   calmAt,
   DELIVERY_CHECKERS,
   fateOf,
   firstOk,
   formatCount,
-  formatDuration,
   formatInstant,
   nameOf,
   overAt,
@@ -15,10 +14,16 @@ import {
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant, Json } from '../../../src/model/index.js';
-import type { Evaluation, KeyClass, RunRecord } from '../../../src/plugin.js';
+import { formatDuration } from '../../../src/model/index.js';
+import type { Evaluation, Evidence, RunRecord } from '../../../src/plugin.js';
 import { classifier, evaluation, nothingChecked, resultOf, sumOf } from '../../../src/plugin.js';
+import type { Fate } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';
+
+export type DeliveryName = keyof typeof DELIVERY_CHECKERS;
+
+type Setting = Parameters<(typeof DELIVERY_CHECKERS)[DeliveryName]['check']>[1];
 
 export type DeliveryRecord = Pick<RunRecord, 'observed' | 'faults' | 'endedAt'> & {
   /** If set, only the messages with these keys are checked. */
@@ -100,7 +105,7 @@ export function flowsOfGroup(
 export function ofKeyClass(
   { keyClass }: DeliveryCheckOptions,
   record: DeliveryRecord,
-  { keyClasses = [] }: { readonly keyClasses?: readonly KeyClass[] },
+  { keyClasses = [] }: Pick<Evidence['scenario'], 'keyClasses'>,
 ): DeliveryRecord {
   if (keyClass === undefined) return record;
   const classOf = classifier(keyClasses);

@@ -3,20 +3,20 @@
  * message that will never be acknowledged is infinite.
  */
 
-import type { Flow, Wait } from '../../../src/analysis/toolkit.js';
+import type { Flow } from '../../../src/analysis/toolkit.js';
 import {
   describeWait,
   fateOf,
   firstOk,
   formatBeside,
   formatCount,
-  formatDuration,
   formatInstant,
   isGivenUp,
   overAt,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant } from '../../../src/model/index.js';
+import { formatDuration } from '../../../src/model/index.js';
 import type { Evaluation } from '../../../src/plugin.js';
 import { evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
 import {
@@ -27,6 +27,7 @@ import {
   noFlow,
   tooShort,
 } from './check-delivery.js';
+import type { Wait } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {

@@ -1,16 +1,6 @@
 /** Expectations about the messages of a broker or a group of consumers: loss, duplicates, order and lag. */
 
-import type { DeliveryName } from '../../../src/analysis/toolkit.js';
-import type {
-  Cursor,
-  ExpectationData,
-  ExpectationKeyword,
-  Group,
-  Groups,
-  Misuse,
-  Read,
-  Subject,
-} from '../../../src/plugin.js';
+import type { ExpectationData, ExpectationKeyword, Groups, Read } from '../../../src/plugin.js';
 import {
   andThen,
   describe,
@@ -23,13 +13,21 @@ import {
   quantityOf,
   readExpression,
   readWithin,
+  type wholeGroup,
   withoutBound,
   withoutWindow,
 } from '../../../src/plugin.js';
-import { brokerTrait } from '../api.js';
+import { brokerTrait } from '../contract.js';
+import type { DeliveryName } from './check-delivery.js';
 import { type DeliveryCheckOptions, evaluateDelivery, ofKeyClass } from './check-delivery.js';
 import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
+
+type Subject = Parameters<typeof wholeGroup>[0];
+
+type Group = NonNullable<ReturnType<Groups['get']>>;
+
+type Cursor = Subject['rest'];
 
 export interface DeliveryExpectation extends ExpectationData, DeliveryCheckOptions {
   readonly kind: DeliveryName;
@@ -180,14 +178,14 @@ function readClause(rest: Cursor, clause: Clause): Read<Clauses> {
 }
 
 /** `lag` is the lag of a broker's consumers, which is easily confused with the lag of a store's replicas. */
-const ofStore = ({ name, model }: Group): Misuse | undefined =>
+const ofStore = ({ name, model }: Group) =>
   model?.measures?.['replication-lag'] && {
     keyword: name,
     expected: SUBJECT,
     hint: `for the lag of the replicas of ${name}, write p99(${name}.replication-lag) < 1s`,
   };
 
-function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Groups): Misuse | undefined {
+function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Groups) {
   const nodes = namesOf(groups, 'nodes');
   if (source !== undefined && !nodes.includes(source))
     return { keyword: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };

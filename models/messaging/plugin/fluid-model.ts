@@ -8,8 +8,10 @@ import type { Flow } from '../../../src/analysis/toolkit.js';
 import { fateOf } from '../../../src/analysis/toolkit.js';
 import type { Instant } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
-import type { ClientGroup, Distribution, FaultRecord, NodeGroup, Scenario } from '../../../src/plugin.js';
+import type { Distribution, NodeGroup, RunRecord, Scenario } from '../../../src/plugin.js';
 import { mean, sumOf } from '../../../src/plugin.js';
+
+type FaultRecord = RunRecord['faults'][number];
 
 /** A period in which the rates are constant. Rates are in messages per ns. */
 interface Phase {
@@ -97,7 +99,7 @@ const isIn = (groups: readonly { readonly name: string }[], node: string): boole
   groups.some(({ name }) => node.startsWith(`${name}/`));
 
 /** Returns the publish rate in messages per ns, or `NaN` if the rate is not steady. */
-const rateOf = ({ arrivals, maxOperations }: ClientGroup): number =>
+const rateOf = ({ arrivals, maxOperations }: Scenario['clients'][number]): number =>
   (arrivals.kind === 'poisson' || arrivals.kind === 'constant') && maxOperations === Infinity
     ? arrivals.rate / SECOND
     : NaN;

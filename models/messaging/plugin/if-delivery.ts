@@ -3,7 +3,7 @@
 import { demand } from '../../../src/model/index.js';
 import type { Step, StepKeyword } from '../../../src/plugin.js';
 import { stepsIn } from '../../../src/plugin.js';
-import { delivery } from '../api.js';
+import { delivery } from '../contract.js';
 
 function keyword<K extends string>(
   name: K,

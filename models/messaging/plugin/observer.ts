@@ -6,16 +6,10 @@
  * the run.
  */
 
-import type { Flow, Moment } from '../../../src/analysis/toolkit.js';
+import type { Flow } from '../../../src/analysis/toolkit.js';
 import type { Channel, Message, NodeId, Reply, Request } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
-import type {
-  FaultRecord,
-  ObservedGroup as Group,
-  ObservedNode as Node,
-  Observation,
-  ObservedRun,
-} from '../../../src/plugin.js';
+import type { ObservedNode as Node, Observation, ObservedRun, RunRecord } from '../../../src/plugin.js';
 import { defineObserver, put } from '../../../src/plugin.js';
 import {
   brokerTrait,
@@ -24,9 +18,12 @@ import {
   dropped,
   type Handled,
   handled,
-} from '../api.js';
+} from '../contract.js';
+import type { Moment } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import type { Entry, Seen } from './observer/types.js';
+
+type Group = Node['group'];
 
 /** The history of the messages of each subscription. */
 export const deliveries = defineObserver('messaging/deliveries', (run) => new Deliveries(run));
@@ -76,7 +73,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     entry?.drops.push({ ...this.now(), node: name, why, subscription });
   }
 
-  finish(faults: readonly FaultRecord[]): readonly Flow[] {
+  finish(faults: RunRecord['faults']): readonly Flow[] {
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
     const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
       if (transfer.response !== undefined) return false;

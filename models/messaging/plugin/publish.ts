@@ -3,7 +3,7 @@
 import { demand } from '../../../src/model/index.js';
 import type { StepKeyword } from '../../../src/plugin.js';
 import { andThen, fail, ok, readCallee } from '../../../src/plugin.js';
-import { brokerTrait } from '../api.js';
+import { brokerTrait } from '../contract.js';
 
 interface Publish {
   readonly kind: 'publish';

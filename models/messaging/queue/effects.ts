@@ -1,7 +1,7 @@
 /** Applies entries to this node's replica, and carries out their effects: deliveries, confirms, dead letters. */
 
 import type { NodeId } from '../../../src/model/index.js';
-import { delivering, dropped } from '../api.js';
+import { delivering, dropped } from '../contract.js';
 import { countEffect } from './ledger.js';
 import type { Deliver, Effect, StoredMessage } from './machine/commands.js';
 import { apply } from './machine.js';

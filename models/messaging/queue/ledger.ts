@@ -2,7 +2,6 @@
  * Message accounting. Per-replica counts let the conservation audit check that every accepted message is accounted
  * for. The `Ledger` tracks messages across crashes and replicas to find lost messages.
  */
-import type { Balance } from '../../../src/model/index.js';
 import type { Effect, StoredMessage } from './machine/commands.js';
 import type { Queue } from './machine/state.js';
 import type { State } from './types.js';
@@ -14,7 +13,7 @@ export function countEffect({ subscriptions, setup }: Queue, effect: Effect): vo
     subscriptions[effect.subscription]!.acknowledged++;
 }
 
-export const balancesOf = ({ subscriptions }: Queue): readonly Balance[] =>
+export const balancesOf = ({ subscriptions }: Queue) =>
   subscriptions.map(({ index, accepted, acknowledged, discarded, items }) => ({
     of: `messages of subscription ${index + 1}`,
     entered: accepted,

@@ -3,7 +3,6 @@ import {
   boundsOf,
   FAILING,
   group,
-  type Line,
   lineOf,
   loadPanel,
   notDrawn,
@@ -14,16 +13,8 @@ import {
   verdictTitle,
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
-import type { SizeCourse } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
-import {
-  courseOf,
-  defineDataset,
-  eventsOf,
-  type FamilyChart,
-  groupedBy,
-  type Span,
-} from '../../../src/plugin.js';
+import { courseOf, defineDataset, eventsOf, type FamilyChart, groupedBy } from '../../../src/plugin.js';
 import { dashboard } from '../channels.js';
 import { MONITORING } from '../monitoring/params.js';
 import { COURSE, type Course, courseIn } from './course.js';
@@ -36,8 +27,10 @@ const POINTS_MAX = 600;
 interface Data {
   readonly course: Course;
   /** For each scraped group, the dashboard's lines, keyed by the unit of their panel. */
-  readonly targets: readonly Readonly<Record<'1/s' | 'ratio' | 'ms', Omit<Line, 'color'>>>[];
-  readonly level: SizeCourse;
+  readonly targets: readonly Readonly<
+    Record<'1/s' | 'ratio' | 'ms', Omit<Panel['lines'][number], 'color'>>
+  >[];
+  readonly level: ReturnType<typeof courseOf>;
 }
 
 export const dashboardData = defineDataset<Data, Course>({
@@ -77,7 +70,7 @@ export const dashboardChart: FamilyChart = {
   applies: (data) => dashboardData.in(data) !== undefined,
   spec(data) {
     const { course, targets, level } = dashboardData.in(data)!;
-    const span: Span = [0, level.duration_s];
+    const span: readonly [number, number] = [0, level.duration_s];
     const periods = course.pages.map(({ alert, from, to = Infinity }) => ({
       from_s: from / SECOND,
       to_s: Math.min(span[1], to / SECOND),

@@ -1,6 +1,7 @@
 /** Expectations about alerts: `pages within 5min` and `no-pages`. */
-import { formatCount, formatDuration, formatInstant } from '../../../src/analysis/toolkit.js';
+import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant } from '../../../src/model/index.js';
+import { formatDuration } from '../../../src/model/index.js';
 import {
   andThen,
   didYouMean,

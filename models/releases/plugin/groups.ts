@@ -1,6 +1,5 @@
 /** Finds the rollouts and the alerts of a scenario. */
-import { formatDuration } from '../../../src/analysis/toolkit.js';
-import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import type { NodeGroup, Scenario } from '../../../src/plugin.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';
 import type { Params } from '../rollout/params.js';

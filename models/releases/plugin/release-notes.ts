@@ -1,5 +1,6 @@
 /** Describes each release in the summary of `run`, and warns if the run ended before the release did. */
-import { formatCount, formatDuration, formatRatio, shareInterval } from '../../../src/analysis/toolkit.js';
+import { formatCount, shareInterval } from '../../../src/analysis/toolkit.js';
+import { formatDuration, formatRatio } from '../../../src/model/index.js';
 import { type NoteWriter, sumOf } from '../../../src/plugin.js';
 import type { ReleaseEvent } from '../channels.js';
 import { eventIn, isInProgress } from './course.js';

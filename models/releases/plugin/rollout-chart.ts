@@ -2,8 +2,6 @@
 import {
   boundsOf,
   INK,
-  type Line,
-  type Mark,
   notDrawn,
   type Panel,
   panelsOf,
@@ -12,7 +10,6 @@ import {
   verdictTitle,
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
-import type { SizeCourse } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import {
   courseOf,
@@ -21,7 +18,6 @@ import {
   eventsOf,
   type FamilyChart,
   type ReportData,
-  type Span,
   sumOf,
 } from '../../../src/plugin.js';
 import { type ReleaseEvent, versionCounts } from '../channels.js';
@@ -29,6 +25,10 @@ import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
 import { type Observed, observedIn } from './observed.js';
+
+type Line = Panel['lines'][number];
+
+type SizeCourse = ReturnType<typeof courseOf>;
 
 const GROUPS_MAX = 3;
 /** The number of times at which the nodes are counted. */
@@ -73,7 +73,7 @@ export const rolloutChart: FamilyChart = {
   leads: (data, bound) => bound !== undefined && isAbout(data, bound),
   spec(data) {
     const { releases, groups, level } = rolloutData.in(data)!;
-    const span: Span = [0, level.duration_s];
+    const span: readonly [number, number] = [0, level.duration_s];
     const [lead] = boundsOf(data);
     const ends = releases.map(endText);
     const seed = data.result.seeds.length > 1 ? ` (seed ${data.detail.seed})` : '';
@@ -161,7 +161,7 @@ const LABELS: Readonly<Record<ReleaseEvent['what'], (event: ReleaseEvent) => str
   'is rolled back': () => 'rolled back',
 };
 
-export const marksOf = ({ events }: Released): Mark[] =>
+export const marksOf = ({ events }: Released) =>
   events.flatMap((event) => {
     const label = LABELS[event.what](event);
     return label === undefined ? [] : { from_s: event.at / SECOND, label };

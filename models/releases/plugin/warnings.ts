@@ -1,5 +1,6 @@
 /** Warns about rollout and alert settings that may not test what the scenario's author intended. */
-import { formatCount, formatRatio } from '../../../src/analysis/toolkit.js';
+import { formatCount } from '../../../src/analysis/toolkit.js';
+import { formatRatio } from '../../../src/model/index.js';
 import { durationNotation, greatest, type NoteWriter, type Scenario } from '../../../src/plugin.js';
 import { nodesFor } from '../rollout/strategies.js';
 import { alertsOf, rolloutsOf } from './groups.js';

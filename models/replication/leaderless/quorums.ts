@@ -4,7 +4,7 @@
  *
  * The model (Bailis et al., VLDB 2012, §5) assumes no repairs, no timeouts, and one message per write and replica.
  */
-import type { Quorums } from '../api.js';
+import type { Quorums } from '../quorums-trait.js';
 import type { params } from './params.js';
 import type { measures } from './types.js';
 

@@ -6,19 +6,18 @@
  * computed by Monte Carlo trials with a fixed seed.
  */
 
-import type { Quorum, WarsResult } from '../../../src/analysis/toolkit.js';
-import { kStaleness, missProbability, wars } from '../../../src/analysis/toolkit.js';
-import type {
-  Distribution,
-  MeasuresSpec,
-  NodeGroup,
-  ParamSetting,
-  Predictor,
-  Scenario,
-} from '../../../src/plugin.js';
+import { kStaleness, missProbability, wars } from '../../../src/analysis/stats/theory.js';
+import type { MeasuresSpec } from '../../../src/model/index.js';
+import type { Distribution, Family, NodeGroup, Scenario } from '../../../src/plugin.js';
 import { afterName, mean } from '../../../src/plugin.js';
-import type { Quorums } from '../api.js';
-import { quorumsTrait } from '../api.js';
+import type { Quorums } from '../quorums-trait.js';
+import { quorumsTrait } from '../quorums-trait.js';
+
+type Predictor = Family['predictions'][number];
+
+type WarsResult = ReturnType<typeof wars>;
+
+type Quorum = Parameters<typeof missProbability>[0];
 
 const TRIALS = 200_000;
 const NS_PER_MS = 1e6;
@@ -49,7 +48,7 @@ export const quorumTheory: Predictor = (scenario, models, quantiles) => {
 };
 
 /** Returns the distribution of a delay parameter, or an infinite delay if the parameter is not a distribution. */
-const delayOf = (setting: ParamSetting | undefined): Distribution =>
+const delayOf = (setting: NodeGroup['params'][string] | undefined): Distribution =>
   typeof setting === 'object' && 'distribution' in setting
     ? setting.distribution
     : { kind: 'constant', value: Infinity };

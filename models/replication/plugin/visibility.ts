@@ -2,9 +2,14 @@
  * Extracts the data of the t-visibility chart from a sweep: how soon writes are visible with each setting, and at
  * what latency.
  */
+
 import type { Row as Drawn } from '../../../reports/charts/toolkit.js';
 import { isReported, quantity, valueText } from '../../../reports/charts/toolkit.js';
-import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
+import type { ReportData, SweepResult } from '../../../src/plugin.js';
+
+type Row = ReportData['result']['rows'][number];
+
+type SweepPoint = SweepResult['points'][number];
 
 /** One setting of the sweep. */
 export interface Setting {

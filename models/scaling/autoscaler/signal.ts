@@ -1,5 +1,7 @@
 /** The metrics on which an autoscaler can scale, and their targets. */
-import type { Given, ScopeGroup } from '../../../src/model/index.js';
+import type { Given } from '../../../src/model/index.js';
+
+type ScopeGroup = ReturnType<Given['group']>;
 
 export type Unit = 'ratio' | 'rate' | 'count' | 'duration';
 

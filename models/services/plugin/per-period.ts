@@ -1,6 +1,6 @@
 /** Expectations about how often a scheduled operation runs in each period, over all nodes of its group. */
-import { formatCount, formatDuration, formatInstant, listed } from '../../../src/analysis/toolkit.js';
-import { type Duration, type Instant, MILLISECOND } from '../../../src/model/index.js';
+import { formatCount, formatInstant, listed } from '../../../src/analysis/toolkit.js';
+import { type Duration, formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
 import type { Evaluation, Evidence, ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import {
   allSteps,

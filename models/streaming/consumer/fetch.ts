@@ -1,6 +1,6 @@
 /** Fetches records from the leaders of a consumer's partitions, one batch ahead of the handlers. */
 import { MILLISECOND, type NodeId, type Process, SECOND } from '../../../src/model/index.js';
-import type { Batch, Fetch, Fetched, LogRecord, Metadata } from '../api.js';
+import type { Batch, Fetch, Fetched, LogRecord, Metadata } from '../protocol.js';
 import { tellLater, uncommitted } from './membership.js';
 import type { Ctx, Lane, State } from './types.js';
 

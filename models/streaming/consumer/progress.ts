@@ -3,7 +3,7 @@
  * checks read it. Lag counts the records that are not processed yet, regardless of the committed offsets.
  */
 import type { Context, Duration, Instant, Meter, NodeId } from '../../../src/model/index.js';
-import type { LogRecord, PartitionView } from '../api.js';
+import type { LogRecord, PartitionView } from '../protocol.js';
 
 type Measured = {
   params: never;

@@ -9,8 +9,8 @@ import type {
   Policy,
   Request,
 } from '../../../src/model/index.js';
-import type { LogRecord, Metadata, PartitionName } from '../api.js';
 import type { Group, GroupOperation, GroupResponse, Offsets } from '../coordinator/group.js';
+import type { LogRecord, Metadata, PartitionName } from '../protocol.js';
 import type { Params, params } from './params.js';
 import type { Progress } from './progress.js';
 

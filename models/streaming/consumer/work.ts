@@ -1,7 +1,7 @@
 /** The poll loop: it gives batches to handlers, and runs the service's steps for each record. */
 import type { CallResult, Process, Request } from '../../../src/model/index.js';
 import { delivering, handled } from '../../messaging/api.js';
-import type { LogRecord } from '../api.js';
+import type { LogRecord } from '../protocol.js';
 import { makeReady, startFetches } from './fetch.js';
 import { isMember, poll, tell, tellLater, uncommitted } from './membership.js';
 import type { Ctx, Lane, State } from './types.js';

@@ -3,8 +3,8 @@
  * rebalances (KIP-429) and static members (KIP-345). It has no timers: each request first applies the expired timeouts.
  */
 import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
-import type { PartitionName } from '../api.js';
 import { type AssignorKind, assign } from '../assignors.js';
+import type { PartitionName } from '../protocol.js';
 
 export type GroupOperation = 'join-group' | 'heartbeat' | 'commit-offsets' | 'leave-group';
 

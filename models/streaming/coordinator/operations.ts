@@ -1,6 +1,6 @@
 /** The operations of the group coordinator. Every running broker answers them from one state, which is never lost. */
 import type { Context, ControlPlane, NodeId, Request } from '../../../src/model/index.js';
-import type { PartitionView } from '../api.js';
+import type { PartitionView } from '../protocol.js';
 import type { Group, GroupOperation, GroupRequest } from './group.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: brokers and consumers have different types

@@ -1,7 +1,7 @@
 /** The controller of a log. It is not a node, but one object per group and run, which never fails and takes no time. */
 import type { NodeId, RequestSpec } from '../../../src/model/index.js';
-import type { PartitionName } from '../api.js';
 import { partitionOf } from '../partitioner.js';
+import type { PartitionName } from '../protocol.js';
 import { type Params, topicsOf } from './params.js';
 import { Partition } from './partition.js';
 

@@ -1,6 +1,6 @@
 /** The operations `metadata` and `fetch`, with which consumers read committed records. */
 import type { Request } from '../../../src/model/index.js';
-import type { Fetch, Fetched, Metadata, PartitionName } from '../api.js';
+import type { Fetch, Fetched, Metadata, PartitionName } from '../protocol.js';
 import { costOf } from './storage.js';
 import { endOf } from './stored-log.js';
 import type { Ctx, Leadership, State, WaitingFetch } from './types.js';

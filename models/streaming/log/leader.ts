@@ -1,6 +1,6 @@
 /** The leader's side of replication: it answers followers, maintains the in-sync replicas and commits records. */
 import type { NodeId, Received } from '../../../src/model/index.js';
-import type { Published } from '../api.js';
+import type { Published } from '../protocol.js';
 import { wakeFetches } from './fetch.js';
 import { storedEnd } from './storage.js';
 import type { Ctx, Follow, Follower, Replica, State, Unacknowledged } from './types.js';

@@ -1,6 +1,6 @@
 /** What the controller records about a partition, and how it chooses the leader. */
 import type { NodeId } from '../../../src/model/index.js';
-import type { LogRecord, PartitionView } from '../api.js';
+import type { LogRecord, PartitionView } from '../protocol.js';
 import type { Params } from './params.js';
 import { StoredLog } from './stored-log.js';
 

@@ -1,6 +1,6 @@
 /** Handles publishes at the leader: batches them, deduplicates them and appends them to the log. */
 import type { Request } from '../../../src/model/index.js';
-import { eventTime, type LogRecord } from '../api.js';
+import { eventTime, type LogRecord } from '../protocol.js';
 import { acknowledge, advance, feed } from './leader.js';
 import type { Partition } from './partition.js';
 import { costOf, flush, storedEnd } from './storage.js';

@@ -1,5 +1,5 @@
 /** One broker's copy of a partition. It stands for the files and the page cache, so it outlives a crash. */
-import type { Batch, LogRecord } from '../api.js';
+import type { Batch, LogRecord } from '../protocol.js';
 
 export const endOf = ({ offset, records }: Batch): number => offset + records.length;
 

@@ -1,6 +1,6 @@
 /** The state and the messages of a broker. */
 import type { ConnectionEvent, Context, Duration, NodeId, Request } from '../../../src/model/index.js';
-import type { Batch, Fetched, LogRecord, PartitionName } from '../api.js';
+import type { Batch, Fetched, LogRecord, PartitionName } from '../protocol.js';
 import type { Cluster } from './cluster.js';
 import type { params } from './params.js';
 import type { Partition } from './partition.js';

@@ -2,8 +2,8 @@
  * Records the contents of a processor's sink together with the true counts. It survives crashes, and no node reads it.
  */
 import type { Duration, Instant, NodeId } from '../../../src/model/index.js';
-import type { PartitionName } from '../api.js';
 import type { Partition } from '../log/partition.js';
+import type { PartitionName } from '../protocol.js';
 import { rowOf, windowEndOf } from './windows.js';
 
 /** The result for one key and window. */

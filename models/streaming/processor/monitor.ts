@@ -1,6 +1,6 @@
 /** Measures the delay and the completeness of results. */
 import type { Instant, Monitor, MonitoredGroup } from '../../../src/model/index.js';
-import type { PartitionName } from '../api.js';
+import type { PartitionName } from '../protocol.js';
 import { ledgerOf, type Result } from './ledger.js';
 import type { Processor } from './types.js';
 import { BEFORE_ALL } from './windows.js';

@@ -1,8 +1,8 @@
 /** Reads one partition, and passes its events to the task's windows. */
 
 import type { Context, NodeId, Process } from '../../../src/model/index.js';
-import type { LogRecord } from '../api.js';
 import { askLeaders, BACKOFF, fetchRecords, WAIT_MAX } from '../partition-reader.js';
+import type { LogRecord } from '../protocol.js';
 import { ledgerOf } from './ledger.js';
 import type { Processor } from './types.js';
 import { add, advance, type Emit, rowOf, type Source, type Task, windowEndOf } from './windows.js';

@@ -1,6 +1,6 @@
 /** The state of a task: its position in each partition, its watermark and its windows. A checkpoint is a copy of it. */
 import type { Instant } from '../../../src/model/index.js';
-import type { LogRecord, PartitionName } from '../api.js';
+import type { LogRecord, PartitionName } from '../protocol.js';
 import type { Params } from './params.js';
 
 export interface Source {

@@ -5,7 +5,6 @@ import {
   peakEwma,
   powerOfChoices,
   type Request,
-  roundRobin,
   smoothWeighted,
 } from '../../../src/model/index.js';
 import { type Key, keyOf } from '../../kit/partitioners/index.js';
@@ -14,6 +13,7 @@ import { haproxyRoundRobin } from './pick/haproxy-round-robin.js';
 import { nginxLeastConnections } from './pick/nginx-least-connections.js';
 import type { RequestPicker } from './pick/picker.js';
 import { consistentHash, haproxyRandom } from './pick/ring.js';
+import { roundRobin } from './pick/round-robin.js';
 import { nginxHash, staticRoundRobin, tableHash } from './pick/table.js';
 import type { Ctx, Server } from './types.js';
 

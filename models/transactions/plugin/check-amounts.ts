@@ -1,9 +1,13 @@
 /** Checks the transfers and reservations of a run against the responses that clients received. */
 
-import type { Operation, Sent, TransactionEvidence } from '../../../src/analysis/toolkit.js';
+import type { Operation } from '../../../src/analysis/toolkit.js';
 import { bank, evaluateSent, formatCount, refOf, stepsOf } from '../../../src/analysis/toolkit.js';
 import type { Evaluation } from '../../../src/plugin.js';
 import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
+
+type TransactionEvidence = Parameters<typeof evaluateSent>[1];
+
+type Sent = Parameters<typeof refOf>[0];
 
 /** Checks that every audit finds the initial total of all accounts, which is 0. */
 export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>

@@ -6,7 +6,7 @@
  */
 
 import type { ReportData, Row } from '../../analysis/results/result.js';
-import { SERVERS_MAX } from '../../analysis/stats/theory.js';
+import { SERVERS_MAX } from '../../analysis/stats/theory/erlang.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withConstantRates } from '../../scenario/time-of-day.js';
 import type { StatedQueue } from '../evaluate/steadiness/station.js';

@@ -5,7 +5,7 @@
  * (P. Gibbons, "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). The estimated
  * number of keys is then off by about 0.1 %.
  */
-import type { KeyClass } from '../../analysis/stats/theory.js';
+import type { KeyClass } from '../../analysis/stats/theory/che.js';
 import { KeyMap, sampleHashOf } from '../traces/key-map.js';
 import type { Requests } from '../traces/requests.js';
 

@@ -1,7 +1,8 @@
 /** Miss-ratio curves: replays a trace, batch by batch, through every policy at every size. */
 import type { PolicyName } from '../../../models/kit/eviction/index.js';
 import type { CacheRow } from '../../analysis/results/curves.js';
-import { che, type KeyClass } from '../../analysis/stats/theory.js';
+import type { KeyClass } from '../../analysis/stats/theory/che.js';
+import { che } from '../../analysis/stats/theory.js';
 import { createStreams } from '../../kernel/random.js';
 import { sampleHashOf } from '../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../traces/requests.js';

@@ -1,5 +1,5 @@
 /**
- * Measures causes and remedies from outside the search. `npm run campaign:advice` runs all cases; otherwise there is
+ * Measures causes and remedies from outside the search. `npm run campaign -- advice` runs all cases; otherwise there is
  * one for each kind of decoy. The campaign reads these environment variables:
  *
  * - `ADVICE_LOG`: a file, to which one line of JSON is appended after each case

@@ -1,4 +1,4 @@
-/** Hunts with default settings find known hazards of Redis clients, and nothing in the controls: `npm run campaign:redis`. */
+/** Hunts with default settings find known hazards of Redis clients, and nothing in the controls: `npm run campaign -- redis`. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

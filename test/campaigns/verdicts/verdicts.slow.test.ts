@@ -1,5 +1,5 @@
 /**
- * Measures how often the verdicts of `foretell run` are wrong. `npm run campaign:verdicts` runs all systems and prints
+ * Measures how often the verdicts of `foretell run` are wrong. `npm run campaign -- verdicts` runs all systems and prints
  * the table in docs/explanation/statistics.md. The test suite runs two of them.
  *
  * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that

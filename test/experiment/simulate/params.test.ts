@@ -1,16 +1,8 @@
 /** How models receive structured parameters: delays by operation, routes, names and `unlimited`. */
 import { expect, test } from 'vitest';
 import { compileParams } from '../../../src/experiment/run/simulate/params.js';
-import {
-  count,
-  type DrawByOperation,
-  delay,
-  delays,
-  names,
-  nodes,
-  type ParamsOf,
-  routes,
-} from '../../../src/model/index.js';
+import { count, delay, delays, names, nodes, type ParamsOf, routes } from '../../../src/model/index.js';
+import type { DrawByOperation } from '../../../src/model/params.js';
 import type { ParamSetting } from '../../../src/scenario/scenario.js';
 import { MS, nodeGroup } from '../../support/scenario.js';
 import { createWorld } from '../../support/world.js';

@@ -3,14 +3,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/host/builtin.js';
-import {
-  faultPlans,
-  type Loaded,
-  loadScenario,
-  networks,
-  scenarios,
-  workloads,
-} from '../../../src/host/testing/index.js';
+import { faultPlans, loadScenario, networks, scenarios, workloads } from '../../../src/host/testing/index.js';
+import type { Loaded } from '../../../src/host/testing/load.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Fault } from '../../../src/sim/faults/index.js';

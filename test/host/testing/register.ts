@@ -1,7 +1,8 @@
 /** A register model with a bug, a correct version of it, and scenario files for both. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Loaded, type LoadOptions, loadScenario } from '../../../src/host/testing/index.js';
+import { loadScenario } from '../../../src/host/testing/index.js';
+import type { Loaded, LoadOptions } from '../../../src/host/testing/load.js';
 import type { AnyModel, Model, Request } from '../../../src/model/index.js';
 import { defineModel, duration } from '../../../src/model/index.js';
 

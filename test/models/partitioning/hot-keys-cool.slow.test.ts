@@ -8,7 +8,8 @@ import { dropOthers } from '../../../models/partitioning/hot-keys/cool.js';
 import { read } from '../../../models/partitioning/hot-keys/read.js';
 import type { Ctx, State } from '../../../models/partitioning/hot-keys/state.js';
 import type { Cell } from '../../../models/partitioning/shard.js';
-import type { Call, CallResult, Json, Process, Request, RequestSpec } from '../../../src/model/index.js';
+import type { CallResult, Json, Process, Request, RequestSpec } from '../../../src/model/index.js';
+import type { Call } from '../../../src/model/process.js';
 import { effort } from '../../support/effort.js';
 import { runHotKeys } from './hot-keys.js';
 

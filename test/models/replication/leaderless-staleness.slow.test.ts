@@ -7,7 +7,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { mean } from '../../../src/analysis/stats/interval.js';
-import { kStaleness, type WarsResult, wars } from '../../../src/analysis/stats/theory.js';
+import type { WarsResult } from '../../../src/analysis/stats/theory/wars.js';
+import { kStaleness, wars } from '../../../src/analysis/stats/theory.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { Distribution } from '../../../src/language/distributions/index.js';
 import { once } from '../../support/once.js';

@@ -1,7 +1,8 @@
 /** Work on a slow node takes longer by a factor, whenever it began. Timers and clocks are not affected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { AnyModel, Discipline } from '../../../src/model/index.js';
+import type { Discipline } from '../../../src/kernel/discipline.js';
+import type { AnyModel } from '../../../src/model/index.js';
 import { pause, resume, slowDown, speedUp } from '../../../src/sim/world/lifecycle.js';
 import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 

@@ -2,7 +2,7 @@ about: "The load balancer: each algorithm and health check rule has a test that 
 mutants:
   - name: round robin ignores weights
     source: docs/how-to/load-balancers.md
-    file: src/model/balancing/round-robin.ts
+    file: models/traffic/load-balancer/pick/round-robin.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "credit >= cost"
     replace: "credit > 0"

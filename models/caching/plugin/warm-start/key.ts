@@ -4,8 +4,11 @@
  * The capacity enters as the characteristic time, after which an unused entry is evicted (Che, Tung and Wang,
  * "Hierarchical Web Caching Systems", IEEE JSAC 2002). Times are in ns, and rates are per ns.
  */
+
 import { exp, log } from '../../../../src/model/index.js';
-import { type Stream, sumOf } from '../../../../src/plugin.js';
+import { type createStreams, sumOf } from '../../../../src/plugin.js';
+
+type Stream = ReturnType<ReturnType<typeof createStreams>['named']>;
 
 /**
  * A stream of lookups in which each gap is a dead time plus an exponential wait. The misses of a cache in front of this

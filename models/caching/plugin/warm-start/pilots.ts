@@ -4,20 +4,17 @@
  * Every operation of a pilot run has a key of its own. It therefore misses in every cache, and its key identifies it at
  * any distance from the client, even behind a queue. The load is reduced, so that the misses overload nothing.
  */
+
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
-import {
-  type ClientGroup,
-  createStreams,
-  type NodeGroup,
-  type Preparation,
-  type Preparer,
-  put,
-  type Scenario,
-  sumOf,
-} from '../../../../src/plugin.js';
+import type { Family } from '../../../../src/plugin.js';
+import { createStreams, type NodeGroup, put, type Scenario, sumOf } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
-import type { Flow } from './load.js';
+import type { ClientGroup, Flow } from './load.js';
+
+export type Preparer = Family['preparations'][number];
+
+export type Preparation = NonNullable<ReturnType<Preparer>>;
 
 export type Pilot = Parameters<Preparer>[1];
 

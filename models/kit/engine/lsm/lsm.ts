@@ -1,7 +1,7 @@
 /**
  * A log-structured merge tree with a write-ahead log, memtables, one flush and one compaction at a time, and write stalls.
  *
- * Source: the RocksDB wiki, "Write Stalls" and "RocksDB Tuning Guide". `npm run bench:rocksdb` compares it with RocksDB.
+ * Source: the RocksDB wiki, "Write Stalls" and "RocksDB Tuning Guide". `npm run bench -- rocksdb` compares it with RocksDB.
  */
 import { type Instant, SECOND } from '../../../../src/model/index.js';
 import { KIB } from '../settings.js';

@@ -2,13 +2,16 @@
  * Builds the message history of each subscription at the end of a run, including the messages that are still queued.
  */
 
-import type { Flow, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { Flow } from '../../../../src/analysis/toolkit.js';
 import { firstOk } from '../../../../src/analysis/toolkit.js';
-import type { ObservedGroup as Group, ObservedRun } from '../../../../src/plugin.js';
+import type { ObservedNode, ObservedRun } from '../../../../src/plugin.js';
 import { groupedBy } from '../../../../src/plugin.js';
-import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../api.js';
+import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
+import type { MessageHistory, Transfer } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
+
+type Group = ObservedNode['group'];
 
 interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];

@@ -1,5 +1,5 @@
 /** Propagates requests along the calls of the graph, which gives each visit its ratio to the requests of its source. */
-import { trafficEquations } from '../../../analysis/stats/theory.js';
+import { trafficEquations } from '../../../analysis/stats/theory/jackson.js';
 import type { Visit } from './visit.js';
 
 /**

@@ -4,14 +4,9 @@
  * All clients must use the same front node, and that node must forward to a single group of stations.
  */
 
-import {
-  forkJoin,
-  isStable,
-  powerOfChoices,
-  redundancy,
-  type Theory,
-  tailAtScale,
-} from '../../../analysis/stats/theory.js';
+import type { Theory } from '../../../analysis/stats/theory/prediction.js';
+import { isStable } from '../../../analysis/stats/theory/prediction.js';
+import { forkJoin, powerOfChoices, redundancy, tailAtScale } from '../../../analysis/stats/theory.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import type { Spread } from '../../../model/model.js';
 import type { Scenario } from '../../../scenario/scenario.js';

@@ -1,5 +1,5 @@
 /** Indexes the predictions for a scenario by the result rows that they belong to. */
-import type { Theory } from '../../../analysis/stats/theory.js';
+import type { Theory } from '../../../analysis/stats/theory/prediction.js';
 import { rowKey, rowOf } from './row-key.js';
 
 /** A theory and the station that it describes. For a network of queues, each prediction names its own station. */

@@ -5,7 +5,7 @@
  */
 
 import type { LoadedQueue } from '../../../analysis/stats/correlation.js';
-import { momentsOf } from '../../../analysis/stats/theory.js';
+import { momentsOf } from '../../../analysis/stats/theory/mg1.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';

@@ -1,7 +1,7 @@
 /**
  * Predicts the latency that clients of a station see, including the time at the stations that it forwards requests to.
  */
-import { quantilesThrough } from '../../../analysis/stats/theory.js';
+import { quantilesThrough } from '../../../analysis/stats/theory/tandem.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { TheoryStation } from '../../run/stated-stations.js';

@@ -1,6 +1,6 @@
 /** Keys of result rows, to match predictions with measured values. */
 
-import type { Prediction } from '../../../analysis/stats/theory.js';
+import type { Prediction } from '../../../analysis/stats/theory/prediction.js';
 
 export interface RowName {
   readonly metric: string;

@@ -1,5 +1,5 @@
 /** Definition of a theory for the command line: names, documentation, arguments and computation. */
-import type { Steady } from '../../../analysis/stats/theory.js';
+import type { Steady } from '../../../analysis/stats/theory/prediction.js';
 import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 
 interface Described {

@@ -4,19 +4,19 @@
  * The formulas are in `src/analysis/stats`.
  */
 
+import { momentsOf } from '../../../analysis/stats/theory/mg1.js';
+import { theoryOfQueue } from '../../../analysis/stats/theory/of-queue.js';
+import type { Steady } from '../../../analysis/stats/theory/prediction.js';
+import type { PriorityClass } from '../../../analysis/stats/theory/priority.js';
 import {
   allenCunneen,
   halfinWhitt,
   kingman,
   mg1,
-  momentsOf,
-  type PriorityClass,
   priorities,
   processorSharing,
-  type Steady,
   squareRootStaffing,
   srpt,
-  theoryOfQueue,
 } from '../../../analysis/stats/theory.js';
 import { andThen } from '../../../language/arguments.js';
 import type { Distribution } from '../../../language/distributions/index.js';

@@ -1,6 +1,6 @@
 /** Reads measurements of concurrency and throughput from a CSV file with a header line. */
 
-import type { Measurement } from '../../../analysis/stats/theory.js';
+import type { Measurement } from '../../../analysis/stats/theory/usl.js';
 import { didYouMean } from '../../../language/suggest.js';
 import { readText } from '../../files/read-write.js';
 import { UsageError } from '../exit.js';

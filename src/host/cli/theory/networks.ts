@@ -3,19 +3,19 @@
  *
  * The formulas are in `src/analysis/stats`.
  */
+
+import type { OpenStation, Route } from '../../../analysis/stats/theory/jackson.js';
+import type { ClosedStation } from '../../../analysis/stats/theory/mva.js';
+import { CLOSED_CUSTOMERS_MAX } from '../../../analysis/stats/theory/mva.js';
+import { usl } from '../../../analysis/stats/theory/usl.js';
 import {
-  CLOSED_CUSTOMERS_MAX,
-  type ClosedStation,
   forkJoin,
   jackson,
   little,
   mva,
-  type OpenStation,
   powerOfChoices,
-  type Route,
   redundancy,
   tailAtScale,
-  usl,
 } from '../../../analysis/stats/theory.js';
 import { andThen } from '../../../language/arguments.js';
 import { ok } from '../../../language/expression.js';

@@ -3,7 +3,7 @@
  *
  * The formulas are in `src/analysis/stats`.
  */
-import { kStalenessTheory, quorumDelays } from '../../../analysis/stats/theory.js';
+import { kStalenessTheory, quorumDelays } from '../../../analysis/stats/theory/quorums.js';
 import { andThen } from '../../../language/arguments.js';
 import { fail, ok } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';

@@ -3,15 +3,16 @@
  *
  * The formulas are in `src/analysis/stats`.
  */
+
+import { equalBatches } from '../../../analysis/stats/theory/batches.js';
+import { lossSystem } from '../../../analysis/stats/theory/mmck.js';
 import {
   batches,
-  equalBatches,
   erlangA,
   finiteSource,
   geometricBatches,
   gim1,
   infiniteServers,
-  lossSystem,
   mdc,
   mg1,
   mmc,

@@ -1,5 +1,5 @@
 /** Parsers for the option values of `foretell theory`: times, distributions, and compound values such as `web:100/s`. */
-import { SERVERS_MAX } from '../../../analysis/stats/theory.js';
+import { SERVERS_MAX } from '../../../analysis/stats/theory/erlang.js';
 import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 import { all, andThen } from '../../../language/arguments.js';
 import {

@@ -10,7 +10,7 @@ import {
   formatRate,
   formatRatio,
 } from '../../../analysis/format.js';
-import type { Prediction, Theory } from '../../../analysis/stats/theory.js';
+import type { Prediction, Theory } from '../../../analysis/stats/theory/prediction.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { isRequired } from '../../../language/argument-spec.js';
 import { CATALOGUE } from './catalogue.js';

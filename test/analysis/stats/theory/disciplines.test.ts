@@ -1,9 +1,10 @@
 /** Compares the formulas for queue disciplines with multi-class Markov chains and a small independent simulation. */
 import { describe, expect, test } from 'vitest';
+import { halfinWhittDelay } from '../../../../src/analysis/stats/theory/approximations.js';
+import type { Steady } from '../../../../src/analysis/stats/theory/prediction.js';
 import {
   allenCunneen,
   halfinWhitt,
-  halfinWhittDelay,
   infiniteServers,
   kingman,
   mdc,
@@ -11,7 +12,6 @@ import {
   mmc,
   priorities,
   processorSharing,
-  type Steady,
   squareRootStaffing,
   srpt,
 } from '../../../../src/analysis/stats/theory.js';

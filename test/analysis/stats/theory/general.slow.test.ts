@@ -1,8 +1,9 @@
 /** Compares the formulas for general distributions with phase-type Markov chains, integral equations and special cases. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { laplaceComplement } from '../../../../src/analysis/stats/theory/laplace.js';
 import { mdcWait } from '../../../../src/analysis/stats/theory/mdc.js';
-import { gim1, laplaceComplement, mdc, mg1, mmc } from '../../../../src/analysis/stats/theory.js';
+import { gim1, mdc, mg1, mmc } from '../../../../src/analysis/stats/theory.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
 import { average, explore, type Step, steady, survival } from './chain.js';
 import { expectClose, relativeError, statistic } from './metrics.js';

@@ -1,15 +1,10 @@
 /** Tests Little's law, and the Universal Scalability Law with its fitting procedure. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  fitUsl,
-  isStable,
-  little,
-  type Measurement,
-  usl,
-  uslPeak,
-  uslThroughput,
-} from '../../../../src/analysis/stats/theory.js';
+import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
+import type { Measurement } from '../../../../src/analysis/stats/theory/usl.js';
+import { usl, uslPeak, uslThroughput } from '../../../../src/analysis/stats/theory/usl.js';
+import { fitUsl, little } from '../../../../src/analysis/stats/theory.js';
 import { createStreams } from '../../../../src/kernel/random.js';
 import { expectClose, statistic } from './metrics.js';
 

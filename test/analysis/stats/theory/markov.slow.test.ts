@@ -1,9 +1,9 @@
 /** Compares the formulas for Markovian queues with numerical solutions of their Markov chains. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { equalBatches } from '../../../../src/analysis/stats/theory/batches.js';
 import {
   batches,
-  equalBatches,
   erlangA,
   finiteSource,
   geometricBatches,

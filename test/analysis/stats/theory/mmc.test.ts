@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { erlangB, erlangC, isStable, mmc } from '../../../../src/analysis/stats/theory.js';
+import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
+import { erlangB, erlangC, mmc } from '../../../../src/analysis/stats/theory.js';
 import { average, explore, steady, survival } from './chain.js';
 import { expectClose, relativeError, statistic } from './metrics.js';
 

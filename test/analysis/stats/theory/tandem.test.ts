@@ -1,6 +1,7 @@
 /** Compares the sojourn time through several queues in series with closed-form distributions. */
 import { describe, expect, test } from 'vitest';
-import { mmc, quantilesThrough } from '../../../../src/analysis/stats/theory.js';
+import { quantilesThrough } from '../../../../src/analysis/stats/theory/tandem.js';
+import { mmc } from '../../../../src/analysis/stats/theory.js';
 import { quantile } from '../../../../src/language/distributions/index.js';
 import { expectClose, statistic } from './metrics.js';
 

@@ -10,7 +10,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type WarsResult, wars } from '../../../../src/analysis/stats/theory.js';
+import type { WarsResult } from '../../../../src/analysis/stats/theory/wars.js';
+import { wars } from '../../../../src/analysis/stats/theory.js';
 import { exp } from '../../../../src/kernel/math.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
 

@@ -5,7 +5,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type Drawn, type Wars, wars } from '../../../../src/analysis/stats/theory.js';
+import type { Drawn, Wars } from '../../../../src/analysis/stats/theory/wars.js';
+import { wars } from '../../../../src/analysis/stats/theory.js';
 import { exp } from '../../../../src/kernel/math.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
 

@@ -9,7 +9,8 @@ import { join } from 'node:path';
 import { accept } from '../../../../models/caching/redis/connection.js';
 import { restore } from '../../../../models/caching/redis/replication.js';
 import type { Ctx } from '../../../../models/caching/redis/types.js';
-import { EPOCH_MS, MILLISECOND, type Socket } from '../../../../src/model/index.js';
+import { EPOCH_MS, MILLISECOND } from '../../../../src/model/index.js';
+import type { Socket } from '../../../../src/model/program.js';
 
 export const hasRedis70 = /v=7\.0\./.test(String(spawnSync('redis-server', ['--version']).stdout));
 

@@ -1,4 +1,4 @@
-/** Replays the measurements of RocksDB 7.8.3 that `npm run bench:rocksdb -- --save` recorded. */
+/** Replays the measurements of RocksDB 7.8.3 that `npm run bench -- rocksdb --save` recorded. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { defaultTree, longAndShort } from '../../../../bench/rocksdb/long-runs.js';

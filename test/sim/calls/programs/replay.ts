@@ -1,6 +1,7 @@
 /** Replays a measurement: one node makes scripted calls under a policy, and the servers respond as scripted. */
 import { expect } from 'vitest';
-import type { Failure, Policy, Request } from '../../../../src/model/index.js';
+import type { Policy, Request } from '../../../../src/model/index.js';
+import type { Failure } from '../../../../src/model/message.js';
 import { type Ctx, modelOf } from '../../../support/world.js';
 import { run } from '../running.js';
 

@@ -1,5 +1,6 @@
 /** A scripted node with one resource. It logs each event with its time. */
-import type { AnyModel, Resource, ServeOptions } from '../../../../src/model/index.js';
+import type { AnyModel, Resource } from '../../../../src/model/index.js';
+import type { ServeOptions } from '../../../../src/model/job.js';
 import { type Ctx, MS, modelOf, pair } from '../../../support/world.js';
 
 export interface Driven {

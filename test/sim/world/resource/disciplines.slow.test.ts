@@ -1,7 +1,8 @@
 /** Compares each queueing discipline with a slow reference simulator on random lists of jobs. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Discipline, Resource } from '../../../../src/model/index.js';
+import type { Discipline } from '../../../../src/kernel/discipline.js';
+import type { Resource } from '../../../../src/model/index.js';
 import { drive, type Job } from './drive.js';
 import { fluid, stepByStep } from './reference.js';
 

@@ -1,7 +1,7 @@
 /** Pauses and crashes, for each discipline. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Discipline } from '../../../../src/model/index.js';
+import type { Discipline } from '../../../../src/kernel/discipline.js';
 import { crash, pause, resume, start } from '../../../../src/sim/world/lifecycle.js';
 import { drive, type Event, type Job } from './drive.js';
 

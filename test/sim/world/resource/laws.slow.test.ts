@@ -7,9 +7,9 @@
 import { expect, test } from 'vitest';
 import { meanOf } from '../../../../src/analysis/metrics/histogram.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
+import type { Discipline } from '../../../../src/kernel/discipline.js';
 import { createStreams } from '../../../../src/kernel/random.js';
 import { type Distribution, quantile } from '../../../../src/language/distributions/index.js';
-import type { Discipline } from '../../../../src/model/index.js';
 import { drive, type Job } from './drive.js';
 
 const RUNS = 24;

@@ -1,5 +1,7 @@
 /** Slow reference implementations of resources. They use plain lists and no events, so they are easy to verify. */
-import type { Discipline, Resource } from '../../../../src/model/index.js';
+
+import type { Discipline } from '../../../../src/kernel/discipline.js';
+import type { Resource } from '../../../../src/model/index.js';
 import type { Fate, Job } from './drive.js';
 
 interface Customer extends Job {

@@ -1,0 +1,28 @@
+/** Interleaved weighted round robin. */
+import type { Candidate, Picker } from '../../../../src/model/index.js';
+
+/**
+ * At its turn, a server earns credit equal to its weight. It is picked when its
+ * credit reaches the largest weight of any server.
+ */
+export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
+  const credits = servers.map(() => 0);
+  let cost: number | undefined;
+  let turn = 0;
+  return {
+    pick(allowed) {
+      if (!servers.some(allowed)) return undefined;
+      cost ??= servers.reduce((most, { weight }) => Math.max(most, weight), 0);
+      for (;;) {
+        const server = servers[turn++ % servers.length]!;
+        if (!allowed(server)) continue;
+        const credit = credits[server.index]! + server.weight;
+        credits[server.index] = credit % cost;
+        if (credit >= cost) return server;
+      }
+    },
+    weightChanged() {
+      cost = undefined;
+    },
+  };
+}

@@ -1,0 +1,36 @@
+/**
+ * Runs a check that is too long for the test suite. CONTRIBUTING.md describes each of them.
+ *
+ *     npm run campaign -- NAME [ARGUMENTS]
+ */
+import { BUILD, runByName } from './support/by-name.mjs';
+
+const VITEST = 'CAMPAIGN=1 vitest run --config test/vitest.config.ts';
+const ZOO = 'node test/zoo/zoo.mjs';
+const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10000`;
+
+const CAMPAIGNS = {
+  advice: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/advice`],
+  'bad-input': [BUILD, `${VITEST} test/campaigns/bad-input`],
+  coverage: [BUILD, 'node test/coverage-campaign.mjs'],
+  errata: [BUILD, 'node test/zoo/errata.mjs'],
+  fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
+  full: [
+    BUILD,
+    `${ZOO} --campaigns 1`,
+    `${ZOO} --clean 300`,
+    'vitest run --config test/campaigns/vitest.config.ts --maxWorkers 2',
+  ],
+  generator: [BUILD, `${VITEST} test/generator`],
+  log: [BUILD, hunt('streaming/log-hunt.yaml')],
+  'node-versions': ['node test/node-versions.mjs'],
+  page: [BUILD, `${VITEST} test/host/page -t digest`],
+  raft: [BUILD, 'node test/zoo/raft.mjs'],
+  redis: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`],
+  'test-cpu': ['node test/cpu.mjs'],
+  verdicts: [BUILD, `${VITEST} test/campaigns/verdicts`],
+  zoo: [BUILD, ZOO],
+};
+
+const [name, ...args] = process.argv.slice(2);
+process.exitCode = runByName(CAMPAIGNS, name, args);
