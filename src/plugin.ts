@@ -9,12 +9,13 @@
  */
 
 export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';
+export type { Explainer } from './analysis/check/explainer.js';
 export { WHOLE_SYSTEM } from './analysis/cost.js';
 export { isOwnKeys } from './analysis/history/own-keys.js';
 export { eventsOf, resultOf } from './analysis/observed.js';
-export type { Chart, Spec } from './analysis/results/chart.js';
-export type { ReportData } from './analysis/results/result.js';
-export type { SweepResult } from './analysis/results/sweep.js';
+export type { Span, Spec } from './analysis/results/chart.js';
+export type { ReportData, Row } from './analysis/results/result.js';
+export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { RunRecord } from './analysis/run-record.js';
 export { courseOf } from './experiment/evaluate/group-sizes/course.js';
 export { afterName } from './experiment/evaluate/statistics/measures.js';
@@ -24,6 +25,7 @@ export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
 export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
+export type { Stream } from './kernel/random.js';
 export { createStreams } from './kernel/random.js';
 export { andThen, quantityOf } from './language/arguments.js';
 export { openLoop } from './language/arrivals/index.js';
@@ -40,6 +42,7 @@ export { didYouMean, oneOf } from './language/suggest.js';
 export { groupsCalledBy, groupsNamed, reachedFrom } from './scenario/called-groups.js';
 export { transactionsAt, unseenWrites } from './scenario/expectations/client-keywords.js';
 export { withoutWindow } from './scenario/expectations/index.js';
+export type { Subject } from './scenario/expectations/keyword.js';
 export {
   type Evidence,
   type ExpectationData,
@@ -56,15 +59,18 @@ export type {
   FamilyChart,
   NodeGroup,
   NoteWriter,
+  Predictor,
+  Preparer,
   Product,
   Proposer,
   Scenario,
 } from './scenario/scenario.js';
+export type { Group } from './sim/declared-groups.js';
 export { type Groups, namesOf } from './sim/declared-groups.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { readCallee } from './sim/steps/callee.js';
-export type { Execution } from './sim/steps/execution.js';
+export type { Execution, RunStep } from './sim/steps/execution.js';
 export { allSteps, groupsCalled } from './sim/steps/parts.js';
 export { readStepArguments, stepsIn } from './sim/steps/shared-syntax.js';
 export type { OnNode, Step, StepKeyword } from './sim/steps/step.js';

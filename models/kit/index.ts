@@ -20,6 +20,7 @@ export {
   loadsOf,
   member,
   mergeRange,
+  mix32,
   movementOf,
   ownersOf,
   partitionerOf,

@@ -1,5 +1,5 @@
 /** A DNS cache that callers share. Its answers carry the remaining TTL, so TTLs do not add up in a chain of caches. */
-import type { ControlPlane } from '../../src/model/index.js';
+import type { ControlPlane, NameQuery } from '../../src/model/index.js';
 import {
   type Context,
   change,
@@ -17,8 +17,6 @@ import {
 import { shared } from '../kit/params.js';
 import { rule } from '../kit/rule.js';
 import { NOT_A_SERVER } from './routing/record.js';
-
-type NameQuery = Parameters<ControlPlane['lookUp']>[1];
 
 /** `undefined` if the name server does not respond. */
 type Answer = ReturnType<ControlPlane['lookUp']>;

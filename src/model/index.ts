@@ -18,6 +18,7 @@ export { change, withChanges } from './change.js';
 export type { Context, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type {
   ControlPlane,
+  Deployment,
   DesiredChanged,
   EndpointsChanged,
   Instance,
@@ -96,9 +97,11 @@ export {
   size,
   steps,
 } from './params.js';
+export type { NameQuery } from './places.js';
 export { nameService, rankByPlace, tiersByRank } from './places.js';
 export type { Callee, Policy } from './policy.js';
-export type { Process } from './process.js';
+export type { Call, Process } from './process.js';
+export type { Socket, SocketEvents } from './program.js';
 export { EPOCH_MS } from './program.js';
 export { type Given, numbersByKeyClass, structured } from './structured.js';
 export { type ServerHost, tcpServer } from './tcp-server.js';
@@ -115,5 +118,3 @@ export {
   TXN,
   valueAfter,
 } from './transaction.js';
-export type { Socket, SocketEvents } from './program.js';
-export type { Call } from './process.js';

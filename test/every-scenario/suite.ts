@@ -88,6 +88,7 @@ const BEGIN_BADLY = [
   'caching/cold-restart.yaml',
   'coordination/lease-length.yaml',
   'regions/cells.yaml',
+  'regions/dns-resolver.yaml',
   'regions/slow-zone.yaml',
   'streaming/catch-up.yaml',
   'streaming/rolling-restart.yaml',

@@ -1,5 +1,6 @@
 /** Collects time series for the cache charts: hits, fetches, the load on the store, and client latency. */
 
+import type { Metrics } from '../../../src/analysis/toolkit.js';
 import {
   countOf,
   finiteCountOf,
@@ -19,8 +20,6 @@ import {
   sumOf,
 } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
-
-type Metrics = Parameters<typeof windowsOf>[0];
 
 type OperationStats = ReturnType<typeof windowsOf>[number];
 

@@ -17,7 +17,7 @@ import {
   windowStep,
   wrap,
 } from '../../../reports/charts/toolkit.js';
-import type { Spec, SweepResult } from '../../../src/plugin.js';
+import type { Span, Spec, SweepPoint } from '../../../src/plugin.js';
 import type { CacheOverTime } from './cache-definition.js';
 
 /** The name of the hit ratio in the rows of a result. */
@@ -30,7 +30,7 @@ export type CacheVariant = CacheOverTime & {
   readonly name: string;
   /** The name for use in a sentence. */
   readonly fullName: string;
-  readonly expectations: NonNullable<SweepResult['points'][number]['expectations']>;
+  readonly expectations: NonNullable<SweepPoint['expectations']>;
 };
 type Window = CacheOverTime['windows'][number];
 
@@ -168,7 +168,7 @@ interface Place {
 function layers(variant: CacheVariant, metric: Metric, { y, top, width, isFirst, isTop }: Place): Spec[] {
   const windows = measuredOf(variant);
   const step = windowStep(variant.windows);
-  const span: readonly [number, number] = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)];
+  const span: Span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)];
   const faults = variant.faults.map(({ text, at_s, for_s }) => ({
     text,
     kind: text.split(/[ :]/)[0]!,

@@ -1,15 +1,11 @@
 /** Explains a stale read: which cache served it, how the old value got there, and how long it stayed. */
 
-import type { Operation } from '../../../src/analysis/toolkit.js';
+import type { Operation, StaleRead } from '../../../src/analysis/toolkit.js';
 import { formatCount, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
 import { formatDuration } from '../../../src/model/index.js';
-import type { Family } from '../../../src/plugin.js';
+import type { Explainer } from '../../../src/plugin.js';
 import { eventsOf } from '../../../src/plugin.js';
 import { cacheHits } from '../api.js';
-
-type Explainer = Family['explanations'][number];
-
-type StaleRead = Parameters<NonNullable<Explainer['staleRead']>>[0];
 
 type Record = Parameters<NonNullable<Explainer['versionSource']>>[0];
 type StoreDuring = Parameters<NonNullable<Explainer['staleRead']>>[2];

@@ -5,13 +5,13 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import type { NodeGroup, Scenario } from '../../../src/plugin.js';
+import type { NodeGroup, Preparer, Scenario } from '../../../src/plugin.js';
 import { isOwnKeys, sumOf } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
 import { pastOf } from './warm-start/past.js';
-import type { Preparation, Preparer } from './warm-start/pilots.js';
+import type { Initial } from './warm-start/pilots.js';
 import { cachesOf, type Pilot, plainVariant } from './warm-start/pilots.js';
 import { type SteadyStates, steadyStates } from './warm-start/steady.js';
 import { type Usage, usagesOf } from './warm-start/usage.js';
@@ -45,7 +45,7 @@ const startsWarm = ({ params }: NodeGroup, { warmUp, warmUpBy, hadWarmUp = false
   (params.start === 'auto' && (warmUp > 0 || warmUpBy.kind !== 'time' || hadWarmUp));
 
 const initialOf =
-  (usages: readonly Usage[], states: SteadyStates): Preparation['initial'] =>
+  (usages: readonly Usage[], states: SteadyStates): Initial =>
   (name, node, seed): Start | undefined => {
     const usage = usages.find(({ group }) => group.name === name);
     return usage && ((behaviour) => pastOf(usage, states, node, seed, behaviour));
@@ -56,7 +56,7 @@ function withMeasuredRates(
   scenario: Scenario,
   pilot: Pilot,
   flows: readonly Flow[],
-  initial: Preparation['initial'],
+  initial: Initial,
 ): readonly Flow[] {
   const from = Math.max(...flows.map(({ clients }) => clients.from));
   const span = Math.min(OPERATIONS_PER_ROUND / sumOf(flows, ({ rate }) => rate), scenario.duration);

@@ -7,15 +7,13 @@ import {
   MILLISECOND,
   type Process,
 } from '../../../src/model/index.js';
-import type { Execution, Groups, OnNode, Read } from '../../../src/plugin.js';
+import type { Execution, Groups, Read, RunStep } from '../../../src/plugin.js';
 import { fail, ok, readCallee } from '../../../src/plugin.js';
 import { fencingToken } from '../../kit/fencing.js';
 import { reportAdmission } from '../../kit/schedule.js';
 import type { Ctx, Grant } from '../client/client.js';
 import { leaseOf, type Params } from '../locks/params.js';
 import { locks } from '../locks.js';
-
-export type RunStep = ReturnType<OnNode['inOrder']>;
 
 /** A lock or a leadership that the node holds. */
 interface Held extends Pick<Grant, 'token' | 'validFor'> {

@@ -1,4 +1,5 @@
 /** Charts who held a lock, or led, around the first violation of `mutual-exclusion` or `fenced`. */
+import type { Counterexample } from '../../../reports/charts/toolkit.js';
 import { counterexampleChart, FAILING, OKABE_ITO, seconds } from '../../../reports/charts/toolkit.js';
 import { formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../../../src/plugin.js';
@@ -6,8 +7,6 @@ import { lockOf } from '../../kit/fencing.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';
 import { fenced, mutualExclusion, type OfGroup } from './safety.js';
 import { bothText, faultsBehind, firstStaleWrite, nameOf, overlapsOf } from './violations.js';
-
-type Counterexample = NonNullable<ReturnType<Parameters<typeof counterexampleChart>[0]>>[number];
 
 const BARS_MAX = 300;
 const COLORS = {

@@ -1,14 +1,13 @@
 /** `with lock`: runs the nested steps while the node holds a lock. */
 
 import { type Duration, demand, type Json, type Process } from '../../../src/model/index.js';
-import type { Execution, Groups, OnNode, Read, Step, StepKeyword } from '../../../src/plugin.js';
+import type { Execution, Groups, OnNode, Read, RunStep, Step, StepKeyword } from '../../../src/plugin.js';
 import { andThen, durationNotation, ok, readStepArguments } from '../../../src/plugin.js';
 import type { Guard } from '../../kit/schedule.js';
 import { holdings } from '../api.js';
 import type { Grant, LockClient } from '../client/client.js';
 import { KUBERNETES, type Params } from '../locks/params.js';
 import { connect } from './connect.js';
-import type { RunStep } from './guarded.js';
 import { readService, runGuarded } from './guarded.js';
 import { type LockStep, lockSteps, lockTimes } from './lock-times.js';
 

@@ -17,11 +17,9 @@ import {
   timeAxis,
   timePanel,
 } from '../../../reports/charts/toolkit.js';
-import type { FamilyChart, ReportData, Spec } from '../../../src/plugin.js';
+import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
 import { greatest } from '../../../src/plugin.js';
 import { type BacklogRow, backlogData } from './backlog-data.js';
-
-type Span = readonly [number, number];
 
 /**
  * A backlog counts as drained once it falls to this fraction of its peak. It rarely reaches zero, because some

@@ -13,7 +13,7 @@ import {
   timeAxis,
   timePanel,
 } from '../../../reports/charts/toolkit.js';
-import type { FamilyChart, ReportData, Spec } from '../../../src/plugin.js';
+import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
 import { greatest, groupedBy } from '../../../src/plugin.js';
 import { deliveriesData } from './deliveries-data.js';
 
@@ -40,7 +40,7 @@ function spec(data: ReportData): Spec {
     message,
     redelivered,
   }));
-  const span: readonly [number, number] = [
+  const span: Span = [
     0,
     Math.min(data.detail.duration_s, 1.05 * highest(rows.map(({ responded_s }) => responded_s)) || 1),
   ];

@@ -1,6 +1,13 @@
 /** Expectations about the messages of a broker or a group of consumers: loss, duplicates, order and lag. */
 
-import type { ExpectationData, ExpectationKeyword, Groups, Read } from '../../../src/plugin.js';
+import type {
+  ExpectationData,
+  ExpectationKeyword,
+  Group,
+  Groups,
+  Read,
+  Subject,
+} from '../../../src/plugin.js';
 import {
   andThen,
   describe,
@@ -13,7 +20,6 @@ import {
   quantityOf,
   readExpression,
   readWithin,
-  type wholeGroup,
   withoutBound,
   withoutWindow,
 } from '../../../src/plugin.js';
@@ -22,10 +28,6 @@ import type { DeliveryName } from './check-delivery.js';
 import { type DeliveryCheckOptions, evaluateDelivery, ofKeyClass } from './check-delivery.js';
 import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
-
-type Subject = Parameters<typeof wholeGroup>[0];
-
-type Group = NonNullable<ReturnType<Groups['get']>>;
 
 type Cursor = Subject['rest'];
 

@@ -2,12 +2,10 @@
 
 import { formatCount } from '../../../src/analysis/toolkit.js';
 import { formatRatio } from '../../../src/model/index.js';
-import type { ReportData } from '../../../src/plugin.js';
+import type { Row } from '../../../src/plugin.js';
 import { type NodeGroup, sumOf } from '../../../src/plugin.js';
 import type { Outcomes, ReleaseTotals } from '../channels.js';
 import type { Observed } from './observed.js';
-
-type Row = ReportData['result']['rows'][number];
 
 /** A failure ratio counts as increased if it exceeds the earlier ratio by this many standard errors. */
 const SIGNIFICANT = 3;

@@ -1,4 +1,5 @@
 /** Charts what a dashboard would show beside what users experienced, with the periods in which alerts fire, for one run. */
+import type { Line } from '../../../reports/charts/toolkit.js';
 import {
   boundsOf,
   FAILING,
@@ -14,6 +15,7 @@ import {
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
+import type { Span } from '../../../src/plugin.js';
 import { courseOf, defineDataset, eventsOf, type FamilyChart, groupedBy } from '../../../src/plugin.js';
 import { dashboard } from '../channels.js';
 import { MONITORING } from '../monitoring/params.js';
@@ -27,9 +29,7 @@ const POINTS_MAX = 600;
 interface Data {
   readonly course: Course;
   /** For each scraped group, the dashboard's lines, keyed by the unit of their panel. */
-  readonly targets: readonly Readonly<
-    Record<'1/s' | 'ratio' | 'ms', Omit<Panel['lines'][number], 'color'>>
-  >[];
+  readonly targets: readonly Readonly<Record<'1/s' | 'ratio' | 'ms', Omit<Line, 'color'>>>[];
   readonly level: ReturnType<typeof courseOf>;
 }
 
@@ -70,7 +70,7 @@ export const dashboardChart: FamilyChart = {
   applies: (data) => dashboardData.in(data) !== undefined,
   spec(data) {
     const { course, targets, level } = dashboardData.in(data)!;
-    const span: readonly [number, number] = [0, level.duration_s];
+    const span: Span = [0, level.duration_s];
     const periods = course.pages.map(({ alert, from, to = Infinity }) => ({
       from_s: from / SECOND,
       to_s: Math.min(span[1], to / SECOND),

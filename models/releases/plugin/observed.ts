@@ -1,10 +1,8 @@
 /** Collects the releases of each run, and adds facts that neither the rollout controller nor the monitoring can see. */
-import type { windowsOf } from '../../../src/analysis/toolkit.js';
+import type { Metrics } from '../../../src/analysis/toolkit.js';
 import type { RunRecord, Scenario } from '../../../src/plugin.js';
 import { courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf } from './groups.js';
-
-type Metrics = Parameters<typeof windowsOf>[0];
 
 export interface ObservedRelease extends Released {
   readonly seed: string;

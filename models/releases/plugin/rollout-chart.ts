@@ -1,4 +1,5 @@
 /** Charts the nodes by version, the events of the releases, and what users experienced, for one run. */
+import type { Line } from '../../../reports/charts/toolkit.js';
 import {
   boundsOf,
   INK,
@@ -11,6 +12,7 @@ import {
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
+import type { Span } from '../../../src/plugin.js';
 import {
   courseOf,
   type DatasetRun,
@@ -25,8 +27,6 @@ import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
 import { type Observed, observedIn } from './observed.js';
-
-type Line = Panel['lines'][number];
 
 type SizeCourse = ReturnType<typeof courseOf>;
 
@@ -73,7 +73,7 @@ export const rolloutChart: FamilyChart = {
   leads: (data, bound) => bound !== undefined && isAbout(data, bound),
   spec(data) {
     const { releases, groups, level } = rolloutData.in(data)!;
-    const span: readonly [number, number] = [0, level.duration_s];
+    const span: Span = [0, level.duration_s];
     const [lead] = boundsOf(data);
     const ends = releases.map(endText);
     const seed = data.result.seeds.length > 1 ? ` (seed ${data.detail.seed})` : '';

@@ -1,10 +1,8 @@
 /** The strategies. Each moves the group towards a goal as far as it can now, and is applied again after every change. */
-import type { ControlPlane, Instance } from '../../../src/model/index.js';
+import type { Deployment, Instance } from '../../../src/model/index.js';
 import { QUARTER } from './params.js';
 import { limitsOf, partOf, rescale, roll } from './replica-sets.js';
 import type { Ctx, Delivery, State } from './state.js';
-
-type Deployment = NonNullable<ReturnType<ControlPlane['deployment']>>;
 
 /** `version` is to run on this share of the nodes, and `baseline` on the others. */
 export interface Goal {

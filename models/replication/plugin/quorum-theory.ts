@@ -8,12 +8,10 @@
 
 import { kStaleness, missProbability, wars } from '../../../src/analysis/stats/theory.js';
 import type { MeasuresSpec } from '../../../src/model/index.js';
-import type { Distribution, Family, NodeGroup, Scenario } from '../../../src/plugin.js';
+import type { Distribution, NodeGroup, Predictor, Scenario } from '../../../src/plugin.js';
 import { afterName, mean } from '../../../src/plugin.js';
 import type { Quorums } from '../quorums-trait.js';
 import { quorumsTrait } from '../quorums-trait.js';
-
-type Predictor = Family['predictions'][number];
 
 type WarsResult = ReturnType<typeof wars>;
 

@@ -1,4 +1,5 @@
 /** Charts the starts of a scheduled operation around the first period that violates an expectation. */
+import type { Counterexample } from '../../../reports/charts/toolkit.js';
 import { counterexampleChart, FAILING, OKABE_ITO } from '../../../reports/charts/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import { type DatasetRun, defineDataset, type FamilyChart } from '../../../src/plugin.js';
@@ -14,8 +15,6 @@ import {
   whyMissed,
 } from './per-period.js';
 import { type ScheduledRun, scheduledRuns } from './scheduled-runs.js';
-
-type Counterexample = NonNullable<ReturnType<Parameters<typeof counterexampleChart>[0]>>[number];
 
 const COLORS = { succeeded: OKABE_ITO.blue, skipped: '#9AA7B2', failed: FAILING, unknown: OKABE_ITO.orange };
 const KINDS: Readonly<Record<ScheduledRun['outcome'], keyof typeof COLORS>> = {

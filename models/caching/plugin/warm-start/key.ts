@@ -6,9 +6,8 @@
  */
 
 import { exp, log } from '../../../../src/model/index.js';
-import { type createStreams, sumOf } from '../../../../src/plugin.js';
-
-type Stream = ReturnType<ReturnType<typeof createStreams>['named']>;
+import type { Stream } from '../../../../src/plugin.js';
+import { sumOf } from '../../../../src/plugin.js';
 
 /**
  * A stream of lookups in which each gap is a dead time plus an exponential wait. The misses of a cache in front of this

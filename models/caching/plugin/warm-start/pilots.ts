@@ -6,17 +6,14 @@
  */
 
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
-import type { Family } from '../../../../src/plugin.js';
+import type { Preparer } from '../../../../src/plugin.js';
 import { createStreams, type NodeGroup, put, type Scenario, sumOf } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
 import type { ClientGroup, Flow } from './load.js';
 
-export type Preparer = Family['preparations'][number];
-
-export type Preparation = NonNullable<ReturnType<Preparer>>;
-
 export type Pilot = Parameters<Preparer>[1];
+export type Initial = Parameters<Pilot>[2];
 
 /** What one operation did in one cache group. The numbers identify nodes. */
 export interface Visit {
@@ -121,7 +118,7 @@ export function probe(
       maxInFlight: Infinity,
     };
   });
-  const initial: Preparation['initial'] =
+  const initial: Initial =
     (group, node): Start =>
     (behaviour) => {
       behaviours.set(group, behaviour);

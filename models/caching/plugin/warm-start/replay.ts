@@ -4,14 +4,13 @@
  */
 
 import { log } from '../../../../src/model/index.js';
-import { cached, type createStreams, sumOf } from '../../../../src/plugin.js';
+import type { Stream } from '../../../../src/plugin.js';
+import { cached, sumOf } from '../../../../src/plugin.js';
 import { policyOf } from '../../../kit/cache.js';
 import type { Behaviour, PastUse } from '../../start.js';
 import { lookupRate } from './key.js';
 import { firstAbove, type Steady, type SteadyStates } from './steady.js';
 import type { Usage } from './usage.js';
-
-type Stream = ReturnType<ReturnType<typeof createStreams>['named']>;
 
 const LIKE_LRU = ['lru', 'redis-lru', 'redis-volatile-lru'];
 /** The length of a replay, as a multiple of the time for which an unused entry stays cached. */
