@@ -1,10 +1,12 @@
 /** Every scenario of the repository is valid as a file, and one of each family runs. `every-scenario/` runs all. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../models/index.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
 import { chartNames } from './support/charts.js';
+import { filesIn, ROOT } from './support/repository.js';
 import {
   FOLDER,
   files,
@@ -12,7 +14,6 @@ import {
   pointOf,
   type Settings,
   scenarioOf,
-  shipped,
   textOf,
 } from './support/small-scenario.js';
 
@@ -36,15 +37,18 @@ test.each(files)('%s parses, opens with its question and names the schema', (fil
   );
 });
 
+/** The built-in models that none of the files names, whether in a node group or in a variant of a sweep. */
+function modelsUnusedBy(paths: readonly string[]): readonly string[] {
+  const text = paths.map((path) => readFileSync(`${ROOT}/${path}`, 'utf8').replace(/#.*/g, '')).join('\n');
+  const used = new Set(text.match(/(?<=\bmodel: )[\w/-]+/g));
+  return [...models.keys()].filter((name) => !used.has(name));
+}
+
 test('every built-in model is used by a scenario for users', () => {
-  const used = new Map(shipped.map((file) => [file, scenarioOf(file).nodes.map(({ model }) => model)]));
-  const unused = () => {
-    const names = new Set([...used.values()].flat());
-    return [...models.keys()].filter((name) => !names.has(name));
-  };
-  expect(unused()).toEqual([]);
-  used.delete('regions/dns-resolver.yaml'); // negative control
-  expect(unused()).toEqual(['regions/resolver']);
+  const paths = filesIn('scenarios').filter((path) => path.endsWith('.yaml'));
+  expect(modelsUnusedBy(paths)).toEqual([]);
+  const others = paths.filter((path) => !path.startsWith('scenarios/regions/'));
+  expect(modelsUnusedBy(others)).toContain('regions/resolver'); // negative control
 });
 
 /** A short scenario for each family. A family that is not listed uses the first passing scenario in its folder. */

@@ -8,7 +8,7 @@ export type { Json } from '../kernel/json.js';
 export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
-export { MICROSECOND, MILLISECOND, SECOND } from '../kernel/time.js';
+export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export { leastConnections, peakEwma } from './balancing/least.js';
 export { type Candidate, isBusier, type Picker } from './balancing/picker.js';
 export { powerOfChoices } from './balancing/random.js';

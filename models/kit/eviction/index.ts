@@ -5,4 +5,3 @@ export { REDIS_EMPTY_BYTES } from './policies/redis/memory.js';
 export { createKeyCache, POLICIES, type PolicyName } from './policies.js';
 export type { Cause, Settings } from './store.js';
 export { PREFETCH } from './table.js';
-export type { Policy } from './types.js';

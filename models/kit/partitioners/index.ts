@@ -5,7 +5,7 @@ export { pin } from './algorithms/cells.js';
 export { mergeRange, rangeOf, splitRange } from './algorithms/range.js';
 export { overlaps, shardCount } from './algorithms/shuffle.js';
 export { ALGORITHMS } from './algorithms.js';
-export { type Balance, balanceOf, loadsOf, ownersOf } from './balance.js';
+export { balanceOf, loadsOf, ownersOf } from './balance.js';
 export { membersAfter } from './change.js';
 export { mix32 } from './hash/murmur3.js';
 export { remainder } from './hash/word.js';
@@ -13,7 +13,7 @@ export { xxh64 } from './hash/xxh64.js';
 export { HASHES, type HashName } from './hash.js';
 export { bitsOf, keyOf, rawKey } from './key.js';
 export { algorithmOf, changed, DEFAULTS, layoutOf, member, partitionerOf } from './layout.js';
-export { type Movement, movementOf } from './movement.js';
+export { movementOf } from './movement.js';
 export { probeCounter } from './probes.js';
 export { createReplicas, replicasOf } from './replicas.js';
 /** A Bloom filter, which tests set membership and can return false positives. */
