@@ -7,6 +7,8 @@
 
 export { builtinFamilies, builtinModels } from '../models/index.js';
 export { summary } from '../reports/pages/run-page.js';
+export { reasonText } from '../reports/reason-text.js';
+export { steadinessText } from '../reports/steadiness-text.js';
 export { checkCountingHistory } from './analysis/check/counting/from-text.js';
 export { checkLinearizable } from './analysis/check/linearizability.js';
 export { specificationOf } from './analysis/check/objects/index.js';

@@ -25,8 +25,7 @@ export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
 export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
-export type { Stream } from './kernel/random.js';
-export { createStreams } from './kernel/random.js';
+export { createStreams, type Stream } from './kernel/random.js';
 export { andThen, quantityOf } from './language/arguments.js';
 export { openLoop } from './language/arrivals/index.js';
 export { mean } from './language/distributions/index.js';
@@ -42,11 +41,11 @@ export { didYouMean, oneOf } from './language/suggest.js';
 export { groupsCalledBy, groupsNamed, reachedFrom } from './scenario/called-groups.js';
 export { transactionsAt, unseenWrites } from './scenario/expectations/client-keywords.js';
 export { withoutWindow } from './scenario/expectations/index.js';
-export type { Subject } from './scenario/expectations/keyword.js';
 export {
   type Evidence,
   type ExpectationData,
   type ExpectationKeyword,
+  type Subject,
   wholeGroup,
   withoutBound,
 } from './scenario/expectations/keyword.js';
@@ -65,8 +64,7 @@ export type {
   Proposer,
   Scenario,
 } from './scenario/scenario.js';
-export type { Group } from './sim/declared-groups.js';
-export { type Groups, namesOf } from './sim/declared-groups.js';
+export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
 export { generateTargets } from './sim/faults/generate/nodes.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { readCallee } from './sim/steps/callee.js';

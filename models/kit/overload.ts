@@ -1,6 +1,13 @@
 /** The parameters that protect a queue from overload, shared by services and stations. */
-import type { Resource } from '../../src/model/index.js';
-import { change, choice, duration, orNone, type ParamsOf, withChanges } from '../../src/model/index.js';
+import {
+  change,
+  choice,
+  duration,
+  orNone,
+  type ParamsOf,
+  type Resource,
+  withChanges,
+} from '../../src/model/index.js';
 import { rule } from './rule.js';
 
 const definitions = {

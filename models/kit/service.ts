@@ -1,6 +1,5 @@
 /** The parameters and the request handler of services, which run the scenario's steps on limited threads and cores. */
 
-import type { StepsByOperation } from '../../src/model/index.js';
 import {
   type CallResult,
   type Context,
@@ -11,6 +10,7 @@ import {
   type ParamsOf,
   type Process,
   type Request,
+  type StepsByOperation,
   steps,
   type Ticket,
   type WorkOptions,

@@ -6,8 +6,7 @@
  * mirrors.
  */
 
-import type { Model } from '../../src/model/index.js';
-import { delivers, enqueues } from '../../src/model/index.js';
+import { delivers, enqueues, type Model } from '../../src/model/index.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
 import { broker } from './contract.js';

@@ -1,7 +1,7 @@
 /** A DNS cache that callers share. Its answers carry the remaining TTL, so TTLs do not add up in a chain of caches. */
-import type { ControlPlane, NameQuery } from '../../src/model/index.js';
 import {
   type Context,
+  type ControlPlane,
   change,
   type Duration,
   flag,
@@ -9,6 +9,7 @@ import {
   type Instant,
   MILLISECOND,
   type Model,
+  type NameQuery,
   nameService,
   type Request,
   SECOND,

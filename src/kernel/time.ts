@@ -11,7 +11,6 @@ export type Instant = number & { readonly unit?: 'instant-ns' };
 /** A length of virtual time, integer nanoseconds. */
 export type Duration = number & { readonly unit?: 'duration-ns' };
 
-export const NANOSECOND: Duration = 1;
 export const MICROSECOND: Duration = 1_000;
 export const MILLISECOND: Duration = 1_000_000;
 export const SECOND: Duration = 1_000_000_000;

@@ -1,8 +1,7 @@
 /** Translates between HTTP statuses and the results of calls. */
 
 import type { Instant, Json, Relayed } from '../../../src/model/index.js';
-import type { HttpHead } from '../http-head.js';
-import { httpHead } from '../http-head.js';
+import { type HttpHead, httpHead } from '../http-head.js';
 
 export type Response = Relayed & { readonly http: HttpHead };
 

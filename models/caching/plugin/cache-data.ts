@@ -1,22 +1,24 @@
 /** Collects time series for the cache charts: hits, fetches, the load on the store, and client latency. */
 
-import type { Metrics } from '../../../src/analysis/toolkit.js';
 import {
   countOf,
   finiteCountOf,
+  type Metrics,
   maxOf,
   measureQuantile,
   wholeWindows,
   windowsOf,
 } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
-import type { NodeGroup, RunRecord, Scenario } from '../../../src/plugin.js';
 import {
   allSteps,
   defineDataset,
   greatest,
   groupsCalled,
   groupsCalledBy,
+  type NodeGroup,
+  type RunRecord,
+  type Scenario,
   sumOf,
 } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';

@@ -1,7 +1,6 @@
 /** The fault `respond`: an HTTP origin responds with a different status and headers, or closes connections. */
 
 import type { Duration } from '../../../src/model/index.js';
-import type { OnNodes } from '../../../src/plugin.js';
 import {
   applyEffect,
   byDefault,
@@ -9,10 +8,10 @@ import {
   field,
   generateTargets,
   hitsNodes,
+  type OnNodes,
   pickOne,
 } from '../../../src/plugin.js';
-import type { InjectedResponse } from '../http-head.js';
-import { injectedResponse } from '../http-head.js';
+import { type InjectedResponse, injectedResponse } from '../http-head.js';
 import { headersField } from './headers.js';
 
 export interface Respond extends OnNodes, InjectedResponse {

@@ -1,10 +1,14 @@
 /** Explains a stale read: which cache served it, how the old value got there, and how long it stayed. */
 
-import type { Operation, StaleRead } from '../../../src/analysis/toolkit.js';
-import { formatCount, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
+import {
+  formatCount,
+  formatInstant,
+  jsonKey,
+  type Operation,
+  type StaleRead,
+} from '../../../src/analysis/toolkit.js';
 import { formatDuration } from '../../../src/model/index.js';
-import type { Explainer } from '../../../src/plugin.js';
-import { eventsOf } from '../../../src/plugin.js';
+import { type Explainer, eventsOf } from '../../../src/plugin.js';
 import { cacheHits } from '../api.js';
 
 type Record = Parameters<NonNullable<Explainer['versionSource']>>[0];

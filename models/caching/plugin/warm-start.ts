@@ -5,14 +5,12 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import type { NodeGroup, Preparer, Scenario } from '../../../src/plugin.js';
-import { isOwnKeys, sumOf } from '../../../src/plugin.js';
+import { isOwnKeys, type NodeGroup, type Preparer, type Scenario, sumOf } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
 import { pastOf } from './warm-start/past.js';
-import type { Initial } from './warm-start/pilots.js';
-import { cachesOf, type Pilot, plainVariant } from './warm-start/pilots.js';
+import { cachesOf, type Initial, type Pilot, plainVariant } from './warm-start/pilots.js';
 import { type SteadyStates, steadyStates } from './warm-start/steady.js';
 import { type Usage, usagesOf } from './warm-start/usage.js';
 

@@ -1,6 +1,11 @@
 /** The state, messages and measures of a node of the lock service. */
-import type { MeasuresSpec } from '../../../src/model/index.js';
-import { type Context, elapsed, type MeterSpec, type Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  elapsed,
+  type MeasuresSpec,
+  type MeterSpec,
+  type Request,
+} from '../../../src/model/index.js';
 import type { LocalLog } from '../../kit/local-log.js';
 import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { params } from './params.js';

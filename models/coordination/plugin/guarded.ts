@@ -7,8 +7,15 @@ import {
   MILLISECOND,
   type Process,
 } from '../../../src/model/index.js';
-import type { Execution, Groups, Read, RunStep } from '../../../src/plugin.js';
-import { fail, ok, readCallee } from '../../../src/plugin.js';
+import {
+  type Execution,
+  fail,
+  type Groups,
+  ok,
+  type Read,
+  type RunStep,
+  readCallee,
+} from '../../../src/plugin.js';
 import { fencingToken } from '../../kit/fencing.js';
 import { reportAdmission } from '../../kit/schedule.js';
 import type { Ctx, Grant } from '../client/client.js';

@@ -1,6 +1,11 @@
 /** Charts who held a lock, or led, around the first violation of `mutual-exclusion` or `fenced`. */
-import type { Counterexample } from '../../../reports/charts/toolkit.js';
-import { counterexampleChart, FAILING, OKABE_ITO, seconds } from '../../../reports/charts/toolkit.js';
+import {
+  type Counterexample,
+  counterexampleChart,
+  FAILING,
+  OKABE_ITO,
+  seconds,
+} from '../../../reports/charts/toolkit.js';
 import { formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../../../src/plugin.js';
 import { lockOf } from '../../kit/fencing.js';

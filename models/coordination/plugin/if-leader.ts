@@ -1,8 +1,16 @@
 /** `if leader`: runs the nested steps only on the node that its group has elected. */
 
 import { type CallResult, demand, type Process } from '../../../src/model/index.js';
-import type { Execution, Groups, Read, RunStep, Step, StepKeyword } from '../../../src/plugin.js';
-import { andThen, readStepArguments } from '../../../src/plugin.js';
+import {
+  andThen,
+  type Execution,
+  type Groups,
+  type Read,
+  type RunStep,
+  readStepArguments,
+  type Step,
+  type StepKeyword,
+} from '../../../src/plugin.js';
 import type { Guard } from '../../kit/schedule.js';
 import type { Candidate } from '../election/candidate.js';
 import type { Params } from '../locks/params.js';

@@ -2,8 +2,7 @@
  * Measures leader elections in true time. A leader is a process that considers itself the leader and is not paused.
  */
 
-import type { MeasuresSpec } from '../../../src/model/index.js';
-import { count, duration, type Instant, share } from '../../../src/model/index.js';
+import { count, duration, type Instant, type MeasuresSpec, share } from '../../../src/model/index.js';
 import { defineObserver, type ObservedNode, type ObservedRun } from '../../../src/plugin.js';
 import { type Holding, holdings } from '../api.js';
 import { candidacies } from '../election/candidate.js';

@@ -2,7 +2,6 @@
 
 import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
 import { formatDuration } from '../../../src/model/index.js';
-import type { RunRecord } from '../../../src/plugin.js';
 import {
   type Evaluation,
   type Evidence,
@@ -11,6 +10,7 @@ import {
   evaluation,
   nothingChecked,
   ok,
+  type RunRecord,
   resultOf,
   wholeGroup,
 } from '../../../src/plugin.js';

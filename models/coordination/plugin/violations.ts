@@ -1,8 +1,7 @@
 /** Finds the first violation of `mutual-exclusion` or `fenced` in a run, and the faults that can have caused it. */
 
 import type { Instant, Json } from '../../../src/model/index.js';
-import type { RunRecord } from '../../../src/plugin.js';
-import { type Evidence, reachedFrom, resultOf } from '../../../src/plugin.js';
+import { type Evidence, type RunRecord, reachedFrom, resultOf } from '../../../src/plugin.js';
 import { lockOf } from '../../kit/fencing.js';
 import { leaseOf, type Params } from '../locks/params.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';

@@ -1,8 +1,19 @@
 /** `with lock`: runs the nested steps while the node holds a lock. */
 
 import { type Duration, demand, type Json, type Process } from '../../../src/model/index.js';
-import type { Execution, Groups, OnNode, Read, RunStep, Step, StepKeyword } from '../../../src/plugin.js';
-import { andThen, durationNotation, ok, readStepArguments } from '../../../src/plugin.js';
+import {
+  andThen,
+  durationNotation,
+  type Execution,
+  type Groups,
+  type OnNode,
+  ok,
+  type Read,
+  type RunStep,
+  readStepArguments,
+  type Step,
+  type StepKeyword,
+} from '../../../src/plugin.js';
 import type { Guard } from '../../kit/schedule.js';
 import { holdings } from '../api.js';
 import type { Grant, LockClient } from '../client/client.js';

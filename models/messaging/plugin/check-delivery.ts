@@ -1,9 +1,9 @@
 /** Checks the deliveries of a simulated run. */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
 import {
   calmAt,
   DELIVERY_CHECKERS,
+  type Flow,
   fateOf,
   firstOk,
   formatCount,
@@ -13,10 +13,17 @@ import {
   summaryOf,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
-import type { Duration, Instant, Json } from '../../../src/model/index.js';
-import { formatDuration } from '../../../src/model/index.js';
-import type { Evaluation, Evidence, RunRecord } from '../../../src/plugin.js';
-import { classifier, evaluation, nothingChecked, resultOf, sumOf } from '../../../src/plugin.js';
+import { type Duration, formatDuration, type Instant, type Json } from '../../../src/model/index.js';
+import {
+  classifier,
+  type Evaluation,
+  type Evidence,
+  evaluation,
+  nothingChecked,
+  type RunRecord,
+  resultOf,
+  sumOf,
+} from '../../../src/plugin.js';
 import type { Fate } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';

@@ -3,9 +3,9 @@
  * message that will never be acknowledged is infinite.
  */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
 import {
   describeWait,
+  type Flow,
   fateOf,
   firstOk,
   formatBeside,
@@ -15,10 +15,8 @@ import {
   overAt,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
-import type { Duration, Instant } from '../../../src/model/index.js';
-import { formatDuration } from '../../../src/model/index.js';
-import type { Evaluation } from '../../../src/plugin.js';
-import { evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
+import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
+import { type Evaluation, evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
 import {
   calmSince,
   type DeliveryCheckOptions,

@@ -1,31 +1,33 @@
 /** Expectations about the messages of a broker or a group of consumers: loss, duplicates, order and lag. */
 
-import type {
-  ExpectationData,
-  ExpectationKeyword,
-  Group,
-  Groups,
-  Read,
-  Subject,
-} from '../../../src/plugin.js';
 import {
   andThen,
   describe,
   didYouMean,
+  type ExpectationData,
+  type ExpectationKeyword,
   fail,
+  type Group,
+  type Groups,
   isSign,
   namesOf,
   ok,
   oneOf,
   quantityOf,
+  type Read,
   readExpression,
   readWithin,
+  type Subject,
   withoutBound,
   withoutWindow,
 } from '../../../src/plugin.js';
 import { brokerTrait } from '../contract.js';
-import type { DeliveryName } from './check-delivery.js';
-import { type DeliveryCheckOptions, evaluateDelivery, ofKeyClass } from './check-delivery.js';
+import {
+  type DeliveryCheckOptions,
+  type DeliveryName,
+  evaluateDelivery,
+  ofKeyClass,
+} from './check-delivery.js';
 import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
 

@@ -1,7 +1,6 @@
 /** Converts the messages of one subscription to a history for the delivery checkers of `foretell check`. */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
-import { fateOf, firstOk, type writeJsonlHistory } from '../../../src/analysis/toolkit.js';
+import { type Flow, fateOf, firstOk, type writeJsonlHistory } from '../../../src/analysis/toolkit.js';
 import type { Json } from '../../../src/model/index.js';
 import type { RunRecord } from '../../../src/plugin.js';
 import type { Moment } from './history-types.js';

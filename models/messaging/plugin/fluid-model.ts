@@ -4,12 +4,16 @@
  * only for large backlogs.
  */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
-import { fateOf } from '../../../src/analysis/toolkit.js';
-import type { Instant } from '../../../src/model/index.js';
-import { SECOND } from '../../../src/model/index.js';
-import type { Distribution, NodeGroup, RunRecord, Scenario } from '../../../src/plugin.js';
-import { mean, sumOf } from '../../../src/plugin.js';
+import { type Flow, fateOf } from '../../../src/analysis/toolkit.js';
+import { type Instant, SECOND } from '../../../src/model/index.js';
+import {
+  type Distribution,
+  mean,
+  type NodeGroup,
+  type RunRecord,
+  type Scenario,
+  sumOf,
+} from '../../../src/plugin.js';
 
 type FaultRecord = RunRecord['faults'][number];
 

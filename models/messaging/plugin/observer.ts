@@ -7,10 +7,22 @@
  */
 
 import type { Flow } from '../../../src/analysis/toolkit.js';
-import type { Channel, Message, NodeId, Reply, Request } from '../../../src/model/index.js';
-import { SECOND } from '../../../src/model/index.js';
-import type { ObservedNode as Node, Observation, ObservedRun, RunRecord } from '../../../src/plugin.js';
-import { defineObserver, put } from '../../../src/plugin.js';
+import {
+  type Channel,
+  type Message,
+  type NodeId,
+  type Reply,
+  type Request,
+  SECOND,
+} from '../../../src/model/index.js';
+import {
+  defineObserver,
+  type ObservedNode as Node,
+  type Observation,
+  type ObservedRun,
+  put,
+  type RunRecord,
+} from '../../../src/plugin.js';
 import {
   brokerTrait,
   type Dropped,

@@ -1,8 +1,7 @@
 /** `publish`: sends a message to a broker, and waits for its confirmation. */
 
 import { demand } from '../../../src/model/index.js';
-import type { StepKeyword } from '../../../src/plugin.js';
-import { andThen, fail, ok, readCallee } from '../../../src/plugin.js';
+import { andThen, fail, ok, readCallee, type StepKeyword } from '../../../src/plugin.js';
 import { brokerTrait } from '../contract.js';
 
 interface Publish {

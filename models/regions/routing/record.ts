@@ -1,6 +1,12 @@
 /** Tracks the health of a name's addresses, and chooses an address for each query. */
-import type { NameQuery } from '../../../src/model/index.js';
-import { CONNECT, type Context, type NodeId, type Process, type Request } from '../../../src/model/index.js';
+import {
+  CONNECT,
+  type Context,
+  type NameQuery,
+  type NodeId,
+  type Process,
+  type Request,
+} from '../../../src/model/index.js';
 import { keyOf } from '../../kit/partitioners/key.js';
 import type { routingParams } from './params.js';
 

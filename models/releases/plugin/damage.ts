@@ -2,8 +2,7 @@
 
 import { formatCount } from '../../../src/analysis/toolkit.js';
 import { formatRatio } from '../../../src/model/index.js';
-import type { Row } from '../../../src/plugin.js';
-import { type NodeGroup, sumOf } from '../../../src/plugin.js';
+import { type NodeGroup, type Row, sumOf } from '../../../src/plugin.js';
 import type { Outcomes, ReleaseTotals } from '../channels.js';
 import type { Observed } from './observed.js';
 

@@ -1,9 +1,9 @@
 /** Charts what a dashboard would show beside what users experienced, with the periods in which alerts fire, for one run. */
-import type { Line } from '../../../reports/charts/toolkit.js';
 import {
   boundsOf,
   FAILING,
   group,
+  type Line,
   lineOf,
   loadPanel,
   notDrawn,
@@ -15,8 +15,14 @@ import {
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
-import type { Span } from '../../../src/plugin.js';
-import { courseOf, defineDataset, eventsOf, type FamilyChart, groupedBy } from '../../../src/plugin.js';
+import {
+  courseOf,
+  defineDataset,
+  eventsOf,
+  type FamilyChart,
+  groupedBy,
+  type Span,
+} from '../../../src/plugin.js';
 import { dashboard } from '../channels.js';
 import { MONITORING } from '../monitoring/params.js';
 import { COURSE, type Course, courseIn } from './course.js';

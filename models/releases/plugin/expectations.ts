@@ -1,7 +1,6 @@
 /** Expectations about alerts: `pages within 5min` and `no-pages`. */
 import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
-import type { Duration, Instant } from '../../../src/model/index.js';
-import { formatDuration } from '../../../src/model/index.js';
+import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
   andThen,
   didYouMean,

@@ -2,8 +2,7 @@
 import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import type { NodeGroup, Scenario } from '../../../src/plugin.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';
-import type { Params } from '../rollout/params.js';
-import { FIRST_RELEASE } from '../rollout/params.js';
+import { FIRST_RELEASE, type Params } from '../rollout/params.js';
 import { rollout } from '../rollout.js';
 
 export interface RolloutGroup {

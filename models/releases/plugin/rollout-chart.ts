@@ -1,8 +1,8 @@
 /** Charts the nodes by version, the events of the releases, and what users experienced, for one run. */
-import type { Line } from '../../../reports/charts/toolkit.js';
 import {
   boundsOf,
   INK,
+  type Line,
   notDrawn,
   type Panel,
   panelsOf,
@@ -12,7 +12,6 @@ import {
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
-import type { Span } from '../../../src/plugin.js';
 import {
   courseOf,
   type DatasetRun,
@@ -20,6 +19,7 @@ import {
   eventsOf,
   type FamilyChart,
   type ReportData,
+  type Span,
   sumOf,
 } from '../../../src/plugin.js';
 import { type ReleaseEvent, versionCounts } from '../channels.js';

@@ -8,10 +8,15 @@
 
 import { kStaleness, missProbability, wars } from '../../../src/analysis/stats/theory.js';
 import type { MeasuresSpec } from '../../../src/model/index.js';
-import type { Distribution, NodeGroup, Predictor, Scenario } from '../../../src/plugin.js';
-import { afterName, mean } from '../../../src/plugin.js';
-import type { Quorums } from '../quorums-trait.js';
-import { quorumsTrait } from '../quorums-trait.js';
+import {
+  afterName,
+  type Distribution,
+  mean,
+  type NodeGroup,
+  type Predictor,
+  type Scenario,
+} from '../../../src/plugin.js';
+import { type Quorums, quorumsTrait } from '../quorums-trait.js';
 
 type WarsResult = ReturnType<typeof wars>;
 

@@ -1,10 +1,13 @@
 /** Expectations about how often a scheduled operation runs in each period, over all nodes of its group. */
 import { formatCount, formatInstant, listed } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
-import type { Evaluation, Evidence, ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import {
   allSteps,
   didYouMean,
+  type Evaluation,
+  type Evidence,
+  type ExpectationData,
+  type ExpectationKeyword,
   evaluation,
   fail,
   groupedBy,

@@ -1,9 +1,14 @@
 /** Checks the transfers and reservations of a run against the responses that clients received. */
 
-import type { Operation } from '../../../src/analysis/toolkit.js';
-import { bank, evaluateSent, formatCount, refOf, stepsOf } from '../../../src/analysis/toolkit.js';
-import type { Evaluation } from '../../../src/plugin.js';
-import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
+import {
+  bank,
+  evaluateSent,
+  formatCount,
+  type Operation,
+  refOf,
+  stepsOf,
+} from '../../../src/analysis/toolkit.js';
+import { type Evaluation, evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
 
 type TransactionEvidence = Parameters<typeof evaluateSent>[1];
 

@@ -1,10 +1,14 @@
 /** Checks sagas: compares the outcome at the coordinator with the effects that are left at the participants. */
 
 import { calmAt, formatCount, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
-import type { Duration } from '../../../src/model/index.js';
-import { formatDuration } from '../../../src/model/index.js';
-import type { Evaluation, RunRecord } from '../../../src/plugin.js';
-import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
+import { type Duration, formatDuration } from '../../../src/model/index.js';
+import {
+  type Evaluation,
+  evaluation,
+  groupedBy,
+  nothingChecked,
+  type RunRecord,
+} from '../../../src/plugin.js';
 import type { SagaRecord } from './sagas.js';
 
 /**

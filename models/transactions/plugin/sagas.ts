@@ -1,7 +1,6 @@
 /** Reconstructs the sagas of a run from the events that the models reported. */
 import type { Instant, Json } from '../../../src/model/index.js';
-import type { RunRecord } from '../../../src/plugin.js';
-import { eventsOf } from '../../../src/plugin.js';
+import { eventsOf, type RunRecord } from '../../../src/plugin.js';
 import { type SagaEvent, sagaEvents } from '../api.js';
 
 export interface SagaRecord {

@@ -1,8 +1,7 @@
 /** Each station is compared only with a queueing model whose assumptions it meets. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { QueueDescription } from '../../../src/analysis/stats/theory/of-queue.js';
-import { theoryOfQueue } from '../../../src/analysis/stats/theory/of-queue.js';
+import { type QueueDescription, theoryOfQueue } from '../../../src/analysis/stats/theory/of-queue.js';
 import type { Distribution } from '../../../src/language/distributions/index.js';
 import { expectClose, statistic } from './theory/metrics.js';
 

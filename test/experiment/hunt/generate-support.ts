@@ -2,8 +2,7 @@
 
 import { type Cases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
-import type { AnyModel, Assumptions } from '../../../src/model/index.js';
-import { defineModel } from '../../../src/model/index.js';
+import { type AnyModel, type Assumptions, defineModel } from '../../../src/model/index.js';
 import type { AdminRequest, FaultKind } from '../../../src/model/model.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';
 import type { Hunting, Network, Scenario } from '../../../src/scenario/scenario.js';

@@ -7,8 +7,7 @@ import { faultPlans, loadScenario, networks, scenarios, workloads } from '../../
 import type { Loaded } from '../../../src/host/testing/load.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import type { Fault } from '../../../src/sim/faults/index.js';
-import { FAULTS } from '../../../src/sim/faults/index.js';
+import { FAULTS, type Fault } from '../../../src/sim/faults/index.js';
 import { effort } from '../../support/effort.js';
 
 /** Only programs have connections that can be reset. */

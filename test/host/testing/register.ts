@@ -3,8 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadScenario } from '../../../src/host/testing/index.js';
 import type { Loaded, LoadOptions } from '../../../src/host/testing/load.js';
-import type { AnyModel, Model, Request } from '../../../src/model/index.js';
-import { defineModel, duration } from '../../../src/model/index.js';
+import { type AnyModel, defineModel, duration, type Model, type Request } from '../../../src/model/index.js';
 
 interface State {
   readonly values: Record<string, number>;

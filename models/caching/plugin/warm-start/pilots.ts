@@ -6,8 +6,14 @@
  */
 
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
-import type { Preparer } from '../../../../src/plugin.js';
-import { createStreams, type NodeGroup, put, type Scenario, sumOf } from '../../../../src/plugin.js';
+import {
+  createStreams,
+  type NodeGroup,
+  type Preparer,
+  put,
+  type Scenario,
+  sumOf,
+} from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
 import type { ClientGroup, Flow } from './load.js';

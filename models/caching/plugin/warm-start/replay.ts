@@ -4,8 +4,7 @@
  */
 
 import { log } from '../../../../src/model/index.js';
-import type { Stream } from '../../../../src/plugin.js';
-import { cached, sumOf } from '../../../../src/plugin.js';
+import { cached, type Stream, sumOf } from '../../../../src/plugin.js';
 import { policyOf } from '../../../kit/cache.js';
 import type { Behaviour, PastUse } from '../../start.js';
 import { lookupRate } from './key.js';

@@ -2,8 +2,7 @@
  * Tracks dead letters through later queues, so that a loss or an endless cycle there is attributed to the first queue.
  */
 
-import type { Flow } from '../../../../src/analysis/toolkit.js';
-import { fateOf } from '../../../../src/analysis/toolkit.js';
+import { type Flow, fateOf } from '../../../../src/analysis/toolkit.js';
 import { greatest, groupedBy } from '../../../../src/plugin.js';
 import type { MessageHistory, Onward } from '../history-types.js';
 

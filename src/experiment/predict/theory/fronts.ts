@@ -4,24 +4,20 @@
  * All clients must use the same front node, and that node must forward to a single group of stations.
  */
 
-import type { Theory } from '../../../analysis/stats/theory/prediction.js';
-import { isStable } from '../../../analysis/stats/theory/prediction.js';
+import { isStable, type Theory } from '../../../analysis/stats/theory/prediction.js';
 import { forkJoin, powerOfChoices, redundancy, tailAtScale } from '../../../analysis/stats/theory.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import type { Spread } from '../../../model/model.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import type { Models } from '../../run/simulate.js';
-import type { TheoryStation } from '../../run/stated-stations.js';
-import { exponentialMean, isPlain, sameService } from '../../run/stated-stations.js';
+import { exponentialMean, isPlain, sameService, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flow, Flows } from './flows.js';
-import type { StationTheory } from './known.js';
-import { type Known, knownOf } from './known.js';
+import { type Known, knownOf, type StationTheory } from './known.js';
 import { isCritical } from './loads.js';
 import { singleQueueTheories } from './open.js';
 import { callsOnce, processOfClients, steady } from './processes.js';
-import type { TheoryResults } from './results.js';
-import { ofOne } from './results.js';
+import { ofOne, type TheoryResults } from './results.js';
 
 export interface Behind {
   readonly found: readonly StationTheory[];

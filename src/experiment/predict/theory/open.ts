@@ -1,16 +1,13 @@
 /** Closed forms for stations with arrivals from outside: single queues, or a Jackson network. */
 
 import { equalBatches } from '../../../analysis/stats/theory/batches.js';
-import type { QueueDescription } from '../../../analysis/stats/theory/of-queue.js';
-import { theoryOfQueue } from '../../../analysis/stats/theory/of-queue.js';
-import type { Theory } from '../../../analysis/stats/theory/prediction.js';
-import { isStable } from '../../../analysis/stats/theory/prediction.js';
+import { type QueueDescription, theoryOfQueue } from '../../../analysis/stats/theory/of-queue.js';
+import { isStable, type Theory } from '../../../analysis/stats/theory/prediction.js';
 import type { PriorityClass } from '../../../analysis/stats/theory/priority.js';
 import { batches, geometricBatches, jackson } from '../../../analysis/stats/theory.js';
 import type { BatchSize } from '../../../language/arrivals/index.js';
 import type { Distribution } from '../../../language/distributions/index.js';
-import type { TheoryStation } from '../../run/stated-stations.js';
-import { exponentialMean, isPlain } from '../../run/stated-stations.js';
+import { exponentialMean, isPlain, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flow, Flows } from './flows.js';
 import type { StationTheory } from './known.js';
 import { isCritical } from './loads.js';

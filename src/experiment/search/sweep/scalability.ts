@@ -5,8 +5,7 @@
  * nothing about scaling. The law and the fitting method are in `stats/theory/usl.ts`.
  */
 import type { ScalabilityFit, SweepParameter, SweepPoint } from '../../../analysis/results/sweep.js';
-import type { Measurement } from '../../../analysis/stats/theory/usl.js';
-import { uslPeak, uslThroughput } from '../../../analysis/stats/theory/usl.js';
+import { type Measurement, uslPeak, uslThroughput } from '../../../analysis/stats/theory/usl.js';
 import { fitUsl } from '../../../analysis/stats/theory.js';
 
 /** Minimum number of points for three coefficients. */

@@ -2,8 +2,7 @@
 
 import type { TheoryResult } from '../../../analysis/results/command-results.js';
 import type { Row } from '../../../analysis/results/result.js';
-import type { Prediction, Theory } from '../../../analysis/stats/theory/prediction.js';
-import { isStable } from '../../../analysis/stats/theory/prediction.js';
+import { isStable, type Prediction, type Theory } from '../../../analysis/stats/theory/prediction.js';
 import { pasteable } from '../../files/pasteable.js';
 import { UsageError } from '../exit.js';
 import { findTheory } from '../theory/catalogue.js';

@@ -5,8 +5,7 @@
  */
 
 import type { OpenStation, Route } from '../../../analysis/stats/theory/jackson.js';
-import type { ClosedStation } from '../../../analysis/stats/theory/mva.js';
-import { CLOSED_CUSTOMERS_MAX } from '../../../analysis/stats/theory/mva.js';
+import { CLOSED_CUSTOMERS_MAX, type ClosedStation } from '../../../analysis/stats/theory/mva.js';
 import { usl } from '../../../analysis/stats/theory/usl.js';
 import {
   forkJoin,

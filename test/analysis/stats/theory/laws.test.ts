@@ -2,8 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
-import type { Measurement } from '../../../../src/analysis/stats/theory/usl.js';
-import { usl, uslPeak, uslThroughput } from '../../../../src/analysis/stats/theory/usl.js';
+import { type Measurement, usl, uslPeak, uslThroughput } from '../../../../src/analysis/stats/theory/usl.js';
 import { fitUsl, little } from '../../../../src/analysis/stats/theory.js';
 import { createStreams } from '../../../../src/kernel/random.js';
 import { expectClose, statistic } from './metrics.js';

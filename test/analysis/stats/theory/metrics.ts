@@ -1,7 +1,6 @@
 /** Looks up statistics in a theory's result and compares them to a given precision. It contains no formulas. */
 import { expect } from 'vitest';
-import type { Steady } from '../../../../src/analysis/stats/theory/prediction.js';
-import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
+import { isStable, type Steady } from '../../../../src/analysis/stats/theory/prediction.js';
 
 /** A statistic, converted to seconds if it is a time. Fails if it is missing. */
 export function statistic(
