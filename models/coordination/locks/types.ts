@@ -2,7 +2,7 @@
 import {
   type Context,
   elapsed,
-  type MeasureSpec,
+  type MeasuresSpec,
   type MeterSpec,
   type Request,
 } from '../../../src/model/index.js';
@@ -46,7 +46,7 @@ export const measures = {
   }),
   hold: elapsed({ kind: 'duration', doc: 'time for which a lock is held' }),
   expired: { kind: 'share', doc: 'locks that were freed by the end of their lease' },
-} satisfies Record<string, MeasureSpec>;
+} satisfies MeasuresSpec;
 
 export interface Locks {
   params: typeof params;

@@ -6,8 +6,7 @@ import {
   OKABE_ITO,
   seconds,
 } from '../../../reports/charts/toolkit.js';
-import { formatDuration } from '../../../src/analysis/toolkit.js';
-import { type Instant, SECOND } from '../../../src/model/index.js';
+import { formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
 import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../../../src/plugin.js';
 import { lockOf } from '../../kit/fencing.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';

@@ -1,8 +1,7 @@
-/** The API `foretell/caching`: eviction policies over numeric keys, with expiry and admission. See docs/how-to/eviction-policies.md. */
+/** Eviction policies over numeric keys, with expiry and admission. See docs/how-to/eviction-policies.md. */
 
 export type { KeyCache } from './cache.js';
 export { REDIS_EMPTY_BYTES } from './policies/redis/memory.js';
 export { createKeyCache, POLICIES, type PolicyName } from './policies.js';
 export type { Cause, Settings } from './store.js';
 export { PREFETCH } from './table.js';
-export type { Policy } from './types.js';

@@ -4,12 +4,18 @@
  * only for large backlogs.
  */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
-import { fateOf } from '../../../src/analysis/toolkit.js';
-import type { Instant } from '../../../src/model/index.js';
-import { SECOND } from '../../../src/model/index.js';
-import type { ClientGroup, Distribution, FaultRecord, NodeGroup, Scenario } from '../../../src/plugin.js';
-import { mean, sumOf } from '../../../src/plugin.js';
+import { type Flow, fateOf } from '../../../src/analysis/toolkit.js';
+import { type Instant, SECOND } from '../../../src/model/index.js';
+import {
+  type Distribution,
+  mean,
+  type NodeGroup,
+  type RunRecord,
+  type Scenario,
+  sumOf,
+} from '../../../src/plugin.js';
+
+type FaultRecord = RunRecord['faults'][number];
 
 /** A period in which the rates are constant. Rates are in messages per ns. */
 interface Phase {
@@ -97,7 +103,7 @@ const isIn = (groups: readonly { readonly name: string }[], node: string): boole
   groups.some(({ name }) => node.startsWith(`${name}/`));
 
 /** Returns the publish rate in messages per ns, or `NaN` if the rate is not steady. */
-const rateOf = ({ arrivals, maxOperations }: ClientGroup): number =>
+const rateOf = ({ arrivals, maxOperations }: Scenario['clients'][number]): number =>
   (arrivals.kind === 'poisson' || arrivals.kind === 'constant') && maxOperations === Infinity
     ? arrivals.rate / SECOND
     : NaN;

@@ -1,5 +1,7 @@
 /** Describes the requests that failed during releases, and warns if their number depends on the length of the run. */
-import { formatCount, formatRatio } from '../../../src/analysis/toolkit.js';
+
+import { formatCount } from '../../../src/analysis/toolkit.js';
+import { formatRatio } from '../../../src/model/index.js';
 import { type NodeGroup, type Row, sumOf } from '../../../src/plugin.js';
 import type { Outcomes, ReleaseTotals } from '../channels.js';
 import type { Observed } from './observed.js';

@@ -10,7 +10,6 @@ import {
   verdictTitle,
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
-import type { SizeCourse } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import {
   courseOf,
@@ -33,7 +32,7 @@ interface Data {
   readonly course: Course;
   /** For each scraped group, the dashboard's lines, keyed by the unit of their panel. */
   readonly targets: readonly Readonly<Record<'1/s' | 'ratio' | 'ms', Omit<Line, 'color'>>>[];
-  readonly level: SizeCourse;
+  readonly level: ReturnType<typeof courseOf>;
 }
 
 export const dashboardData = defineDataset<Data, Course>({

@@ -3,7 +3,6 @@ import {
   boundsOf,
   INK,
   type Line,
-  type Mark,
   notDrawn,
   type Panel,
   panelsOf,
@@ -12,7 +11,6 @@ import {
   verdictTitle,
   windowPanels,
 } from '../../../reports/charts/toolkit.js';
-import type { SizeCourse } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import {
   courseOf,
@@ -29,6 +27,8 @@ import { rollout } from '../rollout.js';
 import { COURSE, courseIn, eventIn, type Released } from './course.js';
 import { rolloutsOf, timeText } from './groups.js';
 import { type Observed, observedIn } from './observed.js';
+
+type SizeCourse = ReturnType<typeof courseOf>;
 
 const GROUPS_MAX = 3;
 /** The number of times at which the nodes are counted. */
@@ -161,7 +161,7 @@ const LABELS: Readonly<Record<ReleaseEvent['what'], (event: ReleaseEvent) => str
   'is rolled back': () => 'rolled back',
 };
 
-export const marksOf = ({ events }: Released): Mark[] =>
+export const marksOf = ({ events }: Released) =>
   events.flatMap((event) => {
     const label = LABELS[event.what](event);
     return label === undefined ? [] : { from_s: event.at / SECOND, label };

@@ -6,19 +6,21 @@
  * computed by Monte Carlo trials with a fixed seed.
  */
 
-import type { Quorum, WarsResult } from '../../../src/analysis/toolkit.js';
-import { kStaleness, missProbability, wars } from '../../../src/analysis/toolkit.js';
-import type {
-  Distribution,
-  MeasuresSpec,
-  NodeGroup,
-  ParamSetting,
-  Predictor,
-  Scenario,
+import { kStaleness, missProbability, wars } from '../../../src/analysis/stats/theory.js';
+import type { MeasuresSpec } from '../../../src/model/index.js';
+import {
+  afterName,
+  type Distribution,
+  mean,
+  type NodeGroup,
+  type Predictor,
+  type Scenario,
 } from '../../../src/plugin.js';
-import { afterName, mean } from '../../../src/plugin.js';
-import type { Quorums } from '../api.js';
-import { quorumsTrait } from '../api.js';
+import { type Quorums, quorumsTrait } from '../quorums-trait.js';
+
+type WarsResult = ReturnType<typeof wars>;
+
+type Quorum = Parameters<typeof missProbability>[0];
 
 const TRIALS = 200_000;
 const NS_PER_MS = 1e6;
@@ -49,7 +51,7 @@ export const quorumTheory: Predictor = (scenario, models, quantiles) => {
 };
 
 /** Returns the distribution of a delay parameter, or an infinite delay if the parameter is not a distribution. */
-const delayOf = (setting: ParamSetting | undefined): Distribution =>
+const delayOf = (setting: NodeGroup['params'][string] | undefined): Distribution =>
   typeof setting === 'object' && 'distribution' in setting
     ? setting.distribution
     : { kind: 'constant', value: Infinity };

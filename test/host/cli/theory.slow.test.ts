@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { formatQuantile } from '../../../src/analysis/format.js';
-import { isStable, type Theory } from '../../../src/analysis/stats/theory.js';
+import { isStable, type Theory } from '../../../src/analysis/stats/theory/prediction.js';
 import { theory as command } from '../../../src/host/cli/commands/theory.js';
 import { UsageError } from '../../../src/host/cli/exit.js';
 import { CATALOGUE, findTheory } from '../../../src/host/cli/theory/catalogue.js';

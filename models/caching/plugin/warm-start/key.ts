@@ -4,6 +4,7 @@
  * The capacity enters as the characteristic time, after which an unused entry is evicted (Che, Tung and Wang,
  * "Hierarchical Web Caching Systems", IEEE JSAC 2002). Times are in ns, and rates are per ns.
  */
+
 import { exp, log } from '../../../../src/model/index.js';
 import { type Stream, sumOf } from '../../../../src/plugin.js';
 

@@ -4,12 +4,11 @@
  * Every operation of a pilot run has a key of its own. It therefore misses in every cache, and its key identifies it at
  * any distance from the client, even behind a queue. The load is reduced, so that the misses overload nothing.
  */
+
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
 import {
-  type ClientGroup,
   createStreams,
   type NodeGroup,
-  type Preparation,
   type Preparer,
   put,
   type Scenario,
@@ -17,9 +16,10 @@ import {
 } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
-import type { Flow } from './load.js';
+import type { ClientGroup, Flow } from './load.js';
 
 export type Pilot = Parameters<Preparer>[1];
+export type Initial = Parameters<Pilot>[2];
 
 /** What one operation did in one cache group. The numbers identify nodes. */
 export interface Visit {
@@ -124,7 +124,7 @@ export function probe(
       maxInFlight: Infinity,
     };
   });
-  const initial: Preparation['initial'] =
+  const initial: Initial =
     (group, node): Start =>
     (behaviour) => {
       behaviours.set(group, behaviour);

@@ -2,6 +2,7 @@
  * Sampled histories assume LRU eviction. For other policies, a node first replays random uses of keys against its own
  * eviction structure. The replay starts from the sampled histories and sends no messages.
  */
+
 import { log } from '../../../../src/model/index.js';
 import { cached, type Stream, sumOf } from '../../../../src/plugin.js';
 import { policyOf } from '../../../kit/cache.js';
