@@ -5,7 +5,7 @@ import type { ExpectationResult, MetricResult } from '../../src/analysis/results
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
-import { brief, joinedRange, listed, namesGroup, quantileName, quantity, short } from './text.js';
+import { brief, counted, joinedRange, listed, namesGroup, quantileName, quantity, short } from './text.js';
 
 /** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
@@ -30,6 +30,19 @@ export const hasNoResponse = (row: ComparedRow): boolean =>
 
 const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
   metric && rows.find((row) => isRowOf(metric, row));
+
+/** A difference of this share of the larger value is worth more runs. */
+const LARGE_DIFFERENCE = 0.3;
+
+/** Warns of bounded metrics that differ much, but not significantly. The headline says nothing about them. */
+export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
+  [...new Set(result.a.expectations?.flatMap(({ metric }) => rowOf(result, metric) ?? []))].flatMap((row) => {
+    const { a, b, verdict } = row;
+    const isLarge = a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
+    return isLarge && verdict === 'no difference shown'
+      ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance. Use --runs ${4 * result.seeds.length}`
+      : [];
+  });
 
 /** Whether the runs show that the designs differ in this metric. */
 export const isShown = (row: ComparedRow | undefined): boolean =>

@@ -7,6 +7,7 @@ import { isBracketed } from '../../src/analysis/results/sweep.js';
 import { isBottleneck } from '../advice-text.js';
 import {
   bottleneckTexts,
+  distantFailureOf,
   lastSteps,
   nextCheaperText,
   requiredConfidence,
@@ -49,7 +50,8 @@ export function limitFinding(result: LimitResult): string {
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}${reason}`;
   }
   const { daily } = result;
-  const isKnown = nextCheaper?.verdict === 'fail' || isBracketed(result);
+  const failure = distantFailureOf(result);
+  const isKnown = nextCheaper?.verdict === 'fail' || (isBracketed(result) && failure === undefined);
   const load = daily
     ? `a daily mean of ${loadText(result, daily.mean)} (${loadText(result, daily.peak)} at the peak)`
     : loadText(result, answer.number);
@@ -58,7 +60,8 @@ export function limitFinding(result: LimitResult): string {
     result.burst_s === undefined
       ? `sustains ${held}`
       : `absorbs a burst of ${held} for ${timeText(result.burst_s)}`;
-  return `The design ${claim} with ${slo} (${requiredConfidence(result)})`;
+  const upper = failure === undefined ? '' : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
+  return `The design ${claim} with ${slo} (${requiredConfidence(result)})${upper}`;
 }
 
 /** The sentences that follow the finding. */

@@ -56,6 +56,16 @@ export const bottleneckTexts = (result: Search): readonly string[] =>
 const GAP_MIN = 0.1;
 const RUNS_MAX = 200;
 
+/** The nearest value beyond the answer that fails, if the undecided values before it span more than {@link GAP_MIN}. */
+export function distantFailureOf(result: Search): SizingStep | undefined {
+  const { answer, nextCheaper, goal } = result;
+  if (answer === null || nextCheaper?.verdict !== 'inconclusive') return undefined;
+  const beyond = ({ number }: SizingStep) => (goal === 'largest' ? 1 : -1) * (number / answer.number - 1);
+  const failures = lastSteps(result).filter((step) => step.verdict === 'fail' && beyond(step) > 0);
+  const nearest = greatest(failures, (step) => -beyond(step));
+  return nearest && beyond(nearest) > GAP_MIN ? nearest : undefined;
+}
+
 /** Suggests how many runs would turn an inconclusive value into a pass or a fail. */
 export function runsNeededTexts(result: Search): readonly string[] {
   const { answer, nextCheaper, parameter } = result;
@@ -70,7 +80,7 @@ export function runsNeededTexts(result: Search): readonly string[] {
   const isWorthwhile = (step: SizingStep) =>
     answer === null ||
     (step.number === nextCheaper?.number &&
-      Math.abs(step.number / answer.number - 1) > GAP_MIN &&
+      (Math.abs(step.number / answer.number - 1) > GAP_MIN || distantFailureOf(result) !== undefined) &&
       neededBy(step) < RUNS_MAX);
   const open = lastSteps(result).filter(
     (each) => each.verdict === 'inconclusive' && neededBy(each) < Infinity && isWorthwhile(each),

@@ -50,7 +50,9 @@ export function briefReason(
   if (main === undefined || shown?.metric?.missing === 'growing') return undefined;
   if (isOverBudget(step)) return 'over budget';
   if (isOfSafety(main)) return reasonText(main);
-  if (main.kind === 'expectation') return shown?.verdict === step.verdict ? undefined : main.expectation.text;
+  if (main.kind === 'expectation' && shown?.verdict !== step.verdict) return main.expectation.text;
+  // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
+  if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }

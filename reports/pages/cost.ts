@@ -39,10 +39,8 @@ export function costRemarks(rows: readonly Row[]): Remark[] {
 }
 
 export function comparedCostRemarks(rows: readonly ComparedRow[]): Remark[] {
-  const texts = (['a', 'b'] as const).flatMap((side) => {
-    const text = breakdown(rows.map((row) => ({ ...row, value: row[side] })));
-    return text === undefined ? [] : `${side.toUpperCase()}: ${text}`;
-  });
+  const [a, b] = (['a', 'b'] as const).map((side) => breakdown(rows.map((row) => ({ ...row, value: row[side] }))));
+  const texts = (a === b ? [a && `A and B: ${a}`] : [a && `A: ${a}`, b && `B: ${b}`]).filter(Boolean);
   return texts.length === 0 ? [] : [remark('Cost', `${texts.join('; ')}; ${EXTRAPOLATED}`)];
 }
 

@@ -15,6 +15,7 @@ import {
   sideOf,
   sideText,
   signed,
+  undecidedDifferenceTexts,
 } from '../charts/comparison-text.js';
 import {
   afterText,
@@ -27,6 +28,7 @@ import {
 } from '../charts/limit-text.js';
 import {
   bottleneckFindings,
+  distantFailureOf,
   lastSteps,
   metricName,
   nextCheaperText,
@@ -83,6 +85,7 @@ export function comparisonOverview(result: ComparisonResult): Overview {
     answer: sentence(headline.text),
     warnings: [
       ...(result.interrupted ? [reasonText(result.interrupted)] : []),
+      ...undecidedDifferenceTexts(result),
       ...familyWarnings(result),
       ...oneSidedTexts(result),
     ].map(sentence),
@@ -238,7 +241,7 @@ export function limitOverview(result: LimitResult): Overview {
       ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
       ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
-      ...ifAny('Margin', isTabulated(result.nextCheaper, result) ? undefined : beyondText(result)),
+      ...ifAny('Margin', isTabulated(distantFailureOf(result) ?? result.nextCheaper, result) ? undefined : beyondText(result)),
       ...ifAny('Traffic', result.traffic),
     ],
     steps: [...searchSteps(result), ...ifAny('Next', needsText(result))],

@@ -24,6 +24,14 @@ export interface DocumentPart extends ResultPage {
   readonly assumptions: readonly Assumption[];
 }
 
+interface Part extends DocumentPart {
+  /** Whether one of its scenario files has changed since. */
+  readonly isOutdated: boolean;
+}
+
+/** Returns the present digest of a file, or `undefined` if it cannot be read. */
+type CurrentDigest = (file: string) => string | undefined;
+
 export interface ScenarioVersion {
   readonly file: string;
   /** Changes with the values of the file, but not with its comments or layout. */
@@ -33,23 +41,23 @@ export interface ScenarioVersion {
 /** Four findings and eight steps of a violation are shown, besides everything more important. */
 const PRIORITY_MAX = priorityOf('findings', 3);
 
+const OUTDATED = ' (earlier version of the scenario)';
+
 interface Chapter {
   readonly heading: string;
   readonly blocks: readonly Block[];
   readonly assumptions?: readonly Assumption[];
 }
 
-/**
- * Returns the files of the document by path.
- *
- * @param warnings sentences from {@link versionWarnings}
- */
-export function writeDocument(
-  title: string,
-  parts: readonly DocumentPart[],
-  warnings: readonly string[],
-): Map<string, string> {
-  const chapters = chaptersOf(parts.map(withOwnChartNames), warnings);
+/** Returns the files of the document by path. */
+export function writeDocument(title: string, parts: readonly DocumentPart[], currentOf: CurrentDigest): Map<string, string> {
+  const versions = parts.flatMap(({ scenarios }) => scenarios);
+  const latestOf = (file: string) => currentOf(file) ?? versions.findLast((each) => each.file === file)!.digest;
+  const marked = parts.map((part, i) => ({
+    ...withOwnChartNames(part, i),
+    isOutdated: part.scenarios.some(({ file, digest }) => digest !== latestOf(file)),
+  }));
+  const chapters = chaptersOf(marked, versionWarnings(parts, currentOf));
   const markdown = chapters.flatMap(({ heading, blocks, assumptions }) => [
     `## ${escapeMarkdown(heading)}`,
     writeMarkdown(blocks),
@@ -83,15 +91,17 @@ const asImage = (block: Block): Block =>
     ? { ...block, svg: `<img alt="" src="data:image/svg+xml,${escapeHtml(encodeURIComponent(block.svg))}">` }
     : block;
 
-function chaptersOf(parts: readonly DocumentPart[], warnings: readonly string[]): Chapter[] {
-  const diagram = parts.flatMap(({ blocks }) => blocksOf(blocks, 'chart')).find(({ isDiagram }) => isDiagram);
+function chaptersOf(parts: readonly Part[], warnings: readonly string[]): Chapter[] {
+  const diagramOf = ({ blocks }: Part) => blocksOf(blocks, 'chart').find(({ isDiagram }) => isDiagram);
+  const drawn = parts.find((part) => diagramOf(part) && !part.isOutdated) ?? parts.findLast(diagramOf);
+  const system = drawn && [diagramOf(drawn)!, note(`The diagram shows one run of answer ${parts.indexOf(drawn) + 1}${drawn.isOutdated ? OUTDATED : ''}.`)];
   const flagged = warnings.map(
     (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
   );
   const versions = listed([...new Set(parts.map(({ version }) => version))]);
   return [
     { heading: 'Summary', blocks: [...flagged, summaryOf(parts)] },
-    ...(diagram ? [{ heading: 'System', blocks: [diagram] }] : []),
+    ...(system ? [{ heading: 'System', blocks: system }] : []),
     ...parts.map((part, i) => ({
       heading: `${i + 1}. ${questionOf(part, parts)}`,
       blocks: evidenceOf(part, parts.slice(0, i)),
@@ -107,7 +117,7 @@ function chaptersOf(parts: readonly DocumentPart[], warnings: readonly string[])
       heading: 'How to reproduce',
       blocks: [
         note(
-          `The results are simulations by Foretell ${versions}. The same commands give the same results on any machine.`,
+          `The results are simulations by Foretell ${versions}. With the same scenario files, these commands give the same results on any machine.`,
         ),
         ...parts.flatMap(commandOf),
       ],
@@ -122,12 +132,12 @@ const commandOf = ({ blocks }: DocumentPart, i: number): Block[] =>
     text: rerun,
   }));
 
-function questionOf({ title, topic, overrides }: DocumentPart, all: readonly DocumentPart[]): string {
+function questionOf({ title, topic, overrides, isOutdated }: Part, all: readonly Part[]): string {
   const subject = all.every((each) => each.title === title) ? '' : `${title}: `;
-  return `${subject}${topic}${overrides.length === 0 ? '' : ` (with ${overrides.join(', ')})`}`;
+  return `${subject}${topic}${overrides.length === 0 ? '' : ` (with ${overrides.join(', ')})`}${isOutdated ? OUTDATED : ''}`;
 }
 
-const summaryOf = (parts: readonly DocumentPart[]): Block =>
+const summaryOf = (parts: readonly Part[]): Block =>
   table(
     ['Question', 'Answer'],
     parts.flatMap((part, i) =>
@@ -167,14 +177,10 @@ function assumptionsOfAll(parts: readonly DocumentPart[]): Assumption[] {
 const answersText = (numbers: readonly (number | string)[]): string =>
   `${numbers.length === 1 ? 'answer' : 'answers'} ${listed(numbers.map(String))}`;
 
-/**
- * Warns of results that rest on different versions of a scenario file, or of Foretell.
- *
- * @param currentOf returns the present digest of a file, or `undefined` if it cannot be read
- */
+/** Warns of results that rest on different versions of a scenario file, or of Foretell. */
 export function versionWarnings(
   parts: readonly DocumentPart[],
-  currentOf: (file: string) => string | undefined,
+  currentOf: CurrentDigest,
 ): string[] {
   const uses = parts.flatMap(({ scenarios }, i) => scenarios.map((each) => ({ ...each, number: i + 1 })));
   const named = (some: readonly { readonly number: number }[]) =>

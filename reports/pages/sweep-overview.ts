@@ -40,7 +40,9 @@ export function sweepOverview(
   // The table of variants already has the numbers of the other findings.
   const further = ofVariants === undefined ? found : findings([guarantees], result);
   const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...further];
-  const isExplained = ofVariants !== undefined || (failed === undefined && failure !== undefined);
+  // The table has the values of a bound that fails.
+  const isOfMetric = failed?.at.every(({ expectations }) => expectations?.some(({ text, metric }) => text === failed.text && metric?.value != null));
+  const isExplained = isOfMetric || ofVariants !== undefined || (failed === undefined && failure !== undefined);
   // Also report why a point is inconclusive, because the reason for a failure at another point does not explain that.
   const doubts = verdict.doubt === undefined ? [] : [verdict.doubt];
   const texts = new Set([...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);

@@ -5,6 +5,7 @@ import { nextCheaperText, sizingFinding } from '../../reports/charts/sizing.js';
 import { reasonText } from '../../reports/reason-text.js';
 import { exemptText, steadinessText } from '../../reports/steadiness-text.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
+import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { BACKLOG, TOO_SHORT, unmet } from '../support/reasons.js';
 import { sizing } from './pages/fixture-decisions.js';
 
@@ -43,6 +44,15 @@ describe('the finding of limit', () => {
     [{ answer: null }, 'No load from'],
   ])('with %j says "%s"', (fields, text) => {
     expect(limitFinding({ ...limit, ...fields })).toContain(text);
+  });
+
+  test.each([
+    [84, 'sustains 80/s'],
+    [95, /sustains at least 80\/s .* The limit is below 95\/s$/],
+  ])('is a range only if undecided loads reach far towards a failure at %d/s', (fails, text) => {
+    const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
+    const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
+    expect(limitFinding({ ...limit, goal: 'largest', steps, answer: steps[0]!, nextCheaper: steps[1]! })).toMatch(text);
   });
 
   test('calls a resource the busiest if no bottleneck is confirmed', () => {

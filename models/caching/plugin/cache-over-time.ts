@@ -11,13 +11,15 @@ import {
   windowStep,
 } from '../../../reports/charts/toolkit.js';
 import { listed } from '../../../src/analysis/toolkit.js';
-import type { FamilyChart, SweepResult } from '../../../src/plugin.js';
+import { type FamilyChart, type SweepResult, sumOf } from '../../../src/plugin.js';
 import { cacheData } from './cache-data.js';
 import { type CacheVariant, cacheGrid, hitRatioOf, isFailing, measuredOf } from './cache-grid.js';
 
 const COLUMNS_MAX = 5;
 /** A fall of the hit ratio is reported if it is at least this large. */
 const FALL_MIN = 0.1;
+/** Chance moves the hit ratio of one of 60 windows by up to this many standard errors. */
+const CHANCE_MAX = 4;
 
 const about = {
   dataset: cacheData,
@@ -78,8 +80,13 @@ function outcomeOf(variant: CacheVariant): string {
 
 /** Describes the hit ratio of one run and its effect on the clients. */
 function courseOf(variant: CacheVariant): string {
-  const ratios = measuredOf(variant).flatMap((window) => hitRatioOf(window) ?? []);
+  const windows = measuredOf(variant).filter(({ reads }) => reads > 0);
+  const ratios = windows.map((window) => hitRatioOf(window)!);
   const share = (value: number) => measuredText(Number(value.toFixed(2)), 'ratio');
+  const mean = sumOf(windows, ({ hits }) => hits) / sumOf(windows, ({ reads }) => reads);
+  const isChance = (ratio: number, i: number) =>
+    Math.abs(ratio - mean) <= CHANCE_MAX * Math.sqrt((mean * (1 - mean)) / windows[i]!.reads);
+  if (windows.length > 0 && ratios.every(isChance)) return `The hit ratio of ${variant.cache} stays near ${share(mean)}`;
   const lowest = ratios.reduce((a, b) => Math.min(a, b), 1);
   const before = highest(ratios.slice(0, ratios.indexOf(lowest)));
   // A dip is not the news if the ratio later rises by more.

@@ -1,6 +1,6 @@
 /** The texts of a comparison. */
 import { expect, test } from 'vitest';
-import { comparisonFinding, signedRange } from '../../../reports/charts/comparison-text.js';
+import { comparisonFinding, signedRange, undecidedDifferenceTexts } from '../../../reports/charts/comparison-text.js';
 import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 
@@ -87,4 +87,12 @@ test.each([
 test('the first finding is the sentence in which the notes of a family differ', () => {
   const [first] = comparisonOverview(compared(['p50', 12, 20, 1])).findings;
   expect(first).toEqual({ label: 'Release', text: 'A: It was rolled back; B: It was completed.' });
+});
+
+test.each([
+  [1, 600, 1],
+  [400, 600, 0],
+  [1, 10, 0],
+])('from 450 to %d ± %d, a bounded metric gets %d warnings that more runs are needed', (b, half, warnings) => {
+  expect(undecidedDifferenceTexts({ ...compared(['p99', 450, b, half, 'pp']), seeds: ['1', '2', '3'] })).toHaveLength(warnings);
 });

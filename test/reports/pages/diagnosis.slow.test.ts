@@ -44,7 +44,7 @@ test('an observation from one of several runs is labelled with its seed', async 
   expect(lines.Saturated).toMatch(/threads of c .*\(seed 1\)\.$/);
 });
 
-test('the hit ratio of a cache is not repeated as a measure', async () => {
+test('the hit ratio of a cache is a finding', async () => {
   const nodes = { a: service(['call c', { 'if failed': ['wait 1ms'] }]), c: { model: 'caching/cache' } };
   const { lines } = await diagnose(['1'], nodes, load, crash('c'));
   expect(lines).toHaveProperty('Hit ratio');

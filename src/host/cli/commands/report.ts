@@ -27,7 +27,7 @@ export function report(paths: readonly string[], { out, title }: ReportCommandOp
     );
   const parts = paths.flatMap(partsAt);
   const warnings = versionWarnings(parts, currentDigestOf);
-  for (const [path, content] of writeDocument(title ?? parts[0]!.title, parts, warnings))
+  for (const [path, content] of writeDocument(title ?? parts[0]!.title, parts, currentDigestOf))
     writeFile(join(out, path), content);
   const lines = [
     `Joined ${formatCount(parts.length, 'result')}.`,
