@@ -38,7 +38,8 @@ const LARGE_DIFFERENCE = 0.3;
 export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
   [...new Set(result.a.expectations?.flatMap(({ metric }) => rowOf(result, metric) ?? []))].flatMap((row) => {
     const { a, b, verdict } = row;
-    const isLarge = a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
+    const isLarge =
+      a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
     return isLarge && verdict === 'no difference shown'
       ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance. Use --runs ${4 * result.seeds.length}`
       : [];

@@ -60,7 +60,10 @@ export function limitFinding(result: LimitResult): string {
     result.burst_s === undefined
       ? `sustains ${held}`
       : `absorbs a burst of ${held} for ${timeText(result.burst_s)}`;
-  const upper = failure === undefined ? '' : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
+  const upper =
+    failure === undefined
+      ? ''
+      : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
   return `The design ${claim} with ${slo} (${requiredConfidence(result)})${upper}`;
 }
 

@@ -39,7 +39,9 @@ export function costRemarks(rows: readonly Row[]): Remark[] {
 }
 
 export function comparedCostRemarks(rows: readonly ComparedRow[]): Remark[] {
-  const [a, b] = (['a', 'b'] as const).map((side) => breakdown(rows.map((row) => ({ ...row, value: row[side] }))));
+  const [a, b] = (['a', 'b'] as const).map((side) =>
+    breakdown(rows.map((row) => ({ ...row, value: row[side] }))),
+  );
   const texts = (a === b ? [a && `A and B: ${a}`] : [a && `A: ${a}`, b && `B: ${b}`]).filter(Boolean);
   return texts.length === 0 ? [] : [remark('Cost', `${texts.join('; ')}; ${EXTRAPOLATED}`)];
 }

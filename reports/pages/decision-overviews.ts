@@ -241,7 +241,10 @@ export function limitOverview(result: LimitResult): Overview {
       ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
       ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
-      ...ifAny('Margin', isTabulated(distantFailureOf(result) ?? result.nextCheaper, result) ? undefined : beyondText(result)),
+      ...ifAny(
+        'Margin',
+        isTabulated(distantFailureOf(result) ?? result.nextCheaper, result) ? undefined : beyondText(result),
+      ),
       ...ifAny('Traffic', result.traffic),
     ],
     steps: [...searchSteps(result), ...ifAny('Next', needsText(result))],

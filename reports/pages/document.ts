@@ -50,9 +50,14 @@ interface Chapter {
 }
 
 /** Returns the files of the document by path. */
-export function writeDocument(title: string, parts: readonly DocumentPart[], currentOf: CurrentDigest): Map<string, string> {
+export function writeDocument(
+  title: string,
+  parts: readonly DocumentPart[],
+  currentOf: CurrentDigest,
+): Map<string, string> {
   const versions = parts.flatMap(({ scenarios }) => scenarios);
-  const latestOf = (file: string) => currentOf(file) ?? versions.findLast((each) => each.file === file)!.digest;
+  const latestOf = (file: string) =>
+    currentOf(file) ?? versions.findLast((each) => each.file === file)!.digest;
   const marked = parts.map((part, i) => ({
     ...withOwnChartNames(part, i),
     isOutdated: part.scenarios.some(({ file, digest }) => digest !== latestOf(file)),
@@ -94,7 +99,12 @@ const asImage = (block: Block): Block =>
 function chaptersOf(parts: readonly Part[], warnings: readonly string[]): Chapter[] {
   const diagramOf = ({ blocks }: Part) => blocksOf(blocks, 'chart').find(({ isDiagram }) => isDiagram);
   const drawn = parts.find((part) => diagramOf(part) && !part.isOutdated) ?? parts.findLast(diagramOf);
-  const system = drawn && [diagramOf(drawn)!, note(`The diagram shows one run of answer ${parts.indexOf(drawn) + 1}${drawn.isOutdated ? OUTDATED : ''}.`)];
+  const system = drawn && [
+    diagramOf(drawn)!,
+    note(
+      `The diagram shows one run of answer ${parts.indexOf(drawn) + 1}${drawn.isOutdated ? OUTDATED : ''}.`,
+    ),
+  ];
   const flagged = warnings.map(
     (text): Block => ({ kind: 'remark', role: 'warning', label: 'Warning', text }),
   );
@@ -178,10 +188,7 @@ const answersText = (numbers: readonly (number | string)[]): string =>
   `${numbers.length === 1 ? 'answer' : 'answers'} ${listed(numbers.map(String))}`;
 
 /** Warns of results that rest on different versions of a scenario file, or of Foretell. */
-export function versionWarnings(
-  parts: readonly DocumentPart[],
-  currentOf: CurrentDigest,
-): string[] {
+export function versionWarnings(parts: readonly DocumentPart[], currentOf: CurrentDigest): string[] {
   const uses = parts.flatMap(({ scenarios }, i) => scenarios.map((each) => ({ ...each, number: i + 1 })));
   const named = (some: readonly { readonly number: number }[]) =>
     answersText([...new Set(some.map(({ number }) => number))]);

@@ -41,8 +41,11 @@ export function sweepOverview(
   const further = ofVariants === undefined ? found : findings([guarantees], result);
   const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...further];
   // The table has the values of a bound that fails.
-  const isOfMetric = failed?.at.every(({ expectations }) => expectations?.some(({ text, metric }) => text === failed.text && metric?.value != null));
-  const isExplained = isOfMetric || ofVariants !== undefined || (failed === undefined && failure !== undefined);
+  const isOfMetric = failed?.at.every(({ expectations }) =>
+    expectations?.some(({ text, metric }) => text === failed.text && metric?.value != null),
+  );
+  const isExplained =
+    isOfMetric || ofVariants !== undefined || (failed === undefined && failure !== undefined);
   // Also report why a point is inconclusive, because the reason for a failure at another point does not explain that.
   const doubts = verdict.doubt === undefined ? [] : [verdict.doubt];
   const texts = new Set([...(isExplained ? [] : verdict.reasons.slice(0, 1)), ...doubts]);

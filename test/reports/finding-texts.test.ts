@@ -52,7 +52,9 @@ describe('the finding of limit', () => {
   ])('is a range only if undecided loads reach far towards a failure at %d/s', (fails, text) => {
     const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
     const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
-    expect(limitFinding({ ...limit, goal: 'largest', steps, answer: steps[0]!, nextCheaper: steps[1]! })).toMatch(text);
+    expect(
+      limitFinding({ ...limit, goal: 'largest', steps, answer: steps[0]!, nextCheaper: steps[1]! }),
+    ).toMatch(text);
   });
 
   test('calls a resource the busiest if no bottleneck is confirmed', () => {

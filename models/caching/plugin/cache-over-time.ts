@@ -86,7 +86,8 @@ function courseOf(variant: CacheVariant): string {
   const mean = sumOf(windows, ({ hits }) => hits) / sumOf(windows, ({ reads }) => reads);
   const isChance = (ratio: number, i: number) =>
     Math.abs(ratio - mean) <= CHANCE_MAX * Math.sqrt((mean * (1 - mean)) / windows[i]!.reads);
-  if (windows.length > 0 && ratios.every(isChance)) return `The hit ratio of ${variant.cache} stays near ${share(mean)}`;
+  if (windows.length > 0 && ratios.every(isChance))
+    return `The hit ratio of ${variant.cache} stays near ${share(mean)}`;
   const lowest = ratios.reduce((a, b) => Math.min(a, b), 1);
   const before = highest(ratios.slice(0, ratios.indexOf(lowest)));
   // A dip is not the news if the ratio later rises by more.

@@ -75,7 +75,10 @@ test('a changed value makes another version of a scenario, but a comment does no
     expect.stringContaining('2 versions of shop.yaml: answer 1; answer 2'),
   ]);
   const markdown = read('out/report/report.md');
-  expect(markdown.match(/^## \d.*/gm)!.map((line) => line.includes('earlier version'))).toEqual([true, false]);
+  expect(markdown.match(/^## \d.*/gm)!.map((line) => line.includes('earlier version'))).toEqual([
+    true,
+    false,
+  ]);
   expect(markdown.match(/charts\/\d-system-graph/g)).toEqual(['charts/2-system-graph']);
   for (const file of ['report.md', 'report.html']) expect(read(`out/report/${file}`)).toContain('2 versions');
 });

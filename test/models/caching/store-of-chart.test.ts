@@ -24,9 +24,18 @@ test.each([
   [[{ at: '10s', for: '2s', crash: 'cache' }], /falls from/],
 ])('with the faults %j, the title tells a fall of the hit ratio from chance', (faults, title) => {
   const steps = ['call cache', { 'if missing': ['call db', 'call cache.fill'] }];
-  const nodes = { a: service(steps), cache: { model: 'caching/cache', params: { ttl: '2s' } }, db: OTHERS.db };
+  const nodes = {
+    a: service(steps),
+    cache: { model: 'caching/cache', params: { ttl: '2s' } },
+    db: OTHERS.db,
+  };
   const clients = { arrivals: 'poisson(100/s)', keys: 'uniform(40)', operations: { read: '100%' } };
-  const scenario = scenarioWith(nodes, clients, { duration: '20s', warmUp: '2s', faults, report: ['cache-over-time'] });
+  const scenario = scenarioWith(nodes, clients, {
+    duration: '20s',
+    warmUp: '2s',
+    faults,
+    report: ['cache-over-time'],
+  });
   const experiment = createExperiment(scenario, models, { seeds: ['1'], version: '0', file: 'a.yaml' });
   experiment.add(runOne(scenario, models, '1'));
   const spec = cacheOverTime.spec(experiment.conclude().report) as { title: { text: string[] } };

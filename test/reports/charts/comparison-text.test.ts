@@ -1,6 +1,10 @@
 /** The texts of a comparison. */
 import { expect, test } from 'vitest';
-import { comparisonFinding, signedRange, undecidedDifferenceTexts } from '../../../reports/charts/comparison-text.js';
+import {
+  comparisonFinding,
+  signedRange,
+  undecidedDifferenceTexts,
+} from '../../../reports/charts/comparison-text.js';
 import { comparisonOverview } from '../../../reports/pages/decision-overviews.js';
 import type { ComparisonResult } from '../../../src/analysis/results/sweep.js';
 
@@ -93,6 +97,11 @@ test.each([
   [1, 600, 1],
   [400, 600, 0],
   [1, 10, 0],
-])('from 450 to %d ± %d, a bounded metric gets %d warnings that more runs are needed', (b, half, warnings) => {
-  expect(undecidedDifferenceTexts({ ...compared(['p99', 450, b, half, 'pp']), seeds: ['1', '2', '3'] })).toHaveLength(warnings);
-});
+])(
+  'from 450 to %d ± %d, a bounded metric gets %d warnings that more runs are needed',
+  (b, half, warnings) => {
+    expect(
+      undecidedDifferenceTexts({ ...compared(['p99', 450, b, half, 'pp']), seeds: ['1', '2', '3'] }),
+    ).toHaveLength(warnings);
+  },
+);
