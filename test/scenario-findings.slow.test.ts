@@ -7,7 +7,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../reports/reason-text.js';
 import type { Row } from '../src/analysis/results/result.js';
 import { fitUsl } from '../src/analysis/stats/theory.js';
 import { effort } from './support/effort.js';
@@ -21,8 +20,8 @@ interface Finding {
   readonly at: Settings;
   readonly expect: readonly string[];
   readonly runs?: number;
-  /** The only expected reason for failure, if the design is overloaded on purpose. */
-  readonly overload?: string;
+  /** The backlog that is the only reason for failure, if the design is overloaded on purpose. */
+  readonly overload?: object;
 }
 
 const USERS = 'clients.users.arrivals';
@@ -72,7 +71,12 @@ const FINDINGS: readonly Finding[] = [
     says: 'batch jobs starve while interactive requests hardly wait',
     at: { 'clients.batch.arrivals': 'poisson(80/s)' },
     expect: ['p50(batch) > 5s', 'mean(server.wait.person) < 16ms', 'utilisation(server) > 99%'],
-    overload: 'the backlog of server grows without bound: 110/s are offered, and 100/s are completed',
+    overload: {
+      group: 'server',
+      isAtPeak: false,
+      offered_per_s: expect.closeTo(110, 0),
+      completed_per_s: expect.closeTo(100, 0),
+    },
   },
   {
     file: 'queueing/priority.yaml',
@@ -130,9 +134,12 @@ const FINDINGS: readonly Finding[] = [
 
 test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, overload }) => {
   const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
-  expect({ verdict, reasons: reasons.map(reasonText) }).toEqual(
-    overload === undefined ? { verdict: 'pass', reasons: [] } : { verdict: 'fail', reasons: [overload] },
+  expect({ verdict, reasons }).toMatchObject(
+    overload === undefined
+      ? { verdict: 'pass', reasons: [] }
+      : { verdict: 'fail', reasons: [{ kind: 'growing backlog', backlog: overload }] },
   );
+  expect(reasons).not.toHaveProperty('0.backlog.queueLimit');
 });
 
 test('negative control: a false finding fails', () => {

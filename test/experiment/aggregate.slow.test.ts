@@ -5,7 +5,6 @@ import type { Result, Row } from '../../src/analysis/results/result.js';
 import { mean } from '../../src/analysis/stats/interval.js';
 import { combineDigests } from '../../src/kernel/digest.js';
 import { MS } from '../analysis/operations.js';
-import { reasonTexts } from '../support/reasons.js';
 import {
   aggregated,
   bound,
@@ -48,8 +47,16 @@ describe('verdict', () => {
     const bad = { ...good('2'), violations: [violation(), violation({ at: 300 * MS })] };
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
-    expect(reasonTexts(result)).toEqual([
-      'db.log matching violated on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
+    expect(result.reasons).toEqual([
+      {
+        kind: 'violation',
+        group: 'db',
+        rule: 'log matching',
+        node: 'db/2',
+        at_s: 0.25,
+        explanation: violation().explanation,
+        seeds: ['2', '3'],
+      },
     ]);
   });
 
@@ -57,8 +64,14 @@ describe('verdict', () => {
     const rules = [{ group: 'db', rule: 'log matching', checked: 9 }];
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
-    expect(reasonTexts(result)).toEqual([
-      'invariant(db): log matching violated on db/2: entry 3 differs from that of db/1',
+    expect(result.reasons).toMatchObject([
+      {
+        kind: 'expectation',
+        expectation: {
+          text: 'invariant(db)',
+          reason: { kind: 'check', explanation: expect.stringMatching(/^log matching .* db\/2: entry 3 /) },
+        },
+      },
     ]);
   });
 
@@ -66,7 +79,7 @@ describe('verdict', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
-    expect(reasonTexts(result)).toEqual(['fault "crash db/1 at 400ms for 200ms" affected nothing (seed 2)']);
+    expect(result.reasons).toEqual([{ kind: 'idle fault', fault: fault(0).text, seeds: ['2'] }]);
     expect(result.faults).toEqual([
       { text: 'crash db/1 at 400ms for 200ms', affected: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
     ]);
@@ -94,7 +107,7 @@ describe('verdict', () => {
     const worse = aggregated(scenario(), [{ ...stopped, violations: [violation()] }]).result();
     expect(worse.verdict).toBe('fail');
     expect(worse.reasons.length).toBe(2);
-    expect(reasonTexts(worse)[0]).toMatch(/^db\.log matching/);
+    expect(worse.reasons[0]).toMatchObject({ kind: 'violation', group: 'db', rule: 'log matching' });
   });
 
   test('rules that no run exercised are listed, and fail if an expectation names them', () => {
@@ -113,7 +126,12 @@ describe('verdict', () => {
     expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', checked: 19 });
     const named = aggregated(scenario([invariantOf('leader completeness')]), never).result();
     expect(named).toMatchObject({ verdict: 'fail', expectations: [{ checked: 0, seeds: ['1', '2'] }] });
-    expect(reasonTexts(named)[0]).toContain('nothing was checked: db.leader completeness was never checked');
+    expect(named.reasons[0]).toMatchObject({
+      kind: 'expectation',
+      expectation: {
+        reason: { explanation: expect.stringMatching(/db\.leader completeness .*never checked/) },
+      },
+    });
   });
 
   test('aggregating zero runs is an internal error', () => {
@@ -142,15 +160,18 @@ describe('expectations over runs', () => {
         seeds: ['2'],
       },
     ]);
-    expect(reasonTexts(result)).toEqual([
-      'linearizable(app): fails in 1 of 3 runs (seed 2); seed 2: a stale read',
-    ]);
+    expect(result.reasons).toEqual([{ kind: 'expectation', expectation: result.expectations[0] }]);
   });
 
   test('an empty history in one run fails, even if other runs have operations', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
     expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
-    expect(reasonTexts(result)[0]).toContain('nothing was checked: app performed no operations');
+    expect(result.reasons[0]).toMatchObject({
+      kind: 'expectation',
+      expectation: {
+        reason: { kind: 'runs', seed: '2', explanation: expect.stringMatching(/app .*no operations/) },
+      },
+    });
   });
 
   test('a bound is checked on merged metrics, so runs that are too small alone suffice together', () => {
@@ -158,8 +179,15 @@ describe('expectations over runs', () => {
     const alone = aggregated(scenario([p99]), runs.slice(0, 1)).result();
     const together = aggregated(scenario([p99]), runs).result();
     expect(alone.verdict).toBe('inconclusive');
-    expect(reasonTexts(alone)).toEqual([
-      'p99(app) < 50ms: too few operations (200) for p99, which needs 500. A larger sample may decide it: use --runs 5',
+    expect(alone.reasons).toMatchObject([
+      {
+        kind: 'expectation',
+        expectation: {
+          text: p99.text,
+          metric: { missing: 'too few', population: 200 },
+          reason: { kind: 'check', explanation: expect.stringContaining('needs 500'), runsNeeded: 5 },
+        },
+      },
     ]);
     expect(together).toMatchObject({
       verdict: 'pass',

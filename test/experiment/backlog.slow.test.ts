@@ -1,13 +1,11 @@
 /** Growing backlogs and bottlenecks are found at any resource, here at one that a user's model reports with a meter. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { reasonText } from '../../reports/reason-text.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../src/model/index.js';
-import { reasonTexts } from '../support/reasons.js';
 
 type State = { waiting: number; isBusy: boolean };
 // biome-ignore lint/suspicious/noExplicitAny: a model written as in JavaScript
@@ -64,13 +62,14 @@ ${more}`;
 }
 
 test.each([
-  ['5000', 'grows towards its limit of 5,000 per node'],
-  ['unlimited', 'grows without bound'],
-])('an overloaded queue with the limit %s fails, and %s', (limit, growth) => {
+  ['5000', 5000],
+  ['unlimited', undefined],
+])('an overloaded queue with the limit %s fails, and the reason has the limit', (limit, queueLimit) => {
   const lp = `{ model: service, params: { threads: 1, queueLimit: ${limit}, operations: { job: [wait 100ms] } } }`;
   const { verdict, reasons } = resultOf('constant(15/s)', '', 1, lp);
   expect(verdict).toBe('fail');
-  expect(reasons.map(reasonText)).toContainEqual(expect.stringContaining(`the backlog of lp ${growth}`));
+  const { backlog } = reasons.find((reason) => reason.kind === 'growing backlog')!;
+  expect([backlog.group, backlog.isAtPeak, backlog.queueLimit]).toEqual(['lp', false, queueLimit]);
 });
 
 describe('a resource that completes 10 jobs a second', () => {
@@ -134,7 +133,8 @@ describe('a resource that completes 10 jobs a second', () => {
       'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
     );
     expect([verdict, steadiness.kind === 'too short' && steadiness.needs_s]).toEqual(['inconclusive', 240]);
-    expect(reasons.map(reasonText)).toEqual([expect.stringContaining('may grow without bound')]);
+    expect(reasons).toMatchObject([{ kind: 'unclear backlog', needs_s: 240 }]);
+    expect(reasons[0]).not.toHaveProperty('day_s', expect.any(Number));
   });
 });
 
@@ -158,8 +158,8 @@ describe('daily traffic at a resource that completes 10 jobs a second', () => {
   });
 
   test('a minute at the peak of a real day does not claim that the growth is unbounded', () => {
-    expect(reasonTexts(overDays(5, '24h'))).toEqual([
-      expect.stringContaining('keeps growing during the daily peak'),
+    expect(overDays(5, '24h').reasons).toMatchObject([
+      { kind: 'growing backlog', backlog: { isAtPeak: true } },
     ]);
   });
 });

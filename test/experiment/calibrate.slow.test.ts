@@ -70,14 +70,14 @@ test('the fit recovers a pool size and predicts the load that it left out, which
 });
 
 test('cores cannot be identified at a low load', () => {
-  const { status, stdout } = command(
-    '--measured',
-    measuredAt(10),
-    measuredAt(20),
-    '--fit',
-    'nodes.api.params.cores=1..8',
-  );
-  expect(stdout).toContain('The data cannot identify nodes.api.params.cores');
+  const args = ['--measured', measuredAt(10), measuredAt(20), '--fit', 'nodes.api.params.cores=1..8'];
+  const { status, stdout } = command(...args);
+  expect(stdout).toContain('cannot identify nodes.api.params.cores');
+  const { fitted, set } = calibrated(...args);
+  expect(fitted).toMatchObject([
+    { path: 'nodes.api.params.cores', limited: expect.not.stringMatching('both') },
+  ]);
+  expect(set).toBe('');
   expect(stdout).not.toContain('--set');
   expect(status).toBe(2);
 });

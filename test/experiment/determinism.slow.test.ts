@@ -229,7 +229,11 @@ test('a model that mutates a sent message is deterministic, and is reported when
   expect(result.comparisons.map(({ difference: found }) => found === null)).toEqual([true, false]);
   const text = determinismText(result, { width: 80, color: false });
   expect(text).toContain('With messages and records frozen\n');
-  expect(text).toMatch(/second run ended before event [\s\S]*db\/2 threw TypeError/);
+  expect(result.comparisons[1]).toMatchObject({
+    against: 'freeze',
+    difference: { kind: 'event', second: null, ended: expect.stringContaining('db/2 threw TypeError') },
+  });
+  expect(text).toMatch(/second run ended[\s\S]*db\/2 threw TypeError/);
   expect(text).toContain('changes an object after sending');
 });
 

@@ -61,7 +61,8 @@ test('a loop that the parser cannot decide is named, and has no numbers', () => 
       other: service(['call api']),
     });
   for (const share of [50, 90]) {
-    expect(withShare(share).text).toMatch(/^There is no estimate, .*: api → other → api\.\n\D*$/);
+    expect(withShare(share).loop).toEqual(['api', 'other', 'api']);
+    expect(withShare(share).text).toMatch(/no estimate.*api → other → api\.\n\D*$/);
     expect(withShare(share).resources).toEqual([]);
   }
   expect(withShare(49.9).loop).toBeUndefined();
@@ -102,9 +103,14 @@ test.each([
 );
 
 test.each([1, 2])('more than %i nodes do not help one sticky client, and the output says why', (count) => {
-  expect(of({ api: service(['compute 90ms'], count, { cores: 1 }) }).text).toContain(
-    'no number of nodes is enough for cores, now at 90 %. With balance: sticky',
-  );
+  const { resources, text } = of({ api: service(['compute 90ms'], count, { cores: 1 }) });
+  expect(resources[0]).toMatchObject({
+    resource: 'cores',
+    utilisation: expect.closeTo(0.9, 6),
+    nodesNeeded: null,
+    affinity: 'sticky',
+  });
+  expect(text).toMatch(/no number of nodes .*balance: sticky/);
 });
 
 test.each([

@@ -43,10 +43,16 @@ describe('load', () => {
   const arrivals = 'daily(users=864k, requests=10, peak=3)';
 
   test('daily users give the mean rate, and each step shows its arithmetic', () => {
-    const text = textOf(of({ api: service(['compute 10ms'], { cores: 2 }, { count: 2 }) }, { arrivals }));
-    expect(text).toContain(
-      'The first to saturate is api (cores): at 75 % utilisation at the peak load of 300/s. It saturates at 400/s.',
-    );
+    const result = of({ api: service(['compute 10ms'], { cores: 2 }, { count: 2 }) }, { arrivals });
+    expect(result.clients).toMatchObject([{ mean: near(100), peak: near(300) }]);
+    expect(result.resources[0]).toMatchObject({
+      group: 'api',
+      resource: 'cores',
+      utilisation: near(0.75),
+      saturatesAt: near(4 / 3),
+    });
+    const text = textOf(result);
+    expect(text).toMatch(/api \(cores\).* 75 %.* 300\/s.* 400\/s/);
     expect(text).toContain('864,000 users × 10 requests ÷ 86,400 s = 100/s on average, × 3 = 300/s');
     expect(text).toContain('300/s × 10 ms = 3 of 4: 75 %');
     expect(text).toContain('3 (has 2) for cores: 2 × 75 % ÷ 70 % = 2.14');
@@ -164,9 +170,8 @@ describe('resources', () => {
     const scenario = scenarioOf({ api: db });
     const { demand: _, ...without } = models.get('service')!;
     const result = estimate(scenario, new Map([['service', without]]), ASSUMED);
-    expect(textOf(result).split('\n')[0]).toContain(
-      'There is no estimate for api, so the bottleneck may be there.',
-    );
+    expect(result.groups).toMatchObject([{ name: 'api', isEstimated: false }]);
+    expect(textOf(result).split('\n')[0]).toContain('no estimate for api');
   });
 });
 
@@ -272,7 +277,9 @@ test.each([4, 12])(
       { faults: [{ at: '1s', every: '1000s', for: '2s', crash: 'api/1' }] },
     );
     expect(result.availability[0]!.parts[0]).toMatchObject({ of: 2, node: near(1 - 0.002 / 2) });
-    expect(textOf(result)).toContain(`2 (has 2 to ${max}), its minimum size; 1 for cores`);
+    expect(result.groups[0]).toMatchObject({ name: 'api', nodesMin: 2, nodes: max, isResized: true });
+    expect(result.resources.find(({ resource }) => resource === 'cores')!.nodesNeeded).toBe(1);
+    expect(textOf(result)).toContain(`2 (has 2 to ${max})`);
   },
 );
 

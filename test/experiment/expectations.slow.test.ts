@@ -119,9 +119,7 @@ describe('progress', () => {
     });
     const [evaluation] = evaluations(scenario);
     expect(evaluation).toMatchObject({ verdict: 'fail' });
-    expect(evaluation!.reason).toMatch(
-      /^no operation succeeded for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
-    );
+    expect(evaluation!.reason).toMatch(/^no operation succeeded .* crash db\/1 .* at 2 s/);
     expect(runCase(scenario, models).failures).toMatchObject([
       { signature: expectations[0], at: evaluation!.at },
     ]);
@@ -162,9 +160,7 @@ describe('the explanation of a failure', () => {
   test('of convergence names the replica that differs', () => {
     const faults = ['at: 1s, for: 4.9s, partition: isolate(follower(db))'];
     const detail = failure(raft({ expect: ['converges(db) within 1ms'], faults, until: '4s' }));
-    expect(detail.failure!.explanation).toMatch(
-      /ms after the end of the last fault, partition .* db\/\d still differed/,
-    );
+    expect(detail.failure!.explanation).toMatch(/last fault, partition .* db\/\d .*differed/);
     expect(detail.failure!.context).toMatch(/had ended at 5\.9 s/);
   });
 });

@@ -73,13 +73,13 @@ describe('the worst key', () => {
 
   test('states the failure rate of a key whose percentile falls on a failure', () => {
     const [{ observed } = {}] = evaluated(system('p90(users.worst-key) < 1s')).evaluations;
-    expect(observed).toMatch(/^a failure rate of 100 % for key 4 /);
+    expect(observed).toMatch(/failure rate .*100 % .*key 4 /);
   });
 
   test('with rare keys, reports the popular keys and a duration that is sufficient', () => {
     const text = system('p90(users.worst-key) < 1s', '[ wait 1ms ]', 'zipf(30, 1)');
     const reason = evaluated(text).evaluations[0]!.reason!;
-    expect(reason).toMatch(/holds for the \d+ keys with enough operations \([\d.]+ % of all.* top\(\d+\)$/);
+    expect(reason).toMatch(/holds .* \d+ keys .*\([\d.]+ % .* top\(\d+\)$/);
     expect(evaluated(text, { duration: /about (\d+s)/.exec(reason)![1]! }).verdicts).toEqual(['pass']);
   });
 

@@ -1,6 +1,5 @@
 /** Bounds on latency and queue length apply to the steady state, which overloaded or short runs do not reach. */
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../../reports/reason-text.js';
 import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
 /** The verdict and explanation of each expectation, keyed by its text. */
@@ -42,10 +41,12 @@ describe('a run that is too short', () => {
   test('is inconclusive for a bound near its value, and reports the possible range', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
-    expect(expectations[0]!.reason).toMatchObject({ kind: 'too short' });
-    expect(reasonText(reasons[0]!)).toMatch(
-      /, but the runs are too short; the steady-state value may be .* to .*$/,
-    );
+    expect(expectations[0]!.reason).toEqual({
+      kind: 'too short',
+      low: expect.toSatisfy((low: number) => low < 50),
+      high: expect.toSatisfy((high: number) => high > 50),
+    });
+    expect(reasons[0]).toEqual({ kind: 'expectation', expectation: expectations[0] });
   });
 
   test('control: a short run decides distant bounds, and a long run also decides close ones', () => {

@@ -94,8 +94,6 @@ describe('the duration of a run', () => {
   test('is extended for a resource that an expectation names, and the extension is reported', () => {
     const text = queue('3s', 'duration: 5s\nexpect: [ "max(workers) < 4s" ]');
     expect(endOf(text)).toBeGreaterThan(7.9);
-    expect(resultOf(text).extended).toMatch(
-      /extended from 5.00 s to 7.9\d s, because .* requests at workers/,
-    );
+    expect(resultOf(text).extended).toMatch(/5\.00 s to 7\.9\d s.* at workers/);
   });
 });

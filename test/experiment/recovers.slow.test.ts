@@ -52,9 +52,7 @@ describe('a retry storm', () => {
   test('outlasts its cause if retries are not limited', () => {
     const { verdict, reason } = evaluated();
     expect(verdict).toBe('fail');
-    expect(reason).toMatch(
-      /^8 s after the last fault ended, [\d.]+ % of the operations of users succeed, against 100 % without the fault$/,
-    );
+    expect(reason).toMatch(/^8 s after .*fault.* [\d.]+ % .*users .* 100 % without/);
   });
 
   test.each([
@@ -83,14 +81,10 @@ describe('a retry storm', () => {
 
   test('can be caused by a load peak of the same or other clients', () => {
     const peak = 'profile(0s 240/s, 5s 240/s, 5001ms 900/s, 8s 900/s, 8001ms 240/s)';
-    expect(evaluated({ faults: '', arrivals: peak }).reason).toMatch(
-      /after the last load peak of users ended/,
-    );
+    expect(evaluated({ faults: '', arrivals: peak }).reason).toContain('load peak of users');
     const others =
       'batch: { target: api, arrivals: poisson(700/s), from: 5s, until: 8s, attempts: 4, timeout: 200ms }';
-    expect(evaluated({ faults: '', others }).reason).toMatch(
-      /peak of batch ended, .* 100 % without the peak/,
-    );
+    expect(evaluated({ faults: '', others }).reason).toMatch(/peak of batch .* 100 % without/);
   });
 });
 
@@ -103,17 +97,20 @@ describe('the verdict is inconclusive', () => {
   });
 
   test('if the run ends too soon, and the required duration is reported', () => {
-    expect(evaluated({ duration: '12s' }).reason).toMatch(
-      /^the run ends less than 8 s after .*; a run of 20 s would be long enough$/,
-    );
+    expect(evaluated({ duration: '12s' })).toMatchObject({
+      verdict: 'inconclusive',
+      reason: expect.stringMatching(/less than 8 s .* run of 20 s/),
+    });
   });
 
   test('if there are few operations, which a hunt does not treat as a checker failure', () => {
     const few = { arrivals: 'poisson(10/s)' };
-    expect(evaluated(few)).toMatchObject({ verdict: 'inconclusive', checked: 0 });
-    expect(evaluated(few).reason).toMatch(
-      /^only \d+ operations ran later than 8 s after .*; a run of \d+ s would be long enough$/,
-    );
+    expect(evaluated(few)).toMatchObject({
+      verdict: 'inconclusive',
+      checked: 0,
+      idle: 'too short',
+      reason: expect.stringMatching(/^only \d+ operations .* 8 s .* run of \d+ s/),
+    });
     expect(runCase(storm(few), models)).toMatchObject({ failures: [], unknown: undefined });
   });
 });

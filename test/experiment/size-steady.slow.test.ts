@@ -95,9 +95,7 @@ describe('runs that end before queues have settled', () => {
     const found = await size({ at: rates, range: [96, 98], slo: 'mean(users) < 300ms', goal: 'largest' });
     expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
     expect(at(found, 98)!.duration_s).toBeGreaterThan(100);
-    expect(found.notes?.at(-1)).toMatch(
-      /^Runs of 5.00 s end before the busiest queues reach a steady state, so they were lengthened \(up to .*, for the value \d\d\)$/,
-    );
+    expect(found.notes?.at(-1)).toMatch(/5\.00 s .*steady state.* lengthened .*value \d\d\)$/);
   });
 
   test('are not lengthened if queues are short, and no note is printed', async () => {

@@ -1,7 +1,6 @@
 /** Bounds on shares need enough operations, in `run` and in `size`. */
 
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../../reports/reason-text.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { findSize } from '../../src/experiment/search/size/find.js';
@@ -68,8 +67,8 @@ nodes:
 clients:
   api: { target: jobs, arrivals: constant(10/s), operations: { job: 100% } }
 expect: [ "${expectation}" ]`;
-  expect(reasonTexts(resultOf(queue('mean(jobs.redelivered) < 0.1%')))).toEqual([
-    expect.stringContaining('about 3,000 is needed'),
+  expect(resultOf(queue('mean(jobs.redelivered) < 0.1%')).reasons).toMatchObject([
+    { expectation: { reason: { kind: 'too few', needed: 3000 } } },
   ]);
   expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('pass');
 });
@@ -84,7 +83,8 @@ describe('with a planned fault', () => {
 
   test('more runs are recommended, because longer ones would dilute the fault', () => {
     const { reasons } = resultOf(service('wait 1ms', 'availability(users) > 89.5%', { more }));
-    expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/: use --runs \d+$/)]);
+    expect(reasons).toMatchObject([{ expectation: { reason: { runsNeeded: expect.any(Number) } } }]);
+    expect(reasons[0]).not.toHaveProperty('expectation.reason.durationNeeded_s');
   });
 });
 

@@ -1,6 +1,7 @@
 /** Reports on runs that are too short, queues that grow, and scenarios that change by design. */
 import { describe, expect, test } from 'vitest';
 import { steadinessText } from '../../reports/steadiness-text.js';
+import type { GrowingBacklog } from '../../src/analysis/results/steadiness.js';
 import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/evaluate/steadiness.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { changeOf } from '../../src/experiment/run/constant-load.js';
@@ -118,10 +119,13 @@ describe('a backlog', () => {
 
   test('that grows is reported with its size, and response times are omitted', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
-    expect(result.steadiness).toMatchObject({ kind: 'growing' });
-    expect(steadinessText(result.steadiness)).toMatch(
-      /^The backlog of server grows without bound, from [\d,]+ to [\d,]+/,
-    );
+    expect(result.steadiness).toMatchObject({
+      kind: 'growing',
+      backlog: { group: 'server', isAtPeak: false },
+    });
+    const { from, to, queueLimit } = (result.steadiness as { backlog: GrowingBacklog }).backlog;
+    expect(to).toBeGreaterThan(from);
+    expect(queueLimit).toBeUndefined();
     expect(rowIn(result.rows, 'sojourn', 'server')).toMatchObject({ value: null, missing: 'growing' });
   });
 });

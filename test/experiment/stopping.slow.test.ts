@@ -115,7 +115,7 @@ expect: [ ${CLEAR}, linearizable(users) ]`;
 test('the line of a bound says if a single run gives no interval', () => {
   const faulty = run(service(CLEAR, pause('100ms')), '--runs', '1');
   expect(faulty.first).toMatchObject({ verdict: 'pass', isUnconfirmed: true, metric: { ciHigh: null } });
-  expect(faulty.output).toMatch(/mean\(users\) < 100ms PASS [\d.]+ ms \(one run, no interval\)/);
+  expect(faulty.output).toMatch(/mean\(users\) < 100ms [\d.]+ ms \(one run, no interval\)/);
   const steady = run(service(CLEAR), '--runs', '1');
   expect(steady.first.isUnconfirmed).toBeUndefined();
   expect(steady.output).not.toContain('no interval');

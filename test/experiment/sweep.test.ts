@@ -1,6 +1,5 @@
 /** Sweep grids, their labels, and the combined verdict of their points. */
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../../reports/reason-text.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import type { RunOutcome } from '../../src/experiment/run/job.js';
 import { summarise } from '../../src/experiment/run/summary.js';
@@ -8,7 +7,7 @@ import { indexOf, listedPoints, placeOf } from '../../src/experiment/search/swee
 import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
 import { describePoint, labelsOf, parametersOf, sweepResult } from '../../src/experiment/search/sweep.js';
 import { sweepSummary } from '../../src/host/builtin.js';
-import { reasonTexts, unmet } from '../support/reasons.js';
+import { unmet } from '../support/reasons.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 describe('labels', () => {
@@ -150,14 +149,14 @@ describe('a point', () => {
       seeds: ['1', '3'],
       lostRuns: [{ seed: '2', why: 'exit code 3, twice' }],
     });
-    expect(reasons.map(reasonText)).toEqual(['lost: exit code 3, twice (seed 2)']);
+    expect(reasons).toEqual([{ kind: 'lost', why: 'exit code 3, twice', seeds: ['2'] }]);
     expect(rows.length).toBeGreaterThan(10);
   });
 
   test('has no rows if every run was lost, and reports the reason', () => {
     const result = pointOf([lost('1'), lost('2')]).result([0]);
     expect(result).toMatchObject({ verdict: 'inconclusive', seeds: [], rows: [] });
-    expect(reasonTexts(result)).toEqual(['lost: exit code 3, twice (seeds 1, 2)']);
+    expect(result.reasons).toEqual([{ kind: 'lost', why: 'exit code 3, twice', seeds: ['1', '2'] }]);
     expect(result.digest).toMatch(/^[0-9a-f]{16}$/);
   });
 

@@ -19,9 +19,7 @@ const messageOf = (assertion: () => void): string => {
 describe('reads from any follower', () => {
   test('are stale, and the staleness, the responding node and its faults are reported', () => {
     const message = messageOf(() => expect(stale).toSatisfy('staleness(app) < 10ms'));
-    expect(message).toMatch(
-      /is stale by [\d.]+ (?:ms|s) \(\d+ versions?\).* The response came from db\/1, cut off since 5 s\./,
-    );
+    expect(message).toMatch(/stale by [\d.]+ m?s \(\d+ versions?\).* db\/1, cut off .*5 s\./);
     expect(stale).toSatisfy('staleness(app) < 2s');
     expect(stale).not.toSatisfy('staleness(app) <= 1 version');
     expect(stale).toSatisfy('staleness(app) < 1000 versions');

@@ -1,7 +1,6 @@
 /** Clients that never succeed fail the run, with an explanation. Rates cover only the time in which clients send. */
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../reports/pages/run-page.js';
-import { reasonTexts } from '../support/reasons.js';
 import { parsed, results, rowIn } from './queues.js';
 
 const reported = (client: string, more = '') =>
@@ -18,29 +17,27 @@ ${more}`),
 
 describe('clients that never succeed', () => {
   const shortTimeout = 'timeout: 50ms';
-  const reason = 'no operation of app succeeded: all 499 operations timed out after 50.0 ms';
+  const reason = { kind: 'no success', client: 'app', failed: 0, timeouts: { count: 499, shortest_s: 0.05 } };
 
   test('fail a run that has no expectations', () => {
     const { result } = reported(shortTimeout);
-    expect([result.verdict, reasonTexts(result)]).toEqual(['fail', [reason]]);
+    expect([result.verdict, result.reasons]).toEqual(['fail', [reason]]);
     expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
   test('are reported along with a failed expectation, unless their failure was expected', () => {
     const failing = reported(shortTimeout, 'expect: [ p99(app) < 200ms ]').result;
-    expect(reasonTexts(failing)).toEqual([
-      expect.stringMatching(/^p99\(app\) < 200ms: observed over/),
-      reason,
-    ]);
+    expect(failing.reasons).toEqual([{ kind: 'expectation', expectation: failing.expectations[0] }, reason]);
+    expect(failing.expectations[0]).toMatchObject({ verdict: 'fail', metric: { missing: 'timeout' } });
     expect(reported(shortTimeout, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
     // An expectation that passes for another group does not suppress the failure.
-    expect(reasonTexts(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result)).toEqual([reason]);
+    expect(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });
 
   test('are reported with the errors that they received', () => {
     const { result } = reported('timeout: 1s', 'faults: [ { at: 0s, fail: shop } ]');
-    expect(reasonTexts(result)).toEqual([
-      'no operation of app succeeded: all 499 operations failed (internal error)',
+    expect(result.reasons).toEqual([
+      { kind: 'no success', client: 'app', failed: 499, error: 'internal error' },
     ]);
   });
 });
@@ -55,9 +52,8 @@ test('a rate covers only the time in which clients send requests', () => {
 test('a percentile is undefined if it falls among the failed operations', () => {
   const faults = 'faults: [ { at: 1s, for: 1s, fail: shop } ]';
   const { expectations } = reported('timeout: 1s', `${faults}\nexpect: [ p99(app) < 200ms ]`).result;
-  expect(expectations[0]!.observed).toBe(
-    'no p99, as more than 1 % failed; 90.0 % of 499 succeeded; p99 of the successful ones: too few',
-  );
+  expect(expectations[0]!.metric).toMatchObject({ value: null, missing: 'failed', population: 499 });
+  expect(expectations[0]!.observed).toMatch(/^no p99.* 1 % failed.* 90\.0 % of 499 .*too few$/);
 });
 
 test('the summary says where to find the rows that do not fit in the terminal', () => {

@@ -1,6 +1,5 @@
 /** Pilot runs determine one warm-up for all runs, which removes the initial transient and no more. */
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../../reports/reason-text.js';
 import { needsPilots, PILOTS, pilot, settleWarmUp, withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runJob, runOne } from '../../src/experiment/run-one.js';
 import { models, parsed, queueText, results, rowIn } from './queues.js';
@@ -38,10 +37,11 @@ describe('MSER-5', () => {
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
     expect(verdict).toBe('fail');
-    expect(reasons.map(reasonText)).toEqual([
-      expect.stringContaining('grows without bound'),
-      expect.stringContaining('a longer run is needed'),
+    expect(reasons).toMatchObject([
+      { kind: 'growing backlog', backlog: { isAtPeak: false } },
+      { kind: 'warm-up', isLate: true },
     ]);
+    expect(reasons[0]).not.toHaveProperty('backlog.queueLimit');
   });
 
   test('uses the response times of stations if there are no clients', () => {

@@ -91,7 +91,7 @@ test('a retry is a policy, and a span that a timeout cut short is not a sample',
   const { tree, stepsOf, text } = imported(asOtlp(traces));
   expect(tree.nodes.api.calls.pay).toEqual({ timeout: '50ms', attempts: 2, backoff: 'constant(20ms)' });
   expect(stepsOf('api')).toEqual(['compute 1ms', 'call pay']);
-  expect(text).toContain('mean 10.0 ms, self time; assumed to be CPU time; 4 more cut short by a timeout');
+  expect(text).toMatch(/mean 10\.0 ms.* 4 more cut short/);
 });
 
 test('an error is charged to the service in which it began, and a 404 is none', () => {

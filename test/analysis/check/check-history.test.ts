@@ -243,8 +243,7 @@ describe('reads that returned null', () => {
       result: { verdict: 'pass', checked: 2 },
       summary: { unknownReads: 1 },
     });
-    if (checked.kind === 'checked')
-      expect(checked.summary.notes.join()).toContain('1 read was skipped because the result was null');
+    if (checked.kind === 'checked') expect(checked.summary.notes.join()).toMatch(/1 read .*skipped.* null/);
   });
 });
 

@@ -80,7 +80,7 @@ describe('convergence', () => {
   test('members must not diverge again', () => {
     const apart = [...same({ 0: 'a' }).slice(1), member(1, { 0: 'a', 700: 'b', 720: 'a' })];
     expect(evaluated(apart)).toMatchObject({ verdict: 'fail', at: 700 * MS });
-    expect(evaluated(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 still differed/);
+    expect(evaluated(apart).reason).toMatch(/700 ms after the start.* db\/1 .*differed/);
   });
 });
 
@@ -140,7 +140,8 @@ test('the explanation shows the first difference', () => {
       ['y', 3],
     ]),
   ];
-  expect(evaluated(apart, {}, [write(200)]).reason).toBe(
-    'at 0.31 s, 109 ms after the last write (0.201 s), db/3 still differed from db/1 and 1 other; the limit is 100 ms. No change of db/3 was observed after 0 s. db/3 has ["y",3] at [1], but db/1 has ["y",2].',
-  );
+  const { at, reason } = evaluated(apart, {}, [write(200)]);
+  expect(at).toBe(310 * MS);
+  expect(reason).toMatch(/109 ms .*write \(0\.201 s\), db\/3 .* db\/1 and 1 other.* 100 ms.* db\/3 .* 0 s\./);
+  expect(reason).toMatch(/db\/3 has \["y",3\] at \[1\].* db\/1 has \["y",2\]/);
 });

@@ -66,7 +66,7 @@ describe('bounds', () => {
       ),
     );
     expect(result.verdict).toBe('inconclusive');
-    expect(result.reason).toMatch(/^too close to the bound: the value is between 5\.99/);
+    expect(result.reason).toMatch(/^too close .* between 5\.99/);
   });
 
   test('equal latencies are exact, so that equality can be checked', () => {

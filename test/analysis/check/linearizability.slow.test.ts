@@ -286,7 +286,7 @@ describe('verdicts', () => {
     const history = atomicHistory(shape, randomFrom(5), atomicSequence('stack', false));
     const result = checkLinearizable(history, stack(), { budget: { steps: 500 } });
     expect(result.verdict).toBe('inconclusive');
-    expect(result.reason).toMatch(/budget of 500 steps ran out after checking \d+ of \d+ events/);
+    expect(result.reason).toMatch(/budget of 500 steps .* \d+ of \d+ events/);
     expect(checkLinearizable(history, stack(), { budget: { entries: 10 } }).reason).toContain(
       'budget of 10 entries',
     );

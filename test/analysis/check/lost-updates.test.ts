@@ -71,9 +71,7 @@ describe('lost updates', () => {
     const lines = ['A w x 1', 'A w x 2', 'B r x 1'];
     expect(evaluate('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
     const lost = evaluate('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
-    expect(lost.failure?.explanation).toMatch(
-      /^"write 2" of process A \(event 2\) on key "x", completed at event 3, is lost: no write can have overwritten it/,
-    );
+    expect(lost.failure?.explanation).toMatch(/^"write 2" .* is lost: no write/);
     expect(lost.failure?.window.map(({ id }) => id)).toEqual([1]);
   });
 

@@ -61,7 +61,7 @@ describe('sequential', () => {
     // Neither session saw the other's write. The values are written twice, so only a search can decide.
     const lines = ['A w x 1', 'C w x 1', 'A r y -', 'B w y 1', 'C w y 1', 'B r x -'];
     expect(sequential('register', ...lines).failure?.explanation).toMatch(
-      /^No total order that preserves each session's order explains all results\. The longest valid order covers \d of 6 operations\. After it, .* would overwrite null, which other operations have yet to read/,
+      /^No total order .* \d of 6 operations.* would overwrite null/,
     );
   });
 
@@ -85,8 +85,9 @@ describe('sequential', () => {
     // A read of a value that was never written is found immediately. Without that read, a search is needed.
     expect(result.verdict).toBe('fail');
     const searched = checkSequential(history('Z w x 0', ...lines), { object: 'cas-register', stepsMax: 30 });
-    expect(searched.verdict === 'inconclusive' ? searched.reason : searched.verdict).toMatch(
-      /^the search budget of 30 steps ran out\. The longest order found explains \d+ of 41 operations|pass/,
-    );
+    expect(searched).toMatchObject({
+      verdict: 'inconclusive',
+      reason: expect.stringMatching(/budget of 30 steps.* \d+ of 41 operations/),
+    });
   });
 });

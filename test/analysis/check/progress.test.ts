@@ -64,8 +64,7 @@ describe('without faults', () => {
     expect(evaluated(requests(0, 50))).toMatchObject({
       verdict: 'fail',
       checked: 0,
-      reason:
-        'nothing was checked: app sent requests for only 41.0 ms, which is shorter than the allowed wait of 100 ms',
+      reason: expect.stringMatching(/app .* 41\.0 ms.* 100 ms/),
     });
   });
 });
@@ -76,8 +75,8 @@ describe('after faults', () => {
     expect(evaluated(requests(0, 1000, [100, 560]), faults).verdict).toBe('pass');
     const slow = evaluated(requests(0, 1000, [100, 700]), faults);
     expect(slow).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 600 * MS });
-    expect(slow.reason).toBe(
-      'no operation succeeded for 201 ms, from 0.5 s to 0.701 s, although app sent 25 operations to db in that time (24 got no response). The last fault, cut at 200 ms, had ended at 0.5 s. An operation was expected to succeed at least every 100 ms.',
+    expect(slow.reason).toMatch(
+      /201 ms.* 0\.5 s to 0\.701 s.* 25 operations .*\(24 .* cut at 200 ms.* 0\.5 s.* 100 ms/,
     );
   });
 
@@ -107,9 +106,11 @@ describe('after faults', () => {
 
   test('nothing is checked if too few requests follow the faults', () => {
     expect(evaluated(requests(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
-    expect(evaluated(requests(0, 500), [cut(100, 450)]).reason).toMatch(
-      /^nothing was checked: app sent requests for only .* \(0\.45 s\)/,
-    );
+    expect(evaluated(requests(0, 500), [cut(100, 450)])).toMatchObject({
+      verdict: 'fail',
+      checked: 0,
+      reason: expect.stringMatching(/app sent requests .*\(0\.45 s\)/),
+    });
   });
 });
 

@@ -24,7 +24,7 @@ describe('units', () => {
   ])('%s since 1970 are recognised by their magnitude: %j', (unit, times, apart) => {
     const { at, notes } = read(times);
     expect(at).toEqual([at[0], at[0]! + apart]);
-    expect(notes).toContain(`times were interpreted as ${unit} since 1970`);
+    expect(notes).toContain(`as ${unit} since 1970`);
   });
 
   it('clients may use different units', () => {

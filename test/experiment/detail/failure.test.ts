@@ -44,8 +44,9 @@ describe('a stale read', () => {
       { f: 'read', at: 67, output: 471 },
     );
     expect(found!.staleBy).toBe(56 * MS);
-    expect(explainStaleRead(found!)).toBe(
-      'app#3 read 471 from key "x". The read began at 0.067 s, 56.0 ms after app#1 had completed a write of 502.',
+    expect(found).toMatchObject({ read: { operation: { id: 3 } }, overwrittenBy: { operation: { id: 1 } } });
+    expect(explainStaleRead(found!)).toMatch(
+      /^app#3 read 471 .*"x".* 0\.067 s, 56\.0 ms .*app#1 .*write of 502/,
     );
   });
 
@@ -57,7 +58,11 @@ describe('a stale read', () => {
     );
     expect(swapped!.overwrittenBy.operation.id).toBe(1);
     const nothing = stale({ f: 'write', at: 0, input: 1 }, { f: 'read', at: 20 });
-    expect(explainStaleRead(nothing!)).toContain('app#1 read nothing from key "x"');
+    expect(nothing).toMatchObject({
+      read: { operation: { id: 1 } },
+      overwrittenBy: { operation: { id: 0 } },
+    });
+    expect(explainStaleRead(nothing!)).toContain('app#1 read nothing');
   });
 
   test('was overwritten by an unacknowledged write that another client had already read', () => {
@@ -67,9 +72,13 @@ describe('a stale read', () => {
       { f: 'read', at: 20, output: 2 },
       { f: 'read', at: 31, output: 1 },
     );
-    expect(explainStaleRead(found!)).toBe(
-      'app#3 read 1 from key "x". The read began at 0.031 s, 10.0 ms after app#2 had read 2.',
-    );
+    expect(found).toMatchObject({
+      read: { operation: { id: 3 } },
+      overwrittenBy: { operation: { id: 1 } },
+      reportedBy: { operation: { id: 2 } },
+      staleBy: 10 * MS,
+    });
+    expect(explainStaleRead(found!)).toContain('app#2 had read 2');
   });
 
   test('returned an unacknowledged write that another client had read before it was overwritten', () => {
@@ -152,11 +161,9 @@ describe('the circumstances of a failure', () => {
 
   test('describe times before and after a fault', () => {
     const describeAt = (at: number) => circumstances({ series, faults: [partition] }, at * MS, 'db/1');
-    expect(describeAt(50)).toBe(
-      'At 0.05 s db/1 had role follower. No node considered itself leader at that time. No fault had been injected yet.',
-    );
-    expect(describeAt(500)).toContain(
-      'No fault was active at that time. The last fault, partition isolate(leader(db)) at 200ms for 200ms (hit db/1), had ended at 0.4 s.',
+    expect(describeAt(50)).toMatch(/^At 0\.05 s db\/1 .*follower\. No node .*leader.* No fault .*yet\.$/);
+    expect(describeAt(500)).toMatch(
+      /No fault was active.* partition isolate.*\(hit db\/1\).* ended at 0\.4 s/,
     );
   });
 
@@ -172,23 +179,17 @@ describe('the circumstances of a failure', () => {
       });
     const describeAt = (...faults: ReturnType<typeof fault>[]) =>
       circumstances({ series: [], faults }, 500 * MS, 'db/1');
-    expect(describeAt(set(-3000 * MS, 100))).toBe(
-      'The clock of db/2 was still 3.00 s behind. The last fault, clock db/2 at 100ms (hit db/2), was injected at 0.1 s.',
-    );
+    expect(describeAt(set(-3000 * MS, 100))).toMatch(/clock of db\/2 .* 3\.00 s behind.* injected at 0\.1 s/);
     // Drift persists, but a clock that was reset is correct again.
-    expect(describeAt(set(0, 100, 0.5))).toContain('The clock of db/2 was still 200 ms ahead.');
-    expect(describeAt(set(-3000 * MS, 100), set(0, 200))).toMatch(
-      /^No fault was active at that time. The last fault, clock/,
-    );
+    expect(describeAt(set(0, 100, 0.5))).toMatch(/clock of db\/2 .* 200 ms ahead/);
+    expect(describeAt(set(-3000 * MS, 100), set(0, 200))).toMatch(/^No fault was active.* clock/);
     const crash = fault(1, {
       kind: 'crash',
       from: 50 * MS,
       to: 60 * MS,
       left: { records: [{ node: 'db/1', lost: 2 }] },
     });
-    expect(describeAt(crash)).toMatch(
-      /^2 unsynced writes of db\/1 were lost in its crash at 0.05 s\. The last fault/,
-    );
+    expect(describeAt(crash)).toMatch(/^2 unsynced writes of db\/1 .*lost .* 0\.05 s/);
     const request = fault(1, {
       kind: 'request',
       text: 'request db/1 (remove)',
@@ -196,7 +197,7 @@ describe('the circumstances of a failure', () => {
       to: 0,
       doneAt: 70 * MS,
     });
-    expect(describeAt(request)).toContain('"request db/1 (remove)" had been carried out at 0.07 s.');
+    expect(describeAt(request)).toMatch(/"request db\/1 \(remove\)" .*carried out at 0\.07 s/);
     expect(describeAt({ ...request, doneAt: 700 * MS })).not.toContain('carried out');
   });
 

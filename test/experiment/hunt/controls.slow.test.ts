@@ -61,7 +61,7 @@ test('a design that fails without faults loses only the service that forwards, a
     removed: removedGroups(first, scenario),
     settings: changedSettings(first, scenario, models),
   };
-  expect(settingsTexts(changes as unknown as Minimal)[0]).toMatch(
-    /^The minimal scenario omits edge\. It changes app\.target from edge to api/,
-  );
+  expect(changes.removed).toEqual(['edge']);
+  expect(changes.settings[0]).toMatch(/^app\.target .*edge to api$/);
+  expect(settingsTexts(changes as unknown as Minimal)[0]).toMatch(/omits edge\..* app\.target /);
 });

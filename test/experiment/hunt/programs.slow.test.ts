@@ -53,8 +53,15 @@ test('shrinking keeps the program between the driver and the store', () => {
 test('an operation that never succeeds passes neither a hunt nor a property test', () => {
   const source = readFileSync(inProject('lru-cache/driver.ts'), 'utf8');
   writeFileSync(inProject('broken.ts'), source.replace('return response.json()', "throw new Error('typo')"));
-  const { code, text } = hunt('lru-cache.yaml --runs 3 --set clients.app.driver=./broken.ts');
-  expect(text).toMatch(/app\.read never succeeded \(with seed 1: .*typo/);
+  const { code, text } = hunt('lru-cache.yaml --runs 3 --set clients.app.driver=./broken.ts --json');
+  expect(JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)).reasons).toContainEqual(
+    expect.objectContaining({
+      kind: 'never succeeded',
+      operation: 'app.read',
+      seed: '1',
+      error: expect.stringContaining('typo'),
+    }),
+  );
   expect(code).not.toBe(0);
   const script = `import { assertHolds, loadScenario } from 'foretell/testing';
     assertHolds(loadScenario('lru-cache.yaml', { set: { 'clients.app.driver': './broken.ts' } }), { runs: 3 });`;

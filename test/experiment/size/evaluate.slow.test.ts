@@ -11,7 +11,6 @@ import { createSizeEvaluator } from '../../../src/experiment/search/size/evaluat
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { type Brief, MS } from '../../analysis/operations.js';
-import { reasonTexts } from '../../support/reasons.js';
 import { collected } from '../../support/runner.js';
 import { bound, content, many, record, scenario } from '../runs.js';
 
@@ -121,7 +120,11 @@ test('a lost run makes the verdict inconclusive, and the reason is reported', ()
   evaluator.add({ kind: 'lost', seed: '1', why: 'exit code 3, twice' });
   expect(evaluator.wanted).toBe(1);
   expect(evaluator.evaluation().verdict).toBe('inconclusive');
-  expect(reasonTexts(evaluator.evaluation())).toContainEqual(expect.stringContaining('exit code 3, twice'));
+  expect(evaluator.evaluation().reasons).toContainEqual({
+    kind: 'lost',
+    why: 'exit code 3, twice',
+    seeds: ['1'],
+  });
 });
 
 /**

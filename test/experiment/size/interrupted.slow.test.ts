@@ -54,7 +54,8 @@ test('an interrupted search reports the best value so far and the nearest failur
 
 test('a search that is stopped without an answer says so first', async () => {
   const result = await size('nodes.api.params.threads=1..16', { stopAt: '16' });
-  expect(sizingFinding(result)).toMatch(/^The time limit .* ended the search after 1 value, before/);
+  expect(result).toMatchObject({ interrupted: true, answer: null, steps: [{ number: 1 }] });
+  expect(sizingFinding(result)).toMatch(/^The time limit .* 1 value,/);
 });
 
 test('the estimate leads to the answer, with the same steps for any number of threads', async () => {

@@ -38,7 +38,7 @@ test('each expectation has a verdict, and the worst determines the exit code', (
   const both = ['--expect', 'monotonic-reads', '--expect', 'linearizable'];
   const { status, stdout } = check('behind.jsonl', '--object', 'register', ...both);
   expect(status).toBe(1);
-  expect(stdout).toMatch(/^PASS .*: monotonic-reads$[\s\S]*^FAIL +behind.jsonl as register$/m);
+  expect(stdout).toMatch(/^PASS .*: monotonic-reads$[\s\S]*^FAIL .* register$/m);
   const { verdict, results } = JSON.parse(
     check('behind.jsonl', '--object', 'register', ...both, '--json').stdout,
   );

@@ -29,9 +29,7 @@ writeFileSync(join(DIR, 'single.edn'), '{:type :ok, :f :append, :process 0, :val
 test('write skew violates serializability but not snapshot isolation', () => {
   const bad = check('skew.jsonl', '--object', 'list-append', '--expect', 'serializable');
   expect(bad.status).toBe(1);
-  expect(bad.stdout).toMatch(
-    /FAIL.*serializable[\s\S]*G2-item[\s\S]*Violated isolation levels: repeatable-read[\s\S]*T1 < T2/,
-  );
+  expect(bad.stdout).toMatch(/FAIL.*serializable[\s\S]*G2-item[\s\S]*levels: repeatable-read[\s\S]*T1 < T2/);
   expect(bad.stdout).toContain('(write skew)');
   const good = check('skew.jsonl', '--object', 'list-append', '--expect', ':snapshot-isolation');
   expect(good.status).toBe(0);

@@ -285,6 +285,11 @@ test('a custom model that throws fails the run, and the node is named', () => {
   );
   const text = TINY.replace('consensus/raft, count: 3', './bad.mjs');
   const { status, stdout } = foretell('run', file('own.yaml', text), '--no-report', '--json');
-  expect(JSON.parse(stdout).reasons[0].text).toMatch(/db\/1 threw Error: oops/);
+  expect(JSON.parse(stdout).reasons[0]).toMatchObject({
+    kind: 'violation',
+    rule: 'no-exception',
+    node: 'db/1',
+    explanation: expect.stringContaining('db/1 threw Error: oops'),
+  });
   expect(status).toBe(1);
 });

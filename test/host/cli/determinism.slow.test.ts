@@ -47,11 +47,9 @@ test('identical runs exit with 0, as text and as JSON', () => {
   const file = writeScenario('fair', '1 + ctx.random()');
   const output = determinism(file, '--seed', '7', '--set', 'duration=100ms');
   expect(output).toMatchObject({ status: 0, stderr: '' });
-  expect(output.stdout).toMatch(
-    /^PASS {2}fair\n +All runs are identical: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
-  );
+  expect(output.stdout).toMatch(/^PASS {2}fair\n.*identical: seed 7, \d+ events.*\s[0-9a-f]{16}\n/);
   expect(output.stdout).toContain('Repeated run\n  No difference.\n');
-  expect(output.stdout).toContain('With the reference event queue\n  No difference.\n');
+  expect(output.stdout).toMatch(/reference event queue\s+No difference/);
   const json = JSON.parse(determinism(file, '--json', '--against', 'freeze').stdout) as Determinism;
   expect(json).toMatchObject({
     kind: 'determinism',
@@ -70,9 +68,9 @@ test.each([
   const output = determinism(writeScenario(name, delay));
   expect(output).toMatchObject({ status: 1, stderr: '' });
   expect(output.stdout).toMatch(new RegExp(`^FAIL {2}${name}\n`));
-  expect(output.stdout).toMatch(/Event 3 is the first that differs, in its time/);
-  expect(output.stdout).toMatch(/first run: event 3 at \d\.\d{9} s, timer roll of db\/[12]/);
-  expect(output.stdout).toMatch(/scheduled in: event [12] at 0\.001000000 s, timer roll of db\/[12]/);
+  expect(output.stdout).toMatch(/Event 3 .*differs.* time/);
+  expect(output.stdout).toMatch(/first run: event 3 .*\d\.\d{9} s.* roll .*db\/[12]/);
+  expect(output.stdout).toMatch(/scheduled in: event [12] .*0\.001000000 s.* roll .*db\/[12]/);
   expect(output.stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });
 

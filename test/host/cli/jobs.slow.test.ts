@@ -82,11 +82,11 @@ test('a seed that ends its thread is named, and the others complete', () => {
   expect(result.seeds).toEqual(ALL.filter((seed) => seed !== lost));
   expect(result.verdict).toBe('inconclusive');
   expect(result.reasons).toMatchObject([
-    { text: `lost: its thread ended with exit code 3, twice (seed ${lost})` },
+    { kind: 'lost', why: expect.stringContaining('exit code 3, twice'), seeds: [lost] },
   ]);
   expect(status).toBe(2);
   const alone = run(file, '--jobs', '1');
-  expect(alone.stderr).toContain(`deadly.yaml: seed ${lost}: the run ended the process with exit code 3`);
+  expect(alone.stderr).toMatch(new RegExp(`deadly.yaml: seed ${lost}: .*exit code 3`));
   expect(alone).toMatchObject({ status: 2, stdout: '' });
 });
 
@@ -136,9 +136,12 @@ test('Ctrl-C finishes the runs in progress and keeps the completed results', asy
     sent = true;
   });
   const code = await new Promise((resolve) => child.on('close', resolve));
-  const { seeds } = JSON.parse(stdout);
+  const { seeds, reasons } = JSON.parse(stdout);
   expect(code).toBe(130);
-  expect(stderr).toContain(`interrupted after ${seeds.length} of 100000 runs`);
+  expect(reasons).toContainEqual(
+    expect.objectContaining({ kind: 'interrupted', done: seeds.length, requested: 100_000 }),
+  );
+  expect(stderr).toContain(`${seeds.length} of 100000 runs`);
   expect(seeds).toEqual(Array.from(seeds, (_, i) => String(i + 1)));
 });
 

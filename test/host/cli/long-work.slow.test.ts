@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { reasonTexts } from '../../support/reasons.js';
 
 const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const cwd = mkdtempSync(join(tmpdir(), 'foretell-long-'));
@@ -37,7 +36,8 @@ test.each(['1', '2'])(
   (jobs) => {
     const { status, result } = foretell('run', ...ENDLESS, '--for', '3s', '--jobs', jobs);
     expect([status, result.verdict]).toEqual([2, 'inconclusive']);
-    expect(reasonTexts(result)[0]).toMatch(/preliminary result covers the first [\d,]+ of 360,000 s/);
+    expect(result.reasons[0]).toMatchObject({ kind: 'shortened', duration_s: 360_000 });
+    expect(result.reasons[0].covered_s).toBeLessThan(360_000);
     expect(result.settings.filter((each: string) => each.startsWith('duration='))).toEqual(['duration=100h']);
     expect(result.expectations).toMatchObject([
       { verdict: 'inconclusive', observed: expect.stringMatching(/so far$/) },

@@ -155,7 +155,11 @@ test('limit: a load at which no operation arrives does not fail', () => {
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
     result.parse(runCommand('run', queue(rate, 'p95(jobs.done) < 1s'), '--runs', '1').json).expectations[0]!;
-  expect(observedOf(9).observed).toMatch(/too few samples \(\d+\) for p95, which needs 100/);
+  expect(observedOf(9)).toMatchObject({
+    verdict: 'inconclusive',
+    metric: { value: null, population: 89 },
+    observed: expect.stringMatching(/too few .*\(89\) .*p95.* needs 100/),
+  });
   expect(observedOf(11).verdict).toBe('pass');
 });
 
@@ -186,7 +190,7 @@ test('compare does not check a design against a measure that it does not record'
   const { output, b } = compareWith(paused('p50(users) < 1s'));
   expect(b.expectations?.map(({ text }) => text)).toEqual(['p50(users) < 1s']);
   expect(output).not.toContain('fails in B');
-  expect(output).toContain('Not evaluated for B, which does not record the metric: p90(jobs.done) < 300ms');
+  expect(output).toMatch(/Not evaluated for B.*: p90\(jobs\.done\) < 300ms/);
 });
 
 test('size: the bounds of the file apply in addition to --slo', () => {
@@ -203,12 +207,15 @@ test('size: a candidate that violates a correctness expectation fails', () => {
 });
 
 test('size: the answer lists the expectations that were not evaluated', () => {
-  const { output } = size(
+  const { output, unevaluated } = size(
     queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'),
     ...WORKERS,
   );
-  expect(output).toContain('Not evaluated: p50(users) > 1s: a better design would violate');
-  expect(output).toContain('Not evaluated: recovers(users) within 1s: the run has no fault');
+  expect(unevaluated!.toSorted()).toEqual([
+    expect.stringMatching(/^p50\(users\) > 1s: .*better design/),
+    expect.stringMatching(/^recovers\(users\) within 1s: .*no fault/),
+  ]);
+  for (const text of unevaluated!) expect(output).toContain(`Not evaluated: ${text}`);
 });
 
 test('size needs a bound', () => {

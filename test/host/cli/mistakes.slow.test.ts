@@ -121,7 +121,7 @@ test('an interrupted run never passes, in the terminal or on the page', async ()
   const { verdict, reasons, files } = JSON.parse(stdout);
   expect(verdict).toBe('inconclusive');
   expect(reasons).toMatchObject([
-    { text: expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which passed$/) },
+    { kind: 'interrupted', done: expect.any(Number), requested: 5000, passed: true },
   ]);
   expect(readFileSync(join(folder, files.markdown), 'utf8')).toMatch(
     /Answer \(INCONCLUSIVE\):\*\* Interrupted after/,

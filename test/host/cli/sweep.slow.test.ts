@@ -18,7 +18,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from 'vitest';
-import { reasonText } from '../../../reports/reason-text.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { verboseForetellIn } from '../../support/foretell.js';
 
@@ -176,11 +175,13 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect(lost.length).toBeGreaterThan(0);
   expect(seeds.length).toBeGreaterThan(0);
   expect(lost.length + seeds.length).toBe(8);
-  expect(reasonText(reasons[0]!)).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
+  expect(reasons[0]).toMatchObject({
+    kind: 'lost',
+    why: expect.stringContaining('exit code 3, twice'),
+    seeds: lost.map(({ seed }) => seed),
+  });
   for (const { seed } of lost)
-    expect(stderr).toContain(
-      `deadly.yaml: load 2: the run with seed ${seed} was lost: its thread ended with exit code 3, twice\n`,
-    );
+    expect(stderr).toMatch(new RegExp(`deadly.yaml: load 2: .*seed ${seed} .*lost: .*exit code 3, twice\n`));
   expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });
 
@@ -193,7 +194,7 @@ test('runs continue until their mean is precise, for any number of jobs, and too
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
   expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // the output equals that of --runs
   expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
-    /^queue\.yaml: 12 runs \(the maximum\): mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
+    /^queue\.yaml: 12 runs .*maximum.* users .* not within ± 0\.100 %\n$/,
   );
 });
 

@@ -40,7 +40,7 @@ test('a missing import is reported with the available names', () => {
 test('a syntax error is reported with the message from Node, without a stack trace', () => {
   const error = new SyntaxError('Unexpected number');
   error.stack = 'SyntaxError: Unexpected number\n    at compile (node:internal/modules/esm/utils.js:346:16)';
-  expect(notLoaded(error)).toBe('cannot be loaded: Unexpected number (node --check shows the position)');
+  expect(notLoaded(error)).toMatch(/^cannot be loaded: Unexpected number \(node --check [^\n]*\)$/);
 });
 
 test('a module must export one model', async () => {

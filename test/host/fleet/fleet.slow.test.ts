@@ -7,7 +7,6 @@ import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, symlinkSync 
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { reasonText } from '../../../reports/reason-text.js';
 import { hasRedis, localFleet, ROOT, until } from './processes.js';
 
 const modelWith = (imports: string, init: string) => `
@@ -121,7 +120,13 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     while ((await Promise.race([ended, worker().ended])).code === null);
     const { verdict, reasons, seeds } = JSON.parse((await ended).stdout);
     expect(verdict).toBe('inconclusive');
-    expect(reasons.map(reasonText).join()).toMatch(/its worker died on every attempt \(seeds? \d/);
+    expect(reasons).toContainEqual(
+      expect.objectContaining({
+        kind: 'lost',
+        why: expect.stringContaining('worker died'),
+        seeds: expect.arrayContaining([expect.stringMatching(/^\d+$/)]),
+      }),
+    );
     expect(seeds.length).toBeGreaterThan(0);
   });
 

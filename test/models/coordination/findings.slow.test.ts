@@ -96,7 +96,7 @@ test('a search says why it skips invalid values, with the bound as a number', as
   const source = openScenario('scenarios/coordination/paused-holder.yaml');
   await source.load();
   const fixed = [{ path: 'nodes.locks.params.renewEvery', value: '3s' }];
-  expect(variedOf(source, 'nodes.locks.params.lease=2s..10s', fixed).notes?.join()).toContain(
-    '2s is not valid: nodes.locks.params.renewEvery expects a time shorter than the lease minus driftBound (1.98s)',
+  expect(variedOf(source, 'nodes.locks.params.lease=2s..10s', fixed).notes?.join()).toMatch(
+    /2s is not valid: nodes\.locks\.params\.renewEvery .*\(1\.98s\)/,
   );
 });

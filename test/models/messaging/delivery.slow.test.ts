@@ -13,6 +13,7 @@ import { worst } from '../../../src/analysis/verdict.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { metricsOfRun } from '../../../src/experiment/run/summary.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { MILLISECOND } from '../../../src/kernel/time.js';
 import { keywordAndDataOf } from '../../../src/scenario/expectations/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
@@ -285,7 +286,12 @@ test('a queue without priorities expires the dead letters of a priority queue on
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
     ...PERMANENT_CRASH,
   };
-  expect(outcomeOf(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(
-    /^pass: longest lag 20\d ms/,
-  );
+  const scenario = scenarioOf(FILE, {
+    ...settings,
+    expect: '[ lag(parked) < 210ms unless dropped ]',
+    observe: '[]',
+  });
+  const { verdict, value } = runOne(scenario, models, '1').summary.evaluations[0]!;
+  expect(verdict).toBe('pass');
+  expect(value).toBeGreaterThanOrEqual(200 * MILLISECOND);
 });

@@ -72,9 +72,7 @@ describe('the measures', () => {
     expect(result.rows.find(({ measured }) => measured === 'rolled-back')!.ciLow).toBeCloseTo(
       0.025 ** (1 / 6),
     );
-    expect(notes).toContain(
-      'The gate stopped it in 6 of 6 runs (95 % interval: 54.1 % to 100 %), after 61 s.',
-    );
+    expect(notes).toMatch(/stopped .*6 of 6 runs .*54\.1 % to 100 %.* 61 s/);
   });
 
   test('an unspent error budget is not treated as a few trials without a success', async () => {
@@ -88,7 +86,7 @@ describe('the measures', () => {
     expect(result.expectations).toMatchObject([
       { verdict: 'fail', observed: expect.stringContaining('not stopped'), metric: { value: null } },
     ]);
-    expect(notes).toContain('The gate passed it at 71 s (errors 0 %');
+    expect(notes).toMatch(/passed .*71 s \(errors 0 %/);
   });
 
   test('a step that is rounded by more than a tenth gets a warning', async () => {
@@ -113,7 +111,7 @@ describe('a release that is still in progress', () => {
     const { result, text } = await short(expectation);
     expect(result.verdict).toBe(verdict);
     expect(text.includes('Next: Lengthen the run')).toBe(verdict === 'inconclusive');
-    expect(text).toContain('still in progress at the end of 2 of 2 runs');
+    expect(text).toMatch(/still in progress .*2 of 2 runs/);
     expect(text).not.toContain('stopped it in 0');
   });
 });

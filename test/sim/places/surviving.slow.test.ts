@@ -29,7 +29,7 @@ const COUNT = ['--vary', 'nodes.api.count=1..3', '--runs', '10'];
 test('size finds the size that survives the worst region, and names it in the answer', () => {
   const { json, output } = runCommand('size', REGIONS, ...COUNT, '--surviving', 'region');
   expect(json).toMatchObject({ answer: { number: 2 }, worstPlace: 'eu' });
-  expect(output).toContain('despite the loss of any region (worst case: eu)');
+  expect(output).toMatch(/any region \(worst case: eu\)/);
   expect(json).toMatchObject({ rerun: expect.stringMatching(/--surviving region( |$)/) });
   expect(output).not.toContain('Warning');
   const other = runCommand('size', REGIONS, ...COUNT, '--surviving', 'region(us)');

@@ -66,8 +66,10 @@ test('the system has not recovered if a backlog remains after the fault', () => 
 
 test('a backlog that began before the fault is not blamed on the fault', () => {
   const late = [{ at: '20s', for: '2s', pause: 'b' }];
-  expect(timelineOf('200ms', late).timeline.at(-1)!.text).toMatch(/^The backlog at a began before the fault/);
-  expect(timelineOf('98ms', PAUSE).timeline.at(-1)!.text).toMatch(/^The system has not recovered/);
+  const before = timelineOf('200ms', late);
+  expect(before.backlogs[0]!.time_s).toBeLessThan(20);
+  expect(before.timeline.at(-1)!.text).toMatch(/at a began before/);
+  expect(timelineOf('98ms', PAUSE).timeline.at(-1)!.text).toContain('has not recovered');
 });
 
 test('the system recovers when the backlog has drained', () => {
@@ -79,17 +81,13 @@ test('the system recovers when the backlog has drained', () => {
 
 test('a backlog has the rates at which it grew, which cancel out over the whole run', () => {
   const { backlogs } = timelineOf('48ms', PAUSE);
-  expect(backlogs[0]!.text).toMatch(
-    /Until 10 s, items arrive there at 10\.0\/s and complete at 0(\.\d+)?\/s/,
-  );
+  expect(backlogs[0]!.text).toMatch(/Until 10 s.* arrive .*10\.0\/s .*complete at 0(\.\d+)?\/s/);
 });
 
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
   const { backlogs } = timelineOf('198ms');
-  expect(backlogs).toHaveLength(1);
-  expect(backlogs[0]!.text).toMatch(
-    /spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
-  );
+  expect(backlogs).toMatchObject([{ at: 'a', resource: 'spool' }]);
+  expect(backlogs[0]!.text).toMatch(/arrive .*(9\.9\d|10\.0)\/s .*complete at [45]\.\d+\/s/);
 });
 
 test('a queue that keeps up has no backlog', () => {

@@ -41,7 +41,8 @@ test.each(['close', 'open'])(
 test('handshakes do not lower the share of retries', () => {
   const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2 }, 2);
   const { timeline } = followed(nodes, LONG_TIMEOUT, { faults: [{ at: '0s', crash: 'b/1' }] });
-  expect(timeline.find(({ kind }) => kind === 'retries')!.text).toBe(
-    '50 % of the attempts on a → b are retries.',
-  );
+  expect(timeline.find(({ kind }) => kind === 'retries')).toMatchObject({
+    at: 'a → b',
+    text: expect.stringMatching(/^50 % /),
+  });
 });

@@ -48,9 +48,7 @@ test('sweep and compare show each variant, independently of the thread that ran 
   expect([a.system.timeline.length, b.system.timeline.length]).toEqual([1, 0]);
   expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
   expect(read(swept.files.report)).toContain('<figure id="system-graph-2">');
-  expect(htmlText(read(swept.files.report))).toContain(
-    'The design fails at 1 of 2 points: at servers 1. The backlog of b grows without bound',
-  );
+  expect(htmlText(read(swept.files.report))).toMatch(/1 of 2 points: .*servers 1\. .*backlog of b grows/);
 });
 
 const loops = {

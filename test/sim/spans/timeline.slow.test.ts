@@ -91,7 +91,10 @@ test('without a baseline period, no fault is reported as having no effect', () =
 
 test('with several faults, the recovery entry names the fault that it follows', () => {
   const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
-  expect(followed(SERVER, LOAD, { faults }).timeline.at(-1)!.text).toContain('the fault that began at 7');
+  expect(followed(SERVER, LOAD, { faults }).timeline.at(-1)).toMatchObject({
+    kind: 'recovered',
+    text: expect.stringContaining('began at 7'),
+  });
 });
 
 test.each([
@@ -161,8 +164,10 @@ test('clients are called unaffected only if their operations succeed', () => {
     const faults = [{ at: '5s', slow: 'b', by: 10 }];
     return followed(nodes, { arrivals: 'poisson(40/s)' }, { faults }).timeline;
   };
-  expect(endOf(0).at(-1)!.text).toMatch(/\d+ % of the operations of clients fail/);
-  const texts = endOf(100).map(({ text }) => text);
-  expect(texts.at(-1)).toContain('The clients are not affected');
-  expect(texts.join()).toContain('are exhausted on every node');
+  expect(endOf(0).at(-1)!.text).toMatch(/\d+ % .*clients fail/);
+  const timeline = endOf(100);
+  expect(timeline.at(-1)!.text).toContain('not affected');
+  expect(timeline).toContainEqual(
+    expect.objectContaining({ kind: 'full', at: 'b', resource: 'threads', nodes: 2 }),
+  );
 });

@@ -98,7 +98,7 @@ test.each([
 ])('%j ends the run as inconclusive', (command, name) => {
   const { record, printed } = sending([command]);
   expect(printed).toEqual([]);
-  expect(JSON.stringify(record)).toContain(`cache received ${name}, which is not simulated`);
+  expect(record.stopped).toContain(`cache received ${name}, which is not simulated`);
 });
 
 test('modelled clients read and write without a program', () => {
