@@ -58,11 +58,11 @@ test('a percentile is undefined if it falls among the failed operations', () => 
 
 test('the summary says where to find the rows that do not fit in the terminal', () => {
   const data = reported('timeout: 1s');
-  const one = { verdict: 'pass', observed: '', checked: 1, seeds: [] } as const;
-  const expectations = Array.from({ length: 500 }, (_, i) => ({ text: `expectation ${i}`, ...one }));
+  const rows = Array.from({ length: 500 }, (_, i) => [`row ${i}`]);
+  const tables = [{ title: 'Rows', columns: [{ title: 'Row' }], rows, note: '' }];
   const shown = (files: Readonly<Record<string, string>>) => {
     const text = summary(
-      { ...data, result: { ...data.result, expectations, files } },
+      { ...data, tables, result: { ...data.result, files } },
       { width: 80, color: false, verbose: true },
     );
     return /and .* more rows, in (.*)/.exec(text)?.[1];

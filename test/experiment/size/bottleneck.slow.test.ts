@@ -37,7 +37,7 @@ test('limit names the cores for which threads wait, and sizes their group', () =
   expect(found.relief!.metric!.after).toBeLessThan(0.85 * found.relief!.metric!.before!);
   expect(found.relief!.runs).toBeLessThanOrEqual(10);
   expect(found.needs?.group).toBe('db');
-  expect(found.output).toContain('Bottleneck: the cores');
+  expect(found.output).toContain('Bottleneck: The cores');
 });
 
 test('limit names the threads if the cores suffice, and nothing with --no-advice', () => {

@@ -125,8 +125,7 @@ describe('the damage', () => {
     });
     expect(text).toContain(LASTING);
     expect(text).toMatch(/per release that was stopped, and [\d.]+ so far per release that was not/);
-    const [, low, high] = /between (\S+ %) and (\S+ %)/.exec(text)!;
-    expect(text).toContain(`interval: ${low} to ${high}`);
+    const [, low, high] = /interval: (\S+ %) to (\S+ %)/.exec(text)!;
     expect(text).toContain(`its 95 % interval (${low} to ${high}) contains the bound`);
   });
 
@@ -154,9 +153,8 @@ describe('the damage', () => {
 
 test('no-pages says that none of the runs paged', async () => {
   const prom = monitoringOf({ alerts: { failing: { when: 'errors(api) > 1%', window: '30s' } } });
-  expect((await reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 })).text).toContain(
-    'no page (2 runs)',
-  );
+  const { result } = await reportOf({ ...canaryOf({}), prom }, 'no-pages', { runs: 2 });
+  expect(result.expectations[0]!.observed).toBe('no page (2 runs)');
 });
 
 test.each([

@@ -45,7 +45,7 @@ test('a pass refers only to what was run, and a weak pass has a warning', () => 
   expect(text).toContain('never reached: db: a torn entry is found');
   expect(text).toContain('Warning: Faults that never hit a node: disk');
   const short = cleanHunt({ seeds: { first: '1', done: 12, requested: 1000 } });
-  expect(huntSummary(short, plain)).toContain('only 12 of 1,000 seeds were run');
+  expect(huntSummary(short, plain)).toContain('Only 12 of 1,000 seeds were run');
 });
 
 test('a hunt without anything to warn of does not warn', () => {
@@ -59,7 +59,7 @@ test('inconclusive runs are named, and never counted as passing', () => {
   expect(text).toContain(
     'Shard 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2 runs\n      inconclusive',
   );
-  expect(text).toContain('inconclusive: stopped: 2,000,000 events before the end (seeds 6, 10)');
+  expect(text).toMatch(/stopped: 2,000,000 events before the end +2 +6, 10/);
 });
 
 test('a past failure that recurs is not reported as new', () => {
@@ -123,7 +123,7 @@ test('--verbose prints a long chain to its end', () => {
     messages: [],
   }));
   const hunt = failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, chain } }] });
-  expect(huntSummary(hunt, plain)).toMatch(/\*50\. line 50/);
+  expect(huntSummary(hunt, plain)).toMatch(/\*50\. .*line 50/);
 });
 
 test.each([true, false])(

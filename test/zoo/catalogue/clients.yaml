@@ -49,8 +49,8 @@ mutants:
     source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     seen: 'scylladb/scylladb issue 7258'
     file: src/sim/calls/calls.ts
-    find: nothing('unknown', TIMEOUT, 'timeout')
-    replace: nothing('fail', TIMEOUT, 'timeout')
+    find: noReply('unknown', TIMEOUT, 'timeout')
+    replace: noReply('fail', TIMEOUT, 'timeout')
     foundBy: [linearizable(app)]
   - name: a redirect counts as a success
     source: Raft §8

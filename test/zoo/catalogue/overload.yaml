@@ -72,14 +72,14 @@ mutants:
     foundBy: ["onStoreFailure:"]
   - name: CoDel increases its drop rate linearly
     source: RFC 8289 §5.6
-    file: src/sim/world/resource/codel.ts
+    file: src/sim/world/resource/overload.ts
     test: test/sim/world/resource/overload.test.ts
     find: "Math.sqrt(this.count)"
     replace: "this.count"
     foundBy: ["CoDel tolerates"]
   - name: CoDel does not resume from its previous drop rate
     source: RFC 8289 §5.5
-    file: src/sim/world/resource/codel.ts
+    file: src/sim/world/resource/overload.ts
     test: test/sim/world/resource/overload.test.ts
     find: "MEMORY = 16"
     replace: "MEMORY = 0"

@@ -2,21 +2,21 @@ about: "Sagas: each saga completes all of its steps or none, money is conserved,
 mutants:
   - name: "a compensation is not idempotent"
     source: 'Helland, "Idempotence is not a medical condition", ACM Queue 10(4), 2012'
-    file: models/transactions/participants/actions.ts
+    file: models/transactions/participants.ts
     find: "return known.status === 'void' ? { result: DONE }"
     replace: "return known.amount < 0 ? { result: DONE }"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), money-conserved(ledger), never-oversold(stock)]
   - name: "a repeated step of a saga takes effect again"
     source: 'Helland, "Idempotence is not a medical condition", ACM Queue 10(4), 2012'
-    file: models/transactions/participants/actions.ts
+    file: models/transactions/participants.ts
     find: ">= ctx.params.idempotencyKeyTtl"
     replace: ">= 0"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), money-conserved(ledger)]
   - name: "a step that arrives after its compensation takes effect"
     source: 'Apache Seata, TCC mode: empty rollback and suspension'
-    file: models/transactions/participants/actions.ts
+    file: models/transactions/participants.ts
     find: "return { result: DONE, change: { step: fresh } };"
     replace: "return { result: DONE };"
     scenario: scenarios/transactions/saga-hunt.yaml
@@ -65,14 +65,14 @@ mutants:
     foundBy: [every-saga-ends(orders)]
   - name: "a confirmed reservation still expires"
     source: 'Pardon and Pautasso, "Atomic distributed transactions: a RESTful design", WWW 2014'
-    file: models/transactions/participants/actions.ts
+    file: models/transactions/participants.ts
     find: "{ ...known, status: 'held' }"
     replace: "known"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), never-oversold(stock)]
   - name: an idempotency key with another amount gets the first response
     source: 'IETF draft, "The Idempotency-Key HTTP Header Field"'
-    file: models/transactions/saga/orders.ts
+    file: models/transactions/saga.ts
     find: "known.amount !== amount || "
     replace: ""
     scenario: scenarios/transactions/saga-hunt.yaml
