@@ -1,7 +1,7 @@
 /** Building blocks for the charts of model families, published as `foretell/plugin/charts`. Unstable. */
 
 export { loadPanel, panelsOf } from './autoscaling.js';
-export { highest, metricsUpTo, tidy, timeAxis } from './axes.js';
+export { highest, inTimeUnit, metricsUpTo, tidy, timeAxis } from './axes.js';
 export { boundLine } from './bound.js';
 export { type Counterexample, counterexampleChart } from './counterexample.js';
 export { faultBands, timePanel } from './fault-bands.js';

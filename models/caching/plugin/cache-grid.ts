@@ -6,6 +6,7 @@ import {
   faultBands,
   group,
   highest,
+  inTimeUnit,
   metricsUpTo,
   number,
   OKABE_ITO,
@@ -43,7 +44,8 @@ export const isFailing = ({ succeeded }: Window): boolean => succeeded !== null 
 export const hitRatioOf = ({ hits, reads }: Window): number | null => (reads > 0 ? hits / reads : null);
 
 interface Metric {
-  readonly title: readonly string[];
+  readonly title: string | readonly string[];
+  readonly isDuration?: true;
   readonly of: (window: Window) => number | null;
   readonly limit?: (variant: CacheVariant) => { readonly value: number; readonly label: string } | undefined;
   /** If set, the axis ends at this multiple of the limit, and higher values are cut off. */
@@ -88,7 +90,8 @@ function metricsOf(variants: readonly CacheVariant[]): readonly Metric[] {
           cutAt: OVERLOAD_MAX,
         },
     {
-      title: [`${latency} (ms)`],
+      title: `${latency} (ms)`,
+      isDuration: true,
       of: (each) => each[`${latency}_ms`],
       ...(latency === 'p99' && { limit: bounded('latency', clients, 'ms', 0.99) }),
     },
@@ -112,22 +115,16 @@ export function cacheGrid(
     return variants.map((variant, column): Spec => {
       const isFirst = column === 0;
       const axis = {
-        title: isFirst ? [...metric.title] : null,
+        title: isFirst ? metric.title : null,
         labels: isFirst,
         ticks: isFirst,
         tickCount: 3,
         minExtent: isFirst ? 34 : 0,
       };
-      const y = { ...metricsUpTo(top, null, 1.06), axis };
-      const layer = layers(variant, metric, { y, top, width, isFirst, isTop: row === 0 });
-      const isLast = row === metrics.length - 1;
-      const x = {
-        title: isLast ? 'time (s)' : null,
-        labels: isLast,
-        ticks: isLast,
-        tickCount: variants.length > 1 ? 4 : 10,
-        grid: false,
-      };
+      const plain = { ...metricsUpTo(top, null, 1.06), axis };
+      const y = metric.isDuration ? inTimeUnit(plain) : plain;
+      const [isTop, isLast] = [row === 0, row === metrics.length - 1];
+      const tickCount = variants.length > 1 ? 4 : 10;
       const title = {
         text: wrap(variant.name, Math.floor(width / 7.4)),
         subtitle: outcomeOf(variant),
@@ -139,33 +136,27 @@ export function cacheGrid(
       return {
         width,
         height: HEIGHT,
-        layer: withTimeAxis(layer, x),
-        ...(row === 0 && variant.name !== '' && { title }),
+        layer: layers(variant, metric, { y, top, width, tickCount, isFirst, isTop, isLast }),
+        ...(isTop && variant.name !== '' && { title }),
       };
     });
   });
   return { columns: variants.length, spacing: { column: GAP - 4, row: 8 }, concat };
 }
 
-/** Gives all layers the same time axis, because Vega-Lite rejects layers whose axes differ. */
-const withTimeAxis = (all: readonly Spec[], axis: Spec): Spec[] =>
-  all.map((layer) => {
-    const encoding = layer.encoding as { readonly x?: Spec } | undefined;
-    return encoding?.x === undefined
-      ? layer
-      : { ...layer, encoding: { ...encoding, x: { ...encoding.x, axis } } };
-  });
-
 interface Place {
   readonly y: Spec;
   /** The highest value that fits on the axis. */
   readonly top: number;
   readonly width: number;
+  readonly tickCount: number;
   readonly isFirst: boolean;
   readonly isTop: boolean;
+  readonly isLast: boolean;
 }
 
-function layers(variant: CacheVariant, metric: Metric, { y, top, width, isFirst, isTop }: Place): Spec[] {
+function layers(variant: CacheVariant, metric: Metric, place: Place): Spec[] {
+  const { y, top, width, tickCount, isFirst, isTop, isLast } = place;
   const windows = measuredOf(variant);
   const step = windowStep(variant.windows);
   const span: Span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)];
@@ -188,9 +179,11 @@ function layers(variant: CacheVariant, metric: Metric, { y, top, width, isFirst,
   }));
   const limit = metric.limit?.(variant);
   const color = metric.color ?? OKABE_ITO.blue;
+  const time = timeAxis(span, 'time_s', isLast ? 'time' : null, tickCount);
+  const x = { ...time, axis: { ...(time.axis as Spec), labels: isLast, ticks: isLast } };
   return [
     ...faultBands(faults, span, isTop, { width }),
-    ...group(line, { x: timeAxis(span, 'time_s'), y: { ...y, field: 'value' } }, [
+    ...group(line, { x, y: { ...y, field: 'value' } }, [
       { mark: { type: 'line', color, point: { size: 6, color } } },
     ]),
     ...(limit === undefined

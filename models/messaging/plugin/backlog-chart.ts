@@ -6,6 +6,7 @@ import {
   counted,
   curves,
   highest,
+  inTimeUnit,
   metricsIn,
   metricsUpTo,
   notDrawn,
@@ -29,11 +30,6 @@ const DRAINED_SHARE = 0.02;
 /** The smallest peak that counts as a backlog. A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
 
-const PANELS = [
-  ['messages', 'backlog (messages)'],
-  ['lag_s', 'lag (s)'],
-] as const;
-
 export const backlog: FamilyChart = {
   name: 'backlog',
   title: 'Backlog and lag',
@@ -54,30 +50,30 @@ function spec(data: ReportData): Spec {
   const span: Span = [0, data.detail.duration_s];
   const bounds = data.result.expectations.flatMap(({ text, verdict, observed, metric }) =>
     metric?.chart === backlog.name && metric.unit === 'ms'
-      ? { text, verdict, observed, lag_s: metric.bound / 1000 }
+      ? { text, verdict, observed, lag_ms: metric.bound }
       : [],
   );
-  const panels = PANELS.map(([metric, title], i) => {
+  const panels = (['messages', 'lag_ms'] as const).map((metric) => {
+    const isLag = metric === 'lag_ms';
+    const measure = (row: Pick<BacklogRow, 'messages' | 'lag_s'>) =>
+      tidy(isLag ? 1000 * row.lag_s : row.messages);
     const values = rows.map((row) => ({
       series: row.of,
       time_s: row.time_s,
-      [metric]: tidy(row[metric]),
-      theory: row.theory === undefined ? null : tidy(row.theory[metric]),
+      [metric]: measure(row),
+      theory: row.theory === undefined ? null : measure(row.theory),
     }));
-    const top = highest(metricsIn(values, metric));
-    const limits = metric === 'lag_s' ? bounds : [];
+    const limits = isLag ? bounds : [];
+    const top = highest([...metricsIn(values, metric), ...limits.map(({ lag_ms }) => 1.2 * lag_ms)]);
     const encoding = {
-      x: timeAxis(span, 'time_s', i === 0 ? null : undefined),
-      y: metricsUpTo(highest([top, ...limits.map(({ lag_s }) => 1.2 * lag_s)]), title),
+      x: timeAxis(span, 'time_s', isLag ? 'time' : null),
+      y: isLag ? inTimeUnit(metricsUpTo(top, 'lag (ms)')) : metricsUpTo(top, 'backlog (messages)'),
       color: byName('series', drawn, null),
     };
-    const rules = limits.flatMap(({ text, lag_s }) =>
-      boundLine({ value: lag_s, label: text, periods: periodsOf(text, rows) }, span, encoding.y),
+    const rules = limits.flatMap(({ text, lag_ms }) =>
+      boundLine({ value: lag_ms, label: text, periods: periodsOf(text, rows) }, span, encoding.y),
     );
-    return timePanel(data, span, 135, i === 0, [
-      ...curves(values, encoding, { statistic: metric }),
-      ...rules,
-    ]);
+    return timePanel(data, span, 135, !isLag, [...curves(values, encoding, { statistic: metric }), ...rules]);
   });
   const { of } = greatest(rows, ({ messages }) => messages)!;
   const worst = rows.filter((row) => row.of === of);
