@@ -62,14 +62,8 @@ export function answerOf(data: Judged): Answer {
       reason,
       stated,
     };
-  return {
-    text: sentence(
-      `${text} fails${subject.reason?.kind === 'runs' ? head.slice('fails'.length) : `: ${head}`}`,
-    ),
-    reason,
-    stated,
-    rest,
-  };
+  const verb = subject.reason?.kind === 'runs' ? '' : 'fails: ';
+  return { text: sentence(`${text} ${verb}${head}`), reason, stated, rest };
 }
 
 /** Prefers the failure that the report explains in detail, unless the first reason is an exception. */
@@ -87,7 +81,7 @@ export function violationOf(
   { text }: ExpectationResult,
 ): string | undefined {
   if (failure?.expectation !== text || failure.operations.length === 0) return undefined;
-  return failure.title.startsWith(`${text}: `) ? failure.title.slice(text.length + 2) : undefined;
+  return failure.anomaly && `a ${failure.anomaly}`;
 }
 
 /** Splits a text after its first sentence. */
@@ -108,9 +102,9 @@ function namedIn({ expectations }: Result): ExpectationResult[] {
 
 function passed(result: Result): string {
   const { expectations, informational } = result;
-  const clauses = namedIn(result).map(({ metric, text, observed }) =>
+  const clauses = namedIn(result).map(({ metric, text, observed, opensWith }) =>
     metric?.value == null
-      ? `${text} holds${/^[\d,]+ [a-z]{2,}s\b/.test(observed) ? ' over' : ':'} ${observed.split(/[;,] /)[0]}`
+      ? `${text} holds${opensWith === undefined ? ':' : ' over'} ${observed.split(/[;,] /)[0]}`
       : `${valueText(metric)} (bound: ${boundText(metric)})`,
   );
   const violated = informational.filter(({ finding }) => finding === 'fail').map(({ text }) => text);

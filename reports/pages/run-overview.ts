@@ -1,6 +1,6 @@
 /** The overview of a run: the answer, the expectations, one line per client group, the cause and the next step. */
 
-import { formatBeside, formatCount, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
+import { formatBeside, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
@@ -29,7 +29,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   // Omit the context of a missed bound. It lists active faults and leaders, which repeat the cause or are irrelevant.
   const context = (verdict === 'fail' && isViolation(data) && failure?.context) || '';
   // Add the explanation of a lost update, because neither the answer nor the context describes it.
-  const lost = failure?.title.endsWith(': a lost update') ? failure.explanation : '';
+  const lost = failure?.anomaly === 'lost update' ? failure.explanation : '';
   const evidence = isWitnessed && `${lost} ${context}`.trim();
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure ? [command('Replay', failure.replay)] : [];
@@ -93,9 +93,9 @@ export function checksOf(data: Judged): Check[] {
     observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
     ...(stated.some(({ text }) => text === each.text) && { besideAnswer: precisionText(each, data.result) }),
   }));
-  const optional = informational.map(({ text, finding, observed, checked }): Check => {
+  const optional = informational.map(({ text, finding, ...seen }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
-    return { verdict, text, observed: heldText({ verdict, observed, checked }), isOptional: true };
+    return { verdict, text, observed: heldText({ ...seen, verdict }), isOptional: true };
   });
   return [...worstFirst(required), ...worstFirst(optional)];
 }
@@ -115,16 +115,11 @@ function precisionText(expectation: ExpectationResult, { uncertainty }: Judged['
   return (interval + caveatText(expectation)).replace(/^,? /, '');
 }
 
+type Observation = Pick<ExpectationResult, 'verdict' | 'observed' | 'opensWith'>;
+
 /** A checker reports only how much it has checked, so the text adds what it found. */
-function heldText({
-  verdict,
-  observed,
-  checked,
-}: Pick<ExpectationResult, 'verdict' | 'observed' | 'checked'>): string {
-  if (
-    !new RegExp(`^${formatCount(checked)} (operation|check|message|transaction)s?\\b(?! lost)`).test(observed)
-  )
-    return observed;
+function heldText({ verdict, observed, opensWith }: Observation): string {
+  if (opensWith !== 'checked') return observed;
   return `${{ pass: 'holds over', fail: 'violated, among', inconclusive: 'undecided after' }[verdict]} ${observed}`;
 }
 

@@ -101,12 +101,7 @@ export const conditionName = (of: { readonly group: string; readonly condition: 
 
 /** The name of the calls from one group to another: `shop → payments`. */
 export const edgeName = ({ from, to }: { readonly from: string; readonly to: string }): string =>
-  `${from}${EDGE_ARROW}${to}`;
-
-const EDGE_ARROW = ' → ';
-
-/** The groups that a part of the diagram names: both ends of an {@link edgeName}, or the group itself. */
-export const groupsOfPart = (name: string): readonly string[] => name.split(EDGE_ARROW);
+  `${from} → ${to}`;
 
 /** Formats the time of a step in a causal chain. All times have four decimals, so that they line up. */
 export const formatStepTime = (seconds: number): string => `${seconds.toFixed(4)} s`;

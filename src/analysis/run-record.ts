@@ -150,6 +150,8 @@ export const OPERATIONS_SHOWN = 3000;
 export interface FaultRecord {
   /** Printed form, as in the scenario. */
   readonly text: string;
+  /** For a long text, the same without the settings in brackets. */
+  readonly bareText?: string;
   /** `partition`, `crash`, … */
   readonly kind: string;
   readonly from: Instant;

@@ -2,7 +2,7 @@
 
 export { listed } from '../kernel/text.js';
 export { bank } from './check/counting/bank.js';
-export { nameOf } from './check/delivery/checker.js';
+export { messageName } from './check/delivery/checker.js';
 export { describeWait } from './check/delivery/lag.js';
 export { DELIVERY_CHECKERS, summaryOf } from './check/delivery.js';
 export { calmAt, overAt } from './check/healing.js';

@@ -137,6 +137,7 @@ describe('expectations over runs', () => {
         text: 'linearizable(app)',
         verdict: 'fail',
         observed: 'fails in 1 of 3 runs',
+        opensWith: 'runs',
         reason: { kind: 'runs', runs: 3, seeds: ['2'], seed: '2', explanation: 'a stale read' },
         checked: 303,
         seeds: ['2'],

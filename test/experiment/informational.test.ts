@@ -42,6 +42,7 @@ describe('over all runs', () => {
         text: 'linearizable(app)',
         finding: 'pass',
         observed: '60 operations in 3 runs',
+        opensWith: 'checked',
         checked: 60,
         seeds: [],
       },

@@ -100,7 +100,9 @@ test.each([
   ['Redis behind the CDN', { 'call redis.invalidate': 'wait 1ms' }, /^The cache at redis\/1 had held/],
 ])('the explanation of a stale read names %s', (_, changes, expected) => {
   const { record, evaluation } = run(changes);
-  const { verdict, reason, culprit, window } = evaluation;
+  const { verdict, reason, stale, window } = evaluation;
+  const { finding, culprit } = stale!;
+  expect(reason).toBe(`${finding} ${culprit}`);
   expect(verdict).toBe('fail');
   expect(reason).toMatch(/^"view .*"upload /);
   expect(culprit).toMatch(expected);

@@ -48,10 +48,8 @@ function spec(data: ReportData): Spec {
   const drawn = names.slice(0, SERIES.length);
   const rows = all.filter(({ of }) => drawn.includes(of));
   const span: Span = [0, data.detail.duration_s];
-  const bounds = data.result.expectations.flatMap(({ text, verdict, observed, metric }) =>
-    metric?.chart === backlog.name && metric.unit === 'ms'
-      ? { text, verdict, observed, lag_ms: metric.bound }
-      : [],
+  const bounds = data.result.expectations.flatMap(({ metric, ...result }) =>
+    metric?.chart === backlog.name && metric.unit === 'ms' ? { ...result, lag_ms: metric.bound } : [],
   );
   const panels = (['messages', 'lag_ms'] as const).map((metric) => {
     const isLag = metric === 'lag_ms';
@@ -89,7 +87,7 @@ function spec(data: ReportData): Spec {
   const title =
     failed === undefined
       ? course
-      : `${failed.text} fails${failed.observed.startsWith('fails ') ? failed.observed.slice('fails'.length) : `: ${failed.observed}`}`;
+      : `${failed.text} ${failed.opensWith === 'runs' ? '' : 'fails: '}${failed.observed}`;
   return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
 }
 

@@ -8,7 +8,7 @@ import {
   firstOk,
   formatCount,
   formatInstant,
-  nameOf,
+  messageName,
   overAt,
   summaryOf,
   waitsOf,
@@ -85,7 +85,8 @@ export function evaluateDelivery(
   if (unconfirmed > 0) descriptions.push(`${formatCount(unconfirmed)} more never confirmed`);
   const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
   // Of several passing runs, the one with the highest `value` (the most unacknowledged messages) is shown.
-  return evaluation('pass', observed, checked, { value: sumOf(unacknowledged, ([count]) => count) });
+  const value = sumOf(unacknowledged, ([count]) => count);
+  return evaluation('pass', observed, checked, { opensWith: 'checked', value });
 }
 
 const UNACKNOWLEDGED_LABELS = [
@@ -167,7 +168,7 @@ function overdue(
   const { message, from } = late[0]!;
   const at = Math.max(from, calm) + within;
   const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
-  const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, was still waiting at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
+  const reason = `${observed}: ${messageName(message)}, published at ${formatInstant(from)}, was still waiting at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
   return evaluation('fail', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
 }
 

@@ -1,6 +1,6 @@
 /** Lists what happened to the messages involved in a violation, together with the faults that were active. */
 
-import { fateOf, nameOf } from '../../../src/analysis/toolkit.js';
+import { fateOf, messageName } from '../../../src/analysis/toolkit.js';
 import type { RunRecord } from '../../../src/plugin.js';
 import type { MessageHistory, Moment, Transfer } from './history-types.js';
 
@@ -38,7 +38,7 @@ const step = (moment: Moment | undefined, text: string): Step[] =>
 function lifeOf(message: MessageHistory, end: Moment): Step[] {
   const { publishes, unpublished = [], deliveries, dead, onward } = message;
   const { dropped } = onward ?? message;
-  const name = nameOf(message);
+  const name = messageName(message);
   const fate = fateOf(message);
   return [
     ...[...publishes, ...unpublished].flatMap((each) => transfer(each, name, 'sends', 'confirms')),

@@ -49,7 +49,7 @@ export function evaluateConvergence(
   if (divergedAt === undefined) {
     const value = equalSince(members) - at;
     const observed = `${compared} equal ${value <= 0 ? 'immediately' : `within ${formatDuration(value)}`}`;
-    return evaluation('pass', observed, members.length, { value: Math.max(0, value) });
+    return evaluation('pass', observed, members.length, { opensWith: 'count', value: Math.max(0, value) });
   }
   const reason = explain(members, divergedAt, { at, after, within });
   return evaluation('fail', `${compared} not equal`, members.length, { reason, at: divergedAt });

@@ -14,14 +14,16 @@ export interface Evaluation {
   readonly verdict: Verdict;
   /** The observed result: `31.2 ms`, `97.3 % (4,820 of 4,954)`. */
   readonly observed: string;
+  /** Set if `observed` begins with the number in `checked` or with another count. Reports then add the verdict. */
+  readonly opensWith?: 'checked' | 'count' | undefined;
   /** Number of operations examined, or of checks performed. */
   readonly checked: number;
   /** The statistic in its own unit (ns, ratio, per second), if there is one. */
   readonly value: number | undefined;
   /** Why the verdict is not `pass`. */
   readonly reason: string | undefined;
-  /** For a stale read, the final sentences of `reason`, which name the responsible cache or replica. */
-  readonly culprit?: string;
+  /** For a stale read, the two parts of `reason`. `culprit` names the responsible cache or replica. */
+  readonly stale?: { readonly finding: string; readonly culprit: string };
   /** Time of the violation, if it is a single instant. */
   readonly at: Instant | undefined;
   /** The smallest set of operations that shows the violation. */
@@ -87,12 +89,7 @@ export function evaluation(
   verdict: Verdict,
   observed: string,
   checked: number,
-  parts: Partial<
-    Pick<
-      Evaluation,
-      'value' | 'reason' | 'culprit' | 'at' | 'window' | 'steps' | 'untested' | 'idle' | 'worst'
-    >
-  > = {},
+  parts: Partial<Omit<Evaluation, 'verdict' | 'observed' | 'checked'>> = {},
 ): Evaluation {
   const none = { value: undefined, reason: undefined, at: undefined, window: [], untested: [] };
   return { verdict, observed, checked, ...none, ...parts };

@@ -90,7 +90,7 @@ function unlessFewReads(
     (hasOwnKeys ? '' : '; check a small client group with keys: own instead');
   return isEmpty
     ? nothingChecked(why)
-    : evaluation('inconclusive', result.observed, checked, { reason: why, idle: 'nothing to check' });
+    : { ...result, verdict: 'inconclusive', value: undefined, reason: why, idle: 'nothing to check' };
 }
 
 /** Checks the operations of one client group. The history includes other groups' operations on the same objects. */
@@ -231,11 +231,13 @@ function evaluateHistory(
       return { client: owner, id: operation.id };
     });
     const seen = outcome.observed ?? formatCount(outcome.checked, 'operation');
-    const metric = outcome.value === undefined ? {} : { value: outcome.value };
-    if (outcome.verdict === 'pass') return evaluation('pass', seen, outcome.checked, metric);
+    const opensWith = outcome.observed === undefined ? 'checked' : undefined;
+    const parts = { opensWith, value: outcome.value } as const;
+    if (outcome.verdict === 'pass') return evaluation('pass', seen, outcome.checked, parts);
     const suspects = outcome.window.map((id) => history[id]!.operation);
     const unseen = outcome.verdict === 'fail' ? unseenWriter(client, suspects, record.clients) : undefined;
-    if (unseen !== undefined) return evaluation('inconclusive', seen, outcome.checked, { reason: unseen });
+    if (unseen !== undefined)
+      return evaluation('inconclusive', seen, outcome.checked, { opensWith, reason: unseen });
     const stale =
       outcome.verdict === 'fail'
         ? explainStalest(
@@ -252,9 +254,11 @@ function evaluateHistory(
           )
         : undefined;
     const { text, culprit } = stale ?? {};
-    const reason = [outcome.explanation, text, culprit].filter(Boolean).join(' ');
-    const parts = { reason, window, ...(culprit && { culprit }), ...metric };
-    return evaluation(outcome.verdict, seen, outcome.checked, parts);
+    const finding = [outcome.explanation, text].filter(Boolean).join(' ');
+    const why = culprit
+      ? { reason: `${finding} ${culprit}`, stale: { finding, culprit } }
+      : { reason: finding };
+    return evaluation(outcome.verdict, seen, outcome.checked, { ...parts, ...why, window });
   } catch (error) {
     const reason = `the checker crashed: ${error instanceof Error ? error.message : String(error)}`;
     return evaluation('inconclusive', reason, 0, { reason });

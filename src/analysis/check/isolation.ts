@@ -69,12 +69,12 @@ function evaluate(
     if (verdict === 'inconclusive')
       return types.includes('empty-transaction-graph')
         ? nothingChecked('no transaction depends on another')
-        : evaluation('inconclusive', seen, checked, { reason });
+        : evaluation('inconclusive', seen, checked, { opensWith: 'checked', reason });
     const found = anomalies
       .filter((each) => types.includes(each.type) && counts(each))
       .map((each) => (onItems ? each : namedByPredicates(each, sent)));
     const [first] = found;
-    if (first === undefined) return evaluation('pass', seen, checked);
+    if (first === undefined) return evaluation('pass', seen, checked, { opensWith: 'checked' });
     const involved = first.transactions.map((id) => sent[id]!);
     const names = [...new Set(found.map(({ type }) => type))].join(', ');
     return evaluation('fail', `${names} among ${seen}`, checked, {

@@ -41,13 +41,3 @@ export function excerpt(text: string, from: number, max = 40): string {
   if (from >= end) return 'the end of the line';
   return printable(end - from > max ? `${text.slice(from, from + max)}…` : text.slice(from, end));
 }
-
-/** A message such as "line 3, column 7: expected …, found … (hint)". */
-export function describeProblem(problem: HistoryProblem): string {
-  const line = problem.line === undefined ? '' : `line ${problem.line}`;
-  const column = problem.column === undefined ? '' : `, column ${problem.column}`;
-  const place =
-    line !== '' ? `${line}${column}: ` : problem.index !== undefined ? `event ${problem.index}: ` : '';
-  const hint = problem.hint === '' ? '' : ` (${problem.hint})`;
-  return `${place}expected ${problem.expected}, found ${problem.received}${hint}`;
-}

@@ -6,7 +6,6 @@
 
 import type { Json } from '../../kernel/json.js';
 import type { RunRecord } from '../run-record.js';
-import { writeEdnHistory } from './edn.js';
 import type { HistoryEvent, Operation } from './history.js';
 import { writeJsonlHistory } from './jsonl.js';
 import { isSteps, plainReads, STATEMENT } from './transaction.js';
@@ -30,10 +29,6 @@ export function recordEvents(
 /** The history as JSON lines. */
 export const historyJsonl = (record: Pick<RunRecord, 'clients'>, groups?: Groups): string =>
   writeJsonlHistory(recordEvents(record, groups));
-
-/** The history as EDN, one map per line. */
-export const historyEdn = (record: Pick<RunRecord, 'clients'>, groups?: Groups): string =>
-  writeEdnHistory(recordEvents(record, groups));
 
 interface Placed {
   readonly event: HistoryEvent;

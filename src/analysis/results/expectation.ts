@@ -44,10 +44,16 @@ export const metric = record('The metric that an expectation bounds, over all ru
   chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
 });
 
+export const opensWith = oneOf(
+  'What `observed` begins with: the number in `checked`, another count, or the number of runs that do not pass. Absent otherwise.',
+  ['checked', 'count', 'runs'],
+).exactOptional();
+
 export const expectation = record('One expectation, over all runs.', {
   text: text('The expectation as written in the scenario.'),
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
+  opensWith,
   reason: expectationReason.exactOptional(),
   isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),
   dilution: dilution.exactOptional(),

@@ -124,7 +124,11 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   ...adviceFields,
   file: text('The scenario file.'),
   source: text('Digest of the scenario and all options. It is the same for all shards of a hunt.'),
-  shard: record('A shard.', { index: count('Number of the shard, from 1.'), of: count('Number of shards.') })
+  shard: record('A shard.', {
+    index: count('Number of the shard, from 1.'),
+    of: count('Number of shards.'),
+    rerunAll: text('The command that runs the whole hunt.'),
+  })
     .nullable()
     .describe('The shard that this result covers, or null if it covers the whole hunt.'),
   verdict: verdict.describe(

@@ -27,7 +27,7 @@ import {
 } from './definition.js';
 import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
-import { expectation, type metric } from './expectation.js';
+import { expectation, type metric, opensWith } from './expectation.js';
 import { familyNotes } from './notes.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
@@ -77,6 +77,7 @@ export const evaluated = record(
       ['pass', 'fail', 'inconclusive', 'not checked'],
     ),
     observed: text('What was observed, or why the check is inconclusive.'),
+    opensWith,
     checked: count('Number of operations or checks on which the result is based, over all runs.'),
     seeds: texts('Seeds of the runs that fail the condition or are inconclusive. Empty if it passes.'),
     replay: text(
@@ -305,6 +306,7 @@ export interface Failure {
   readonly title: string;
   /** The text of the expectation that this failure violates, if any. */
   readonly expectation?: string;
+  readonly anomaly?: 'stale read' | 'lost update';
   /** The reason for the verdict that this failure belongs to, unless it is about an expectation or a fault. */
   readonly reason?: Reason | undefined;
   /** The cause, in one paragraph. It is empty if there is nothing to add to `reason`. */

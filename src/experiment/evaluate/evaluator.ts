@@ -195,6 +195,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           ...found,
           verdict: 'inconclusive',
           observed: 'not checked',
+          opensWith: undefined,
           reason: undefined,
           test: undefined,
         };

@@ -34,7 +34,7 @@ function whole(parts: readonly Part[]): HuntResult {
     totals.add({ ...part, outlasted: part.ownTimes.map(({ outlasted }) => outlasted) });
   const { outlasted, ...counted } = totals.sum();
   const { conditions } = counted;
-  const { scenario, question, version, file, source, rerun } = head;
+  const { scenario, question, version, file, source } = head;
   return huntResult({
     scenario,
     question,
@@ -51,7 +51,7 @@ function whole(parts: readonly Part[]): HuntResult {
     regressions: [...new Map(parts.flatMap((part) => part.regressions.map((it) => [it.file, it]))).values()],
     required: requiredOf(requiredNames(parts, conditions), conditions),
     ownTimes: head.ownTimes.map((time, i) => ({ ...time, outlasted: outlasted[i]! })),
-    rerun: rerun.replace(/ --shard \d+\/\d+/, ''),
+    rerun: head.shard.rerunAll,
     files: {},
   });
 }

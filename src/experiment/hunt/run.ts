@@ -112,7 +112,8 @@ export async function runHunt(
   save(search, true);
   // A hunt that stops at its first failure is complete.
   const interrupted = runner.stopped && (all || search.found.length === 0);
-  const rerun = rerunOf(file, first, count, request, runner.options);
+  const commandFor = (part?: Shard) => rerunOf(file, first, count, { ...request, all }, part, runner.options);
+  const rerun = commandFor(shard);
   return {
     file,
     models,
@@ -131,7 +132,7 @@ export async function runHunt(
         minimals,
         source: hash,
         ...(interrupted && { interrupted: true }),
-        shard: shard ?? null,
+        shard: shard ? { ...shard, rerunAll: commandFor() } : null,
         requested: count === SEEDS_MAX ? null : count,
       }),
   };
@@ -181,7 +182,8 @@ function rerunOf(
   file: string,
   first: string,
   count: number,
-  { seeds, for: time, faults, progress, asIs, all, require, shard, settings }: HuntRequest,
+  { seeds, for: time, faults, progress, asIs, all, require, settings }: HuntRequest,
+  shard: Shard | undefined,
   { shuffleTies = false }: RunOptions,
 ): string {
   const parts = [
@@ -191,7 +193,7 @@ function rerunOf(
     asIs && '--as-is',
     faults && `--faults ${faults.min}..${faults.max}`,
     progress !== undefined && `--progress ${progress / 1e9}s`,
-    (all || shard) && '--all',
+    all && '--all',
     require && '--require',
     shard && `--shard ${shard.index}/${shard.of}`,
   ];

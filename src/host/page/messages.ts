@@ -61,6 +61,8 @@ export interface Outline {
 export interface Part {
   /** The name of a group, or of an edge such as `shop → payments`. */
   readonly name: string;
+  /** The caller and the callee of an edge. */
+  readonly ends?: readonly string[];
   /** What the part is: the name of its model, `clients` or `calls`. */
   readonly about: string;
   readonly groups: readonly ParameterGroup[];

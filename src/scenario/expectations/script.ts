@@ -70,7 +70,7 @@ export const SCRIPT_EXPECTATIONS = [
     (statements) => {
       const different = statements.filter((each) => differs(each, true));
       const seen = formatCount(statements.length, 'statement');
-      if (different.length === 0) return evaluation('pass', seen, statements.length);
+      if (different.length === 0) return evaluation('pass', seen, statements.length, { opensWith: 'count' });
       return evaluation('fail', `${different.length} of ${seen} differ`, statements.length, {
         reason: different.map(describeResult).join('; '),
       });

@@ -105,8 +105,8 @@ export function printAction(action: FaultAction): Readonly<Record<string, Json |
   return keyword.print(data);
 }
 
-/** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. */
-export function faultText({ at, duration, action }: Omit<Fault, 'text'>): string {
+/** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. A bare text has no brackets. */
+export function faultText({ at, duration, action }: Omit<Fault, 'text'>, isBare = false): string {
   const printed = printAction(action);
   const keys = filtered(Object.keys(printed), (key) => printed[key] !== undefined);
   const kind = keys.shift()!;
@@ -114,7 +114,7 @@ export function faultText({ at, duration, action }: Omit<Fault, 'text'>): string
   const options = mapped(keys, (key) =>
     printed[key] === true && key !== 'checksum' ? key : `${key}: ${shown(printed[key]!)}`,
   );
-  const details = isBy ? ` by ${printed.by}` : keys.length === 0 ? '' : ` (${options.join(', ')})`;
+  const details = isBy ? ` by ${printed.by}` : isBare || keys.length === 0 ? '' : ` (${options.join(', ')})`;
   const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
   return `${kind} ${shown(printed[kind]!)}${details} at ${durationNotation(at)}${lasts}`;
 }

@@ -17,7 +17,9 @@ import type { NodeId } from '../../model/message.js';
 import type { World } from '../world/world.js';
 import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
-import { FAULTS, type Fault, inject, isInstant, kindOf } from './index.js';
+import { FAULTS, type Fault, faultText, inject, isInstant, kindOf } from './index.js';
+
+const NAME_LENGTH_MAX = 70;
 
 interface Planned {
   readonly fault: Fault;
@@ -166,6 +168,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
   const absent = endedAt === undefined ? stillAbsent(world, planned) : planned.absent;
   return {
     text: fault.text,
+    ...(fault.text.length > NAME_LENGTH_MAX && { bareText: faultText(fault, true) }),
     kind: kindOf(fault.action),
     from,
     to,

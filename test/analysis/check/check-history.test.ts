@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckHistoryOptions } from '../../../src/analysis/check/check-history.js';
 import { checkHistory } from '../../../src/analysis/check/check-history.js';
-import { describeProblem } from '../../../src/analysis/history/problem.js';
+import { describeProblem } from '../../support/history-problem.js';
 
 function verdictOf(text: string, options: CheckHistoryOptions): string {
   const checked = checkHistory(text, options);

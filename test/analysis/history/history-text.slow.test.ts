@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readEdnHistory, writeEdnHistory } from '../../../src/analysis/history/edn.js';
 import type { HistoryEvent, Json } from '../../../src/analysis/history/history.js';
 import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/history/jsonl.js';
-import { describeProblem } from '../../../src/analysis/history/problem.js';
+import { describeProblem } from '../../support/history-problem.js';
 
 const number = fc.oneof(fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true })).map((n) => n + 0);
 const { json } = fc.letrec<{ json: Json }>((tie) => ({

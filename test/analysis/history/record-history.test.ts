@@ -1,11 +1,11 @@
 /** A run's history, written in Jepsen's form and read back, is the history that was recorded. */
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
-import { readEdnHistory } from '../../../src/analysis/history/edn.js';
+import { readEdnHistory, writeEdnHistory } from '../../../src/analysis/history/edn.js';
 import type { HistoryEvent, Operation } from '../../../src/analysis/history/history.js';
 import { readJsonlHistory } from '../../../src/analysis/history/jsonl.js';
 import { pairOperations } from '../../../src/analysis/history/pair.js';
-import { historyEdn, historyJsonl, recordEvents } from '../../../src/analysis/history/record-history.js';
+import { historyJsonl, recordEvents } from '../../../src/analysis/history/record-history.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
@@ -62,7 +62,7 @@ test('reads keep their results', () => {
 test('EDN and JSON lines read back as the same events', () => {
   const record = recorded();
   const events = recordEvents(record);
-  const edn = readEdnHistory(historyEdn(record));
+  const edn = readEdnHistory(writeEdnHistory(recordEvents(record)));
   const jsonl = readJsonlHistory(historyJsonl(record));
   expect([edn.problems, jsonl.problems]).toEqual([[], []]);
   expect(seen(edn.events)).toEqual(seen(events));

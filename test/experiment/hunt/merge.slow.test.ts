@@ -85,7 +85,7 @@ const campaign: fc.Arbitrary<Campaign> = fc.record({
 });
 
 /** The result of a hunt with these outcomes, or of one shard of it. */
-function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shard'] = null): HuntResult {
+function hunted({ first, outcomes, required }: Campaign, shard: Shard | null = null): HuntResult {
   const hunt = createHunt(scenario(), { all: true, required, ownTimes: OWN_TIMES });
   const seeds = shardOf(first, outcomes.length, shard?.index, shard?.of);
   for (let i = 0; i < seeds.length; i++) {
@@ -99,7 +99,7 @@ function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shar
     version: '0.1.0',
     file: 'x.yaml',
     source: 'abc',
-    shard,
+    shard: shard && { ...shard, rerunAll: 'foretell hunt x.yaml --all --set a=b' },
     regressions,
     files: {},
     first,
@@ -109,8 +109,9 @@ function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shar
   });
 }
 
-const flag = (shard: HuntResult['shard']): string =>
-  shard === null ? '' : ` --shard ${shard.index}/${shard.of}`;
+type Shard = { readonly index: number; readonly of: number };
+
+const flag = (shard: Shard | null): string => (shard === null ? '' : ` --shard ${shard.index}/${shard.of}`);
 
 const minimal = (seed: string): Minimal => {
   const size = { faults: 1, operations: 2, clients: 1, nodes: 3, duration_s: 1 };

@@ -153,7 +153,11 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
 export function partialHunt(): HuntResult {
   const why = 'stopped: 2,000,000 events before the end';
   return cleanHunt({
-    shard: { index: 2, of: 4 },
+    shard: {
+      index: 2,
+      of: 4,
+      rerunAll: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000 --for 60s',
+    },
     verdict: 'inconclusive',
     reasons: [{ kind: 'unchecked', why, seeds: ['6', '10'] }],
     seeds: { first: '1', done: 203, requested: 1000 },

@@ -36,7 +36,7 @@ export interface DeliveryChecker {
 }
 
 /** Names a message, for example `message 17 of key 3`. */
-export const nameOf = ({ key, value }: MessageHistory): string =>
+export const messageName = ({ key, value }: MessageHistory): string =>
   `${value == null ? 'a message' : `message ${showJson(value)}`}${key == null ? '' : ` of key ${showJson(key)}`}`;
 
 /** Describes the outcome of a delivery, as a phrase that follows the consumer's name. */

@@ -5,7 +5,7 @@
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';
 import { fateOf, isGivenUp, type Wait, waitsOf } from '../../history/deliveries.js';
-import { type DeliveryChecker, nameOf } from './checker.js';
+import { type DeliveryChecker, messageName } from './checker.js';
 
 /** Creates the lag checker for a recorded history that ends at `end`. A lag equal to the limit passes. */
 export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
@@ -27,7 +27,7 @@ export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
 
 export function describeWait(wait: Wait): string {
   const { message, from } = wait;
-  return `${nameOf(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.`;
+  return `${messageName(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.`;
 }
 
 function endOf({ message, to }: Wait): string {

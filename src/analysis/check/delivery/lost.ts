@@ -3,7 +3,7 @@
  * `total-queue`, except that the broker's final contents replace the final drain.
  */
 import { fateOf, firstOk, type MessageHistory } from '../../history/deliveries.js';
-import { type DeliveryChecker, nameOf, outcomeOf, type Setting, type Violation } from './checker.js';
+import { type DeliveryChecker, messageName, outcomeOf, type Setting, type Violation } from './checker.js';
 
 export const atLeastOnce: DeliveryChecker = {
   offence: 'lost',
@@ -43,7 +43,7 @@ function loss(message: MessageHistory, setting: Setting): Violation {
     return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker has it any more`;
   };
   const explain = () =>
-    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.`;
+    `${broker} confirmed ${messageName(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.`;
   return { messages: [message], moment, isUndated: dropped === undefined, explain };
 }
 
@@ -52,6 +52,6 @@ function unpublishedDelivery(message: MessageHistory, { when }: Setting): Violat
   return {
     messages: [message],
     moment: sent,
-    explain: () => `${nameOf(message)} was delivered to ${to} ${when(sent)}, but never published.`,
+    explain: () => `${messageName(message)} was delivered to ${to} ${when(sent)}, but never published.`,
   };
 }

@@ -5,7 +5,7 @@
 import { groupedBy } from '../../../kernel/collect.js';
 import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
 import { jsonKey } from '../objects/value.js';
-import { type DeliveryChecker, nameOf, outcomeOf, type Setting, type Violation } from './checker.js';
+import { type DeliveryChecker, messageName, outcomeOf, type Setting, type Violation } from './checker.js';
 
 /** An acknowledged message, with the positions of its events. */
 interface Done {
@@ -74,7 +74,7 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
         ? overlap
         : `The earlier one was first sent to ${first.to}, which ${outcomeOf(first, setting)}`;
     return (
-      `${nameOf(message)} was confirmed ${when(confirmed)}, before ${nameOf(by.message)} was published. But ` +
+      `${messageName(message)} was confirmed ${when(confirmed)}, before ${messageName(by.message)} was published. But ` +
       `${by.ack.to} acknowledged the later one ${when(by.ack.response!)}, and ${ack.to} the earlier one ${when(ack.response!)}. ` +
       `${cause}.`
     );

@@ -3,7 +3,7 @@
  */
 import { sumOf } from '../../../kernel/collect.js';
 import type { MessageHistory, Transfer } from '../../history/deliveries.js';
-import { type DeliveryChecker, nameOf, outcomeOf, type Setting } from './checker.js';
+import { type DeliveryChecker, messageName, outcomeOf, type Setting } from './checker.js';
 
 /** Two deliveries of a message. Both are the same delivery if the network duplicated it. */
 interface Repeat {
@@ -90,7 +90,7 @@ function repeats(
 
 function explain(message: MessageHistory, repeat: Repeat, setting: Setting): string {
   const { first, second, detail = '' } = repeat;
-  const once = `${nameOf(message)} was sent to ${first.to} ${setting.when(first.sent)}`;
+  const once = `${messageName(message)} was sent to ${first.to} ${setting.when(first.sent)}`;
   if (repeat.retried !== undefined)
     return `${once}, and the consumer applied ${repeat.retried} twice, because it retried that call without an idempotency key.`;
   if (first === second) return `${once}, and the network duplicated it.`;

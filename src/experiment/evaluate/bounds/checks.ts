@@ -22,13 +22,14 @@ export function findWorstRun(expectation: Expectation, bySeed: readonly SeedEval
         ? mean(values)
         : undefined;
   if (verdict === 'pass')
-    return { verdict, observed: passedText(expectation, bySeed, checked), checked, value, reason: undefined };
+    return { verdict, ...describePass(expectation, bySeed, checked), checked, value, reason: undefined };
   if (bySeed.length === 1) return findingOf(bySeed[0]!.evaluation);
   const bad = bySeed.filter(({ evaluation }) => evaluation.verdict === verdict);
   const often = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(bad.length)} of ${formatCount(bySeed.length, 'run')}`;
   return {
     verdict,
     observed: often + meanNote(expectation, bySeed),
+    opensWith: 'runs',
     checked,
     value,
     reason: reasonInRuns(bad, bySeed.length, bad[0]!),
@@ -70,22 +71,20 @@ function meanNote(expectation: Expectation, bySeed: readonly SeedEvaluation[]): 
  * change the verdict, because a scenario cannot test every rule. However, an expectation that names a rule fails if
  * that rule was never tested.
  */
-function passedText(
+function describePass(
   expectation: Expectation,
   evaluations: readonly SeedEvaluation[],
   checked: number,
-): string {
+): Pick<Finding, 'observed' | 'opensWith'> {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);
   const untested = (one ?? []).filter((rule) => others.every((rules) => rules.includes(rule)));
   // For an expectation with a time limit, report the run that took longest.
-  const longest = evaluations.reduce((a, b) =>
-    (b.evaluation.value ?? 0) > (a.evaluation.value ?? 0) ? b : a,
-  );
+  const longest = greatest(evaluations, ({ evaluation }) => evaluation.value ?? 0)!.evaluation;
   const summary = summaryOf(expectation);
-  const seen =
-    summary === 'checks' || summary === 'operations'
-      ? formatCount(checked, summary === 'checks' ? 'check' : 'operation')
-      : longest.evaluation.observed;
+  const isTotal = summary === 'checks' || summary === 'operations';
+  const seen = isTotal
+    ? formatCount(checked, summary === 'checks' ? 'check' : 'operation')
+    : longest.observed;
   const which =
     summary === 'one run'
       ? 'one of '
@@ -96,5 +95,7 @@ function passedText(
           : '';
   const runs = evaluations.length === 1 ? '' : ` in ${which}${formatCount(evaluations.length, 'run')}`;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
-  return `${seen}${runs}${meanNote(expectation, evaluations)}${untestedNote}`;
+  const ofOneRun = longest.opensWith && (longest.checked === checked ? longest.opensWith : 'count');
+  const observed = `${seen}${runs}${meanNote(expectation, evaluations)}${untestedNote}`;
+  return { observed, opensWith: isTotal ? 'checked' : ofOneRun };
 }

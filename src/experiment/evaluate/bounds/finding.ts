@@ -29,6 +29,7 @@ export interface Finding {
   /** The verdict of the value alone, before its error is considered. */
   readonly verdict: Verdict;
   readonly observed: string;
+  readonly opensWith?: Evaluation['opensWith'] | 'runs';
   readonly checked: number;
   readonly reason: ExpectationReason | undefined;
   readonly value: number | undefined;
@@ -49,10 +50,11 @@ export interface SeedEvaluation {
   readonly evaluation: Evaluation;
 }
 
-export function findingOf({ verdict, observed, checked, value, reason }: Evaluation): Finding {
+export function findingOf({ verdict, observed, opensWith, checked, value, reason }: Evaluation): Finding {
   return {
     verdict,
     observed,
+    opensWith,
     checked,
     value,
     reason: reason === undefined ? undefined : { kind: 'check', explanation: reason },

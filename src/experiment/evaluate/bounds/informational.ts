@@ -26,12 +26,11 @@ export function poolObserved(
     const observed = first?.evaluation.observed ?? 'no run';
     return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
-  const { text, verdict, observed, checked } = resultOf(relevant);
+  const { text, verdict, observed, opensWith, checked } = resultOf(relevant);
   const those = verdict === 'pass' ? [] : relevant.filter(({ evaluation }) => evaluation.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
   const inRuns = !isStatistical(expectation) && seeds.length > 0 && relevant.length > 1;
-  const seen = inRuns
-    ? `${verdict === 'fail' ? 'violated' : verdict} in ${seeds.length} of ${relevant.length} runs`
-    : observed;
-  return { text, finding: verdict, observed: seen, checked, seeds };
+  if (!inRuns) return { text, finding: verdict, observed, ...(opensWith && { opensWith }), checked, seeds };
+  const often = `${verdict === 'fail' ? 'violated' : verdict} in ${seeds.length} of ${relevant.length} runs`;
+  return { text, finding: verdict, observed: often, opensWith: 'runs', checked, seeds };
 }

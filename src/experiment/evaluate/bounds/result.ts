@@ -66,6 +66,7 @@ export function expectationResultOf(
     text: expectation.text,
     verdict,
     observed: found.observed + (isOfTheseRuns ? `, in ${runs === 1 ? 'this run' : 'these runs'} only` : ''),
+    ...(found.opensWith && { opensWith: found.opensWith }),
     ...(verdict !== 'pass' && { reason }),
     ...(tested === undefined && verdict !== 'inconclusive' && { isUnconfirmed: true }),
     checked: found.checked,

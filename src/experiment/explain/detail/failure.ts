@@ -131,21 +131,21 @@ function ofHistory(
   record: RunRecord,
   replay: string,
 ): Failure {
-  const { window, reason, culprit, observed, at, steps } = evaluation;
+  const { window, reason, stale, observed, at, steps } = evaluation;
   const violation = window.length === 0 && at === undefined ? record.violations[0] : undefined;
   const { context, isStale } = contextOf(record, {
     window,
     at: violation?.at ?? at,
     node: violation?.node,
-    culprit,
+    culprit: stale?.culprit,
   });
-  const isLost = !isStale && kind === 'no-lost-updates';
-  const found = (culprit === undefined ? reason : reason?.slice(0, -culprit.length).trimEnd()) ?? observed;
+  const anomaly = isStale ? 'stale read' : kind === 'no-lost-updates' && 'lost update';
   return {
-    title: isStale ? `${text}: a stale read` : isLost ? `${text}: a lost update` : text,
+    title: anomaly ? `${text}: a ${anomaly}` : text,
+    ...(anomaly && { anomaly }),
     expectation: text,
     // The stale cache or replica is named in the context, because the overview shows only the context.
-    explanation: withClientNames(found, record, window),
+    explanation: withClientNames(stale?.finding ?? reason ?? observed, record, window),
     context,
     operations: window.map(({ id }) => id),
     ...(steps && { steps: steps.map(({ at, text }) => ({ time_s: at / SECOND, text })) }),

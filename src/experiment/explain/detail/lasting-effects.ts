@@ -9,7 +9,6 @@ import type { FaultRecord } from '../../../analysis/run-record.js';
 import type { Instant } from '../../../kernel/time.js';
 
 const EFFECTS_MAX = 4;
-const NAME_LENGTH_MAX = 70;
 /** A clock whose offset is below this number of nanoseconds counts as correct. */
 const CLOCK_RIGHT = 1000;
 
@@ -47,8 +46,7 @@ export function aftermath(
 }
 
 /** Names a fault. Settings are dropped from a long name, because the list of faults already shows them. */
-export const briefText = ({ text }: FaultRecord): string =>
-  text.length > NAME_LENGTH_MAX ? text.replace(/ \(.*\)(?= at )/, '') : text;
+export const briefText = (fault: FaultRecord): string => fault.bareText ?? fault.text;
 
 /** The lasting effects of one fault, as phrases for the timeline. */
 export const leftBy = (fault: FaultRecord): readonly string[] =>

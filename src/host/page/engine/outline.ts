@@ -94,8 +94,12 @@ function clientParts(group: ClientGroup, written: Written): readonly Part[] {
   ];
   return [
     { name: group.name, about: 'clients', groups: [...groups, ...policy] },
-    { name: edgeName({ from: group.name, to: group.target }), about: 'calls', groups: policy },
+    callsPart(group.name, group.target, policy),
   ];
+}
+
+function callsPart(from: string, to: string, groups: Part['groups']): Part {
+  return { name: edgeName({ from, to }), ends: [from, to], about: 'calls', groups };
 }
 
 function nodeParts(
@@ -137,8 +141,7 @@ function nodeParts(
     const hasDefaults = usageByNodes(group, to, () => undefined).timeout < Infinity;
     const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to));
     const policy = { ...(hasDefaults && defaults), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
-    const name = edgeName({ from: group.name, to });
-    return { name, about: 'calls', groups: policyGroups(written, `${path}.calls.${to}`, policy) };
+    return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy));
   });
   return [{ name: group.name, about: group.model, groups }, ...calls];
 }

@@ -1,8 +1,8 @@
 /**
  * The faults that the user can add to the graph, either by dragging them or by pressing a fault and then its target.
  */
-import { groupsOfPart } from '../../../analysis/format.js';
 import { button, byId, notify } from '../dom.js';
+import type { Selection } from './inspector.js';
 
 interface FaultOption {
   readonly label: string;
@@ -41,7 +41,7 @@ const FAULT_OPTIONS: readonly FaultOption[] = [
 export function offerFaults(
   now: () => number,
   add: (fault: string) => void,
-  select: (name: string | undefined) => void,
+  select: (part: Selection | undefined) => void,
 ): void {
   const graph = byId('graph');
   let chosen: FaultOption | undefined;
@@ -62,14 +62,16 @@ export function offerFaults(
     for (const [i, element] of buttons.entries()) element.ariaPressed = String(FAULT_OPTIONS[i] === option);
   }
 
-  const targetOf = ({ target }: Event) =>
-    chosen && (target as Element).closest<SVGElement>(`.${chosen.target}`)?.dataset.name;
+  function partAt({ target }: Event): Required<Selection> | undefined {
+    const { name, ends } =
+      (target as Element).closest<SVGElement>(`.${chosen?.target ?? 'part'}`)?.dataset ?? {};
+    return name === undefined ? undefined : { name, ends: JSON.parse(ends!) };
+  }
 
   function drop(event: Event): void {
     event.preventDefault();
-    const pressed = (event.target as Element).closest<SVGElement>('.part')?.dataset.name;
-    const target = targetOf(event);
-    if (chosen && target) addAt(chosen, groupsOfPart(target));
+    const pressed = partAt(event);
+    if (chosen && pressed) addAt(chosen, pressed.ends);
     else if (chosen)
       notify(`To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`);
     else select(pressed);
@@ -85,7 +87,7 @@ export function offerFaults(
   byId('palette').append(...buttons);
   graph.onclick = graph.ondrop = drop;
   graph.ondragover = (event) => {
-    if (targetOf(event)) event.preventDefault();
+    if (chosen && partAt(event)) event.preventDefault();
   };
   graph.onkeydown = (event) => {
     if (event.key === 'Escape') choose(undefined);

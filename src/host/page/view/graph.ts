@@ -131,7 +131,7 @@ function node(each: SceneNode): SVGElement {
 
 const part = (
   role: 'node' | 'link',
-  { name, texts, state }: SceneNode | SceneEdge,
+  { name, texts, state, ...drawn }: SceneNode | SceneEdge,
   shapes: readonly Node[],
 ) =>
   svg(
@@ -141,6 +141,7 @@ const part = (
       role: 'button',
       tabindex: 0,
       'data-name': name,
+      'data-ends': JSON.stringify('from' in drawn ? [drawn.from, drawn.to] : [name]),
       'data-state': state,
       'aria-label': `${role} ${name}: ${texts
         .map(({ text }) => text)

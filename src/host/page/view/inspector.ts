@@ -2,7 +2,7 @@
 
 import { ms, percentileText } from '../../../../reports/charts/system/text.js';
 import { capital, number, percent, seconds } from '../../../../reports/charts/text.js';
-import { edgeName, groupsOfPart } from '../../../analysis/format.js';
+import { edgeName } from '../../../analysis/format.js';
 import type { Result } from '../../../analysis/results/result.js';
 import type { EdgeMetrics, NodeMetrics, SystemMetrics } from '../../../analysis/results/system.js';
 import { byId, html, refill } from '../dom.js';
@@ -10,17 +10,20 @@ import type { Outline, Part } from '../messages.js';
 import { type Change, createControls } from './controls.js';
 import { tile, tiles } from './tiles.js';
 
+export type Selection = Pick<Part, 'name' | 'ends'>;
+
 /** @param selected called when the user chooses a part from the inspector's list */
-export function createInspector(change: Change, selected: (name: string) => void) {
+export function createInspector(change: Change, selected: (part: Selection) => void) {
   const choice = byId<HTMLSelectElement>('parts');
   const showControls = createControls(byId('parameters'), change);
   let parts: readonly Part[] = [];
   let result: Result | undefined;
-  let name = '';
+  let selection: Selection = { name: '' };
 
-  const showMetrics = () => refill(byId('part-metrics'), result ? partTiles(name, result) : []);
+  const showMetrics = () => refill(byId('part-metrics'), result ? partTiles(selection, result) : []);
 
   function show(): void {
+    const { name } = selection;
     const known = parts.find((part) => part.name === name);
     const network = parts.find(({ about }) => about === 'network')?.groups ?? [];
     // The diagram can have edges without a call policy, such as the replication between two groups.
@@ -35,17 +38,17 @@ export function createInspector(change: Change, selected: (name: string) => void
     showMetrics();
   }
 
-  choice.onchange = () => selected(choice.value);
+  choice.onchange = () => selected(parts.find(({ name }) => name === choice.value) ?? selection);
   return {
-    select(next: string): void {
-      name = next;
+    select(next: Selection): void {
+      selection = next;
       show();
       byId('inspector').scrollTop = 0;
     },
     showOutline(outline: Outline): void {
       parts = outline.parts;
       const exists = (group: string) => parts.some((part) => part.name === group);
-      if (!groupsOfPart(name).every(exists)) name = parts[0]!.name;
+      if (!(selection.ends ?? [selection.name]).every(exists)) selection = parts[0]!;
       show();
     },
     showResult(next: Result): void {
@@ -61,7 +64,10 @@ type Entry = readonly [title: string, value: string] | false;
 const ROWS_MAX = 3;
 
 /** The metrics of one group or edge, for the inspector. Metrics that are zero are omitted. */
-function partTiles(name: string, { system, rows, resources = [] }: Result): readonly HTMLElement[] {
+function partTiles(
+  { name, ends = [name] }: Selection,
+  { system, rows, resources = [] }: Result,
+): readonly HTMLElement[] {
   const edge = system?.edges.find((each) => edgeName(each) === name);
   const node = system?.nodes.find((each) => each.name === name);
   const entries: readonly Entry[] = [
@@ -76,7 +82,7 @@ function partTiles(name: string, { system, rows, resources = [] }: Result): read
   ];
   const known = entries.filter((entry) => entry !== false).map(([title, value]) => tile(title, value));
   // The rows of a client group also describe its edge, if the run did not trace calls.
-  const client = edge ? [] : rows.filter(({ of }) => of === groupsOfPart(name)[0]);
+  const client = edge ? [] : rows.filter(({ of }) => of === ends[0]);
   if (client.some(({ metric }) => metric === 'availability')) return [...tiles(client, []), ...known];
   const own = rows.filter(
     ({ of, measured, value }) => of === name && (node === undefined || measured !== undefined) && value !== 0,

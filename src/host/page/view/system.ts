@@ -8,7 +8,7 @@ import type { Metrics, Outline } from '../messages.js';
 import { type Change, createControls } from './controls.js';
 import { offerFaults } from './faults.js';
 import { createGraph } from './graph.js';
-import { createInspector } from './inspector.js';
+import { createInspector, type Selection } from './inspector.js';
 import { createLoad } from './load.js';
 import { showTab } from './panels.js';
 import { createStepper } from './stepper.js';
@@ -54,10 +54,10 @@ export function createSystem(change: Change, add: (fault: string) => void) {
         : `Load, queues and faults at ${seconds(timeline.now())}`;
   }
 
-  function select(name: string): void {
+  function select(part: Selection): void {
     showTab('inspector');
-    inspector.select(name);
-    graph.highlight([name]);
+    inspector.select(part);
+    graph.highlight([part.name]);
   }
 
   function deselect(): void {
@@ -65,9 +65,9 @@ export function createSystem(change: Change, add: (fault: string) => void) {
     graph.highlight([]);
   }
 
-  offerFaults(timeline.now, add, (name) => {
-    if (name === undefined) return deselect();
-    select(name);
+  offerFaults(timeline.now, add, (part) => {
+    if (part === undefined) return deselect();
+    select(part);
     byId('inspector').focus();
   });
   byId('inspector').onkeydown = ({ key }) => {

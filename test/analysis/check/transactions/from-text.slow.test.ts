@@ -8,9 +8,9 @@ import {
   type TransactionHistoryOptions,
 } from '../../../../src/analysis/check/transactions/from-text.js';
 import type { TransactionModel } from '../../../../src/analysis/check/transactions.js';
-import { describeProblem } from '../../../../src/analysis/history/problem.js';
 import { readHistory } from '../../../../src/analysis/history/read-history.js';
 import { effort } from '../../../support/effort.js';
+import { describeProblem } from '../../../support/history-problem.js';
 
 const evaluate = (text: string, model: TransactionModel = 'list-append') =>
   checkTransactionHistory(readHistory(text), { model, levels: ['serializable'] });
