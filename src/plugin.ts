@@ -58,8 +58,6 @@ export type {
   FamilyChart,
   NodeGroup,
   NoteWriter,
-  Predictor,
-  Preparer,
   Product,
   Proposer,
   Scenario,

@@ -13,11 +13,12 @@ import {
   delays,
   duration,
   flag,
+  type Given,
   names,
   nodes,
-  numbersByKeyClass,
   ratio,
   size,
+  structured,
   withChanges,
 } from '../../src/model/index.js';
 
@@ -63,8 +64,10 @@ export const shared = {
   queueTimeout: sharedDelay('Maximum time that a request waits in the queue', UNLIMITED),
   discipline: sharedChoice('Order in which waiting requests are served'),
   keyWeights: () =>
-    numbersByKeyClass(
+    structured(
       'Number of turns per round for each key of a class, such as `{ gold: 4 }`, if `discipline` is `fair`. Keys of unlisted classes have the weight 1',
+      readWeights,
+      'mapping from key class to number',
     ),
   priorities: (more?: string) =>
     names(describe('Operations in order of priority, highest first; unlisted operations come last', more)),
@@ -183,3 +186,11 @@ export const upstreamParams = <const D extends string>(timeout: D, more?: string
       timeout: [change.more('errors'), change.less('faults', { givesUp: 'slow responses' })],
     },
   );
+
+function readWeights(given: Given): Readonly<Record<string, number>> {
+  const weightOf = (value: Given) =>
+    typeof value.json === 'number' && value.json > 0 && value.json < Infinity
+      ? value.json
+      : value.fail('a number above 0');
+  return Object.fromEntries(given.byKeyClass().map(([name, value]) => [name, weightOf(value)]));
+}

@@ -102,7 +102,7 @@ export { nameService, rankByPlace, tiersByRank } from './places.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
 export { EPOCH_MS, type Socket, type SocketEvents } from './program.js';
-export { type Given, numbersByKeyClass, structured } from './structured.js';
+export { type Given, structured } from './structured.js';
 export { type ServerHost, tcpServer } from './tcp-server.js';
 export type { Access, MicroOp } from './transaction.js';
 export {

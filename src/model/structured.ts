@@ -71,20 +71,3 @@ export const structured = <Value>(
   read: (given: Given) => Value,
   form = 'see the description',
 ): StructuredSpec<Value> => ({ kind: 'structured', default: '', doc, form, read });
-
-/** Positive numbers by the name of a key class, such as `{ gold: 4 }`. Classes may be omitted. */
-export const numbersByKeyClass = (doc: string): StructuredSpec<Readonly<Record<string, number>>> =>
-  structured(
-    doc,
-    (given) =>
-      Object.fromEntries(
-        given.byKeyClass().map(([name, value]) => {
-          const { json } = value;
-          return [
-            name,
-            typeof json === 'number' && json > 0 && json < Infinity ? json : value.fail('a number above 0'),
-          ];
-        }),
-      ),
-    'mapping from key class to number',
-  );

@@ -5,7 +5,7 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import { isOwnKeys, type NodeGroup, type Preparer, type Scenario, sumOf } from '../../../src/plugin.js';
+import { type Family, isOwnKeys, type NodeGroup, type Scenario, sumOf } from '../../../src/plugin.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf } from './warm-start/load.js';
@@ -18,7 +18,7 @@ import { type Usage, usagesOf } from './warm-start/usage.js';
 const ROUNDS = 3;
 const OPERATIONS_PER_ROUND = 10_000;
 
-export const warmStart: Preparer = (scenario, pilot) => {
+export const warmStart: Family['preparations'][number] = (scenario, pilot) => {
   const wanted = cachesOf(scenario).filter((group) => startsWarm(group, scenario));
   if (wanted.length === 0) return undefined;
   const possible = wanted.filter((group) => obstacleOf(group) === undefined);

@@ -1,6 +1,5 @@
 /** Backlog and lag of each subscription over time, compared with the fluid model where it applies. */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
 import { overAt, waitsOf } from '../../../src/analysis/toolkit.js';
 import type { Instant } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
@@ -9,6 +8,7 @@ import { classifier, countHolding, defineDataset, resultOf } from '../../../src/
 import { calmSince } from './check-delivery.js';
 import { lagBoundOf } from './expectations.js';
 import { fluidOf } from './fluid-model.js';
+import type { Flow } from './history-types.js';
 import { deliveries } from './observer.js';
 
 /** The unacknowledged messages of a subscription at one time, and the age of the oldest. */

@@ -3,7 +3,6 @@
 import {
   calmAt,
   DELIVERY_CHECKERS,
-  type Flow,
   fateOf,
   firstOk,
   formatCount,
@@ -24,7 +23,7 @@ import {
   resultOf,
   sumOf,
 } from '../../../src/plugin.js';
-import type { Fate } from './history-types.js';
+import type { Fate, Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';
 

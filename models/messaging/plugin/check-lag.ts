@@ -5,7 +5,6 @@
 
 import {
   describeWait,
-  type Flow,
   fateOf,
   firstOk,
   formatBeside,
@@ -25,7 +24,7 @@ import {
   noFlow,
   tooShort,
 } from './check-delivery.js';
-import type { Wait } from './history-types.js';
+import type { Flow, Wait } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {

@@ -4,7 +4,7 @@
  * only for large backlogs.
  */
 
-import { type Flow, fateOf } from '../../../src/analysis/toolkit.js';
+import { fateOf } from '../../../src/analysis/toolkit.js';
 import { type Instant, SECOND } from '../../../src/model/index.js';
 import {
   type Distribution,
@@ -14,6 +14,7 @@ import {
   type Scenario,
   sumOf,
 } from '../../../src/plugin.js';
+import type { Flow } from './history-types.js';
 
 type FaultRecord = RunRecord['faults'][number];
 

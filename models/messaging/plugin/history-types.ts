@@ -1,7 +1,19 @@
-/** Names for the parts of a {@link Flow}, the history of the messages between a broker and one subscription. */
-import type { Flow, fateOf, waitsOf } from '../../../src/analysis/toolkit.js';
+/** The history of the messages between a broker and one subscription. */
+import type { fateOf, waitsOf } from '../../../src/analysis/toolkit.js';
 
-export type MessageHistory = Flow['messages'][number];
+/** The messages of one subscription. */
+export interface Flow {
+  readonly broker: string;
+  /** The node groups that compete for the messages of the subscription. */
+  readonly consumers: readonly string[];
+  /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
+  readonly source: string | undefined;
+  readonly messages: readonly MessageHistory[];
+  /** A broker node that was down at the end, so that its contents are unknown. */
+  readonly down: string | undefined;
+}
+
+export type MessageHistory = Parameters<typeof fateOf>[0];
 export type Transfer = MessageHistory['publishes'][number];
 export type Moment = Transfer['sent'];
 export type Drop = NonNullable<MessageHistory['dropped']>;

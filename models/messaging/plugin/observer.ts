@@ -6,7 +6,6 @@
  * the run.
  */
 
-import type { Flow } from '../../../src/analysis/toolkit.js';
 import {
   type Channel,
   type Message,
@@ -31,7 +30,7 @@ import {
   type Handled,
   handled,
 } from '../contract.js';
-import type { Moment } from './history-types.js';
+import type { Flow, Moment } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import type { Entry, Seen } from './observer/types.js';
 

@@ -11,9 +11,9 @@ import type { MeasuresSpec } from '../../../src/model/index.js';
 import {
   afterName,
   type Distribution,
+  type Family,
   mean,
   type NodeGroup,
-  type Predictor,
   type Scenario,
 } from '../../../src/plugin.js';
 import { type Quorums, quorumsTrait } from '../quorums-trait.js';
@@ -25,7 +25,7 @@ type Quorum = Parameters<typeof missProbability>[0];
 const TRIALS = 200_000;
 const NS_PER_MS = 1e6;
 
-export const quorumTheory: Predictor = (scenario, models, quantiles) => {
+export const quorumTheory: Family['predictions'][number] = (scenario, models, quantiles) => {
   const { latency } = scenario.network;
   if (latency.kind !== 'constant' || latency.value !== 0 || scenario.regions !== undefined) return [];
   return scenario.nodes.flatMap((group) => {
@@ -63,7 +63,7 @@ function quorumOf({ count, params }: NodeGroup, names: Quorums): Quorum {
   return { replicas: all, r: Math.min(all, number(names.r)), w: Math.min(all, number(names.w)) };
 }
 
-type Rows = ReturnType<Predictor>;
+type Rows = ReturnType<typeof quorumTheory>;
 
 function visibleRows(
   { name, params }: NodeGroup,

@@ -66,18 +66,6 @@ export interface MessageHistory {
   readonly unpublished?: readonly Transfer[];
 }
 
-/** The messages of one subscription. */
-export interface Flow {
-  readonly broker: string;
-  /** The node groups that compete for the messages of the subscription. */
-  readonly consumers: readonly string[];
-  /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
-  readonly source: string | undefined;
-  readonly messages: readonly MessageHistory[];
-  /** A broker node that was down at the end, so that its contents are unknown. */
-  readonly down: string | undefined;
-}
-
 /** The first transfer that was acknowledged with `ok`. */
 export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
   let first: Transfer | undefined;

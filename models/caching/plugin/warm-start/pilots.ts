@@ -8,8 +8,8 @@
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
 import {
   createStreams,
+  type Family,
   type NodeGroup,
-  type Preparer,
   put,
   type Scenario,
   sumOf,
@@ -18,7 +18,7 @@ import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
 import type { ClientGroup, Flow } from './load.js';
 
-export type Pilot = Parameters<Preparer>[1];
+export type Pilot = Parameters<Family['preparations'][number]>[1];
 export type Initial = Parameters<Pilot>[2];
 
 /** What one operation did in one cache group. The numbers identify nodes. */

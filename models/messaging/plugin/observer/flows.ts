@@ -2,10 +2,10 @@
  * Builds the message history of each subscription at the end of a run, including the messages that are still queued.
  */
 
-import { type Flow, firstOk } from '../../../../src/analysis/toolkit.js';
+import { firstOk } from '../../../../src/analysis/toolkit.js';
 import { groupedBy, type ObservedNode, type ObservedRun } from '../../../../src/plugin.js';
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
-import type { MessageHistory, Transfer } from '../history-types.js';
+import type { Flow, MessageHistory, Transfer } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
 
