@@ -6,8 +6,9 @@
 import { edgeName, formatRatio } from '../../src/analysis/format.js';
 import type { Span } from '../../src/analysis/results/chart.js';
 import type { Diagram, DiagramResource } from '../../src/analysis/results/diagram.js';
+import { OF_CLIENTS } from '../../src/analysis/results/event-kinds.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
-import { OF_CLIENTS, type TimelineEvent } from '../../src/analysis/results/system.js';
+import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { isBottleneck, placeOfFactor } from '../advice-text.js';
 import { isViolation } from './expectation.js';

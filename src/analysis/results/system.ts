@@ -208,6 +208,3 @@ export type CriticalPath = TypeOf<typeof path>;
 export type SpanRow = TypeOf<typeof span>;
 export type OperationTrace = TypeOf<typeof trace>;
 export type TimelineEvent = TypeOf<typeof event>;
-
-/** The kinds of events that clients notice, the worst first. */
-export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['failed', 'degraded', 'delayed'];

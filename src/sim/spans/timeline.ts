@@ -2,7 +2,8 @@
 
 import { formatDuration, formatInstant, formatRatio } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { OF_CLIENTS, type TimelineEvent } from '../../analysis/results/system.js';
+import { OF_CLIENTS } from '../../analysis/results/event-kinds.js';
+import type { TimelineEvent } from '../../analysis/results/system.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
