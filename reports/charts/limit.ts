@@ -94,7 +94,7 @@ function resourcePanel({ resources, overloads, bottleneck = [] }: LimitResult): 
   ];
   const title = {
     text: 'Utilisation',
-    subtitle: confirmed.length > 0 ? 'at the limit; red: bottleneck' : 'at the limit',
+    subtitle: confirmed.length > 0 ? 'mean at the limit; red: bottleneck' : 'mean at the limit',
     subtitlePadding: 3,
   };
   return [

@@ -46,6 +46,8 @@ import { left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
 
 const METRICS_MAX = 6;
+/** A resource is listed only if it is at least this busy in one design. */
+const BUSY_MIN = 0.1;
 /** The number of tested values that are shown on each side of the answer. */
 const AROUND = 2;
 
@@ -158,7 +160,7 @@ function familyFindings(result: ComparisonResult): Remark[] {
 
 /** Whether a metric belongs in a short table. These are the client metrics, the total cost and the utilisation. */
 function isKey(
-  { metric, of, operation, quantile }: ComparedRow,
+  { metric, of, operation, quantile, a, b }: ComparedRow,
   rows: readonly ComparedRow[],
   main: ComparedRow | undefined,
 ): boolean {
@@ -169,7 +171,10 @@ function isKey(
       ? quantile === 0.5 || quantile === 0.99
       : metric === 'availability' || metric === 'throughput';
   const wanted = main?.isKeyClass && main.of === of ? main.operation : 'all';
-  return operation === wanted && (isOfClients ? isSeen : metric === 'utilisation');
+  return (
+    operation === wanted &&
+    (isOfClients ? isSeen : metric === 'utilisation' && Math.max(a ?? 0, b ?? 0) >= BUSY_MIN)
+  );
 }
 
 /** For a utilisation, returns the row of the busiest resource of the same group. Other rows are returned unchanged. */

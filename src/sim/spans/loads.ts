@@ -14,6 +14,8 @@ export type NodeLoad = DiagramMember & { readonly group: string; readonly resour
 
 /** For each resource, the load of this many nodes is kept, in addition to the nodes that the timeline names. */
 const NODES_MAX = 8;
+/** Windows overlap by less than this share only because their widths are rounded to nanoseconds. */
+const OVERLAP_MIN = 1e-5;
 
 /** The amount per ns in each chart window. A series window that overlaps two chart windows is split proportionally. */
 function resampled(amountAt: (index: number) => number | undefined, width: Duration, windowed: Windowed) {
@@ -21,8 +23,10 @@ function resampled(amountAt: (index: number) => number | undefined, width: Durat
   return Array.from({ length: windowCount(windowed) }, (_, i) => {
     const [from, to] = [i * step, Math.min(duration, (i + 1) * step)];
     let total = 0;
-    for (let n = Math.floor(from / width); n * width < to; n++)
-      total += ((amountAt(n) ?? 0) * (Math.min(to, (n + 1) * width) - Math.max(from, n * width))) / width;
+    for (let n = Math.floor(from / width); n * width < to; n++) {
+      const overlap = (Math.min(to, (n + 1) * width) - Math.max(from, n * width)) / width;
+      if (overlap > OVERLAP_MIN) total += (amountAt(n) ?? 0) * overlap;
+    }
     return total / (to - from);
   });
 }
