@@ -47,7 +47,7 @@ import { sensitivityRemarks } from './sensitivity.js';
 
 const METRICS_MAX = 6;
 /** A resource is listed only if it is at least this busy in one design. */
-const BUSY_MIN = 0.1;
+const BUSY_MIN = 0.01;
 /** The number of tested values that are shown on each side of the answer. */
 const AROUND = 2;
 

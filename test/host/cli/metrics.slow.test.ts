@@ -268,7 +268,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
     const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 1s');
     const { output, json } = runCommand('sweep', text, '--set', swept, '--runs', '2');
     expect(output).toMatch(
-      /^FAIL design lag\(worker\) < 1s fails at 1 of \d points: at [\w ]+ (1|30\/s|constant\(30\/s\))\. /,
+      /^FAIL design [^✗]*(lag\(worker\) < 1s fails at 1 of 3 points: at [\w ]+ (1|30\/s)\.|“constant\(30\/s\)” fails lag\(worker\) < 1s)/,
     );
     const sweep = sweepResult.parse(json);
     expect(chooseSweepCharts(sweep, undefined, []).drawn[0]!.name).toBe('expectation');
