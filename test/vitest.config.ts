@@ -18,7 +18,13 @@ export default defineConfig({
     testTimeout: HANGS_MS,
     hookTimeout: HANGS_MS,
     // Simulations make short-lived objects, so a larger young generation saves collections.
-    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
+    // With pretenuring, one test with a backlog would make all later tests allocate requests in the old generation.
+    execArgv: [
+      '--min-semi-space-size=32',
+      '--max-semi-space-size=32',
+      '--single-threaded-gc',
+      '--no-allocation-site-pretenuring',
+    ],
     setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
     projects: [
       // Files share a process and its modules, because reloading them for each file would take as long as the tests.

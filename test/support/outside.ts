@@ -13,9 +13,12 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SHORT_LIVED } from './foretell.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const MAIN = 'dist/bundle/cli.js';
+/** Only searches run long enough for inlining to repay its compilation. */
+const SHORT_COMMAND = /^foretell (?!size|limit|sweep)/;
 
 export interface Project {
   readonly folder: string;
@@ -50,7 +53,11 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
   if (!without.includes('vitest')) symlinkSync('../vitest/vitest.mjs', join(commands, 'vitest'));
   const env = { ...QUIET, PATH: `${commands}:${process.env.PATH}` };
   // Does what npx does for installed commands, without its start-up time of a second.
-  return projectIn(folder, env, (line) => ['-c', line.replace(/^npx /, '')]);
+  const shortLived = `node ${SHORT_LIVED} '${join(commands, 'foretell')}' `;
+  return projectIn(folder, env, (line) => [
+    '-c',
+    line.replace(/^npx /, '').replace(SHORT_COMMAND, shortLived),
+  ]);
 }
 
 /** A project in an existing folder. `argumentsOf` returns the arguments with which bash runs a command line. */

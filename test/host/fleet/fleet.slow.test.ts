@@ -49,44 +49,48 @@ test('Redis is installed in CI', () => {
 });
 
 describe.skipIf(!hasRedis)('a fleet', () => {
-  test.each([
+  test.for([
     ['sweep queue.yaml', /points\.jsonl$/, '"pointsAll":500'],
     ['hunt stale.yaml --runs 5000 --all --no-shrink', /checkpoint.*json$/, '"signature":"linearizable(app)"'],
-  ])('%s: workers die at random, Redis restarts, the sender dies and resumes', async (line, saved, part) => {
-    const { folder, url, foretell, worker, redis, startRedis, active } = await localFleet(FILES);
-    const args = line.split(' ');
-    const alone = await foretell(...args, '--jobs', '1').ended;
-    expect(alone.stdout, alone.stderr).toContain(part);
-    const out = join(folder, 'out');
-    rmSync(out, { recursive: true });
-    const workers = [worker(), worker()];
-    /** Kills both workers, so that at least one dies while it holds a chunk. */
-    const killWorkers = async () => {
-      await until(active);
-      for (const each of workers.splice(0)) await setTimeout(50 * Math.random()).then(() => each.kill());
-    };
-    const first = foretell(...args, '--on', url);
-    await killWorkers();
-    await redis.kill();
-    startRedis();
-    workers.push(worker(), worker());
-    const files = () => readdirSync(out, { recursive: true, encoding: 'utf8' });
-    // A kill can interrupt the write of a point, so wait for the end of a whole line.
-    const isSaved = (name: string) =>
-      saved.test(name) && (name.endsWith('.jsonl') ? /\n/ : /./).test(readFileSync(join(out, name), 'utf8'));
-    await until(() => files().some(isSaved));
-    expect((await first.kill()).stdout).toBe('');
-    const second = foretell(...args, '--on', url, '--resume');
-    await until(() => second.output.stderr);
-    await setTimeout(1000 * Math.random());
-    await workers[0]!.kill();
-    const { code, stdout, stderr } = await second.ended;
-    expect(stderr).toMatch(/: [1-9].* already completed/);
-    expect([code, stdout]).toEqual([alone.code, alone.stdout]);
-  });
+  ] as const)(
+    '%s: workers die at random, Redis restarts, the sender dies and resumes',
+    async ([line, saved, part], context) => {
+      const { folder, url, foretell, worker, redis, startRedis, active } = await localFleet(FILES, context);
+      const args = line.split(' ');
+      const alone = await foretell(...args, '--jobs', '1').ended;
+      expect(alone.stdout, alone.stderr).toContain(part);
+      const out = join(folder, 'out');
+      rmSync(out, { recursive: true });
+      const workers = [worker(), worker()];
+      /** Kills both workers, so that at least one dies while it holds a chunk. */
+      const killWorkers = async () => {
+        await until(active);
+        for (const each of workers.splice(0)) await setTimeout(50 * Math.random()).then(() => each.kill());
+      };
+      const first = foretell(...args, '--on', url);
+      await killWorkers();
+      await redis.kill();
+      startRedis();
+      workers.push(worker(), worker());
+      const files = () => readdirSync(out, { recursive: true, encoding: 'utf8' });
+      // A kill can interrupt the write of a point, so wait for the end of a whole line.
+      const isSaved = (name: string) =>
+        saved.test(name) &&
+        (name.endsWith('.jsonl') ? /\n/ : /./).test(readFileSync(join(out, name), 'utf8'));
+      await until(() => files().some(isSaved));
+      expect((await first.kill()).stdout).toBe('');
+      const second = foretell(...args, '--on', url, '--resume');
+      await until(() => second.output.stderr);
+      await setTimeout(1000 * Math.random());
+      await workers[0]!.kill();
+      const { code, stdout, stderr } = await second.ended;
+      expect(stderr).toMatch(/: [1-9].* already completed/);
+      expect([code, stdout]).toEqual([alone.code, alone.stdout]);
+    },
+  );
 
-  test('compare, size and run work with a custom model and its imports', async () => {
-    const { url, foretell, worker } = await localFleet(FILES);
+  test('compare, size and run work with a custom model and its imports', async (context) => {
+    const { url, foretell, worker } = await localFleet(FILES, context);
     const one = worker();
     for (const line of [
       'run own.yaml --set warmUp=mser-5',
@@ -103,8 +107,8 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     });
   });
 
-  test('chunks that Redis has lost are sent again', async () => {
-    const { url, foretell, worker, redis, startRedis, active } = await localFleet(FILES);
+  test('chunks that Redis has lost are sent again', async (context) => {
+    const { url, foretell, worker, redis, startRedis, active } = await localFleet(FILES, context);
     const [first, sender] = [worker(), foretell('run', 'own.yaml', '--on', url)];
     await until(active);
     await Promise.all([first.kill(), redis.kill()]);
@@ -114,8 +118,9 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     expect(await Promise.all(rest.map(({ kill }) => kill('SIGTERM')))).toMatchObject([{}, { code: 0 }]);
   });
 
-  test('a seed that kills its worker each time is named', async () => {
-    const { url, foretell, worker } = await localFleet(FILES);
+  // The following tests mostly wait for timeouts, so they run at the same time.
+  test.concurrent('a seed that kills its worker each time is named', async (context) => {
+    const { url, foretell, worker } = await localFleet(FILES, context);
     const { ended } = foretell('run', 'own.yaml', '--set', 'nodes.db.model=./deadly.mjs', '--on', url);
     while ((await Promise.race([ended, worker().ended])).code === null);
     const { verdict, reasons, seeds } = JSON.parse((await ended).stdout);
@@ -130,8 +135,8 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     expect(seeds.length).toBeGreaterThan(0);
   });
 
-  test('workers of another build and a wrong password are refused', async () => {
-    const { folder, url, foretell, worker } = await localFleet(FILES);
+  test.concurrent('workers of another build and a wrong password are refused', async (context) => {
+    const { folder, url, foretell, worker } = await localFleet(FILES, context);
     const other = join(folder, 'other');
     for (const part of ['package.json', 'dist/bundle'])
       cpSync(join(ROOT, part), join(other, part), { recursive: true });
@@ -149,8 +154,8 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     }
   });
 
-  test('a hunt reports at its time limit, and after Ctrl-C, although workers and Redis are gone', async () => {
-    const { url, foretell, redis } = await localFleet(FILES);
+  test.concurrent('a hunt reports at its time limit, and after Ctrl-C, although workers and Redis are gone', async (context) => {
+    const { url, foretell, redis } = await localFleet(FILES, context);
     const hunts = ['1s', '8h'].map((time) => foretell('hunt', 'stale.yaml', '--for', time, '--on', url));
     await until(() => hunts.every(({ output }) => output.stderr.includes('waiting for workers')));
     await redis.kill();

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
-import { onTestFinished } from 'vitest';
+import type { TestContext } from 'vitest';
 import { writeFile } from '../../../src/host/files/read-write.js';
 import { buildDigest } from '../../../src/host/fleet/build.js';
 
@@ -17,7 +17,7 @@ const CLI = join(ROOT, 'dist/bundle/cli.js');
 export const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 
 /** Starts Redis in a temporary folder. `files` maps the paths of files in that folder to their contents. */
-export async function localFleet(files: Readonly<Record<string, string>>) {
+export async function localFleet(files: Readonly<Record<string, string>>, { onTestFinished }: TestContext) {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-fleet-'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(ROOT, join(folder, 'node_modules/foretell'));

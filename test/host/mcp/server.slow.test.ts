@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { connect, SMALL } from './client.js';
 
 const parent = mkdtempSync(join(tmpdir(), 'foretell-mcp-'));
@@ -55,6 +55,20 @@ afterAll(async () => {
 const OUTSIDE = /leads outside the folder/;
 const ENDLESS = { runs: 1_000_000 };
 const isRunning = (file: string) => spawnSync('ps', ['-Ao', 'args']).stdout.includes(join(folder, file));
+
+/** Runs a command that blocks for ever without using the processor. It has a server of its own. */
+async function runStuck() {
+  write(
+    'stuck.mjs',
+    "process.on('SIGINT', () => {});\nAtomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);\n",
+  );
+  write('stuck.yaml', SMALL.replace('model: service', 'model: ./stuck.mjs'));
+  const allowed = await connect(folder, '--allow-code');
+  const { isError, text } = await allowed.call('run', { file: join(folder, 'stuck.yaml'), seconds: 1 });
+  const isLeft = isRunning('stuck.yaml');
+  await allowed.client.close();
+  return { isError, text, isLeft };
+}
 
 describe('the library', () => {
   test('search finds a product, examples and docs, and read returns each hit', async () => {
@@ -169,14 +183,18 @@ describe('the commands', () => {
     expect(await call('run', { file: 'small.yaml' })).toMatchObject({ isError: false });
   });
 
+  // The server waits 25 s before it kills a command, so this one starts before the other tests.
+  let stuck: ReturnType<typeof runStuck>;
+  beforeAll(() => {
+    stuck = runStuck();
+  });
+
   test('a command that ignores the interrupt is killed', async () => {
-    write('stuck.mjs', "process.on('SIGINT', () => {});\nfor (;;);\n");
-    write('stuck.yaml', SMALL.replace('model: service', 'model: ./stuck.mjs'));
-    const allowed = await connect(folder, '--allow-code');
-    const { isError, text } = await allowed.call('run', { file: join(folder, 'stuck.yaml'), seconds: 1 });
-    expect(isRunning('stuck.yaml')).toBe(false);
-    await allowed.client.close();
-    expect({ isError, text }).toEqual({ isError: true, text: expect.stringContaining('time budget') });
+    expect(await stuck).toEqual({
+      isError: true,
+      text: expect.stringContaining('time budget'),
+      isLeft: false,
+    });
   });
 });
 
