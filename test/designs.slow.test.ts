@@ -60,11 +60,14 @@ describe('the photo feed', () => {
 });
 
 describe('the URL shortener', () => {
-  test('needs a fourth server, because the work occupies 5.8 of the 6 cores of three', () => {
-    const { answer } = size('url-shortener', 'nodes.api.count=3..4', '--set', 'duration=3s');
-    expect(answer?.number).toBe(4);
-    expectNear(answer?.load, (5000 * 0.0011 + 200 * 0.00155) / 8);
-  });
+  test.runIf(effort(false, true))(
+    'needs a fourth server, because the work occupies 5.8 of the 6 cores of three',
+    () => {
+      const { answer } = size('url-shortener', 'nodes.api.count=3..4', '--set', 'duration=3s');
+      expect(answer?.number).toBe(4);
+      expectNear(answer?.load, (5000 * 0.0011 + 200 * 0.00155) / 8);
+    },
+  );
 
   test('loses a new link if it is invalidated in the cache instead of written', () => {
     const at = (step: string) =>
@@ -122,7 +125,7 @@ describe('the ticket sale', () => {
     expectNear(valuesOf('p99(fans)')[0], 0.99 * (10_000 / 300 - 10) * 1000);
   });
 
-  test('needs the cores for the rate that the waiting room admits', () => {
+  test.runIf(effort(false, true))('needs the cores for the rate that the waiting room admits', () => {
     expect(size('ticket-sale', 'nodes.shop.count=2..3').answer?.number).toBe(Math.ceil((300 * 0.016) / 2));
   });
 

@@ -68,6 +68,11 @@ const ALWAYS: Readonly<Record<string, Settings>> = {
 /** Further reductions that apply outside campaigns. A few thousand operations are enough for these expectations. */
 const FEWER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
+  // Half as many deliveries that take twice as long give the same bursts of work.
+  'capacity/chat-fan-out.yaml': {
+    'clients.members.arrivals': 'poisson(50/s, batch=geometric(mean=100))',
+    'nodes.gateway.params.service': 'exponential(1ms)',
+  },
   'caching/expire-together.yaml': { duration: '9s' },
   'clocks/size.yaml': rate('app', 100),
   'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },

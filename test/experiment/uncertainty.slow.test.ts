@@ -9,6 +9,7 @@ import { parseScenario } from '../../src/scenario/parse.js';
 import { printScenario } from '../../src/scenario/print.js';
 import type { ScenarioFile } from '../../src/scenario/source.js';
 import { numbersIn } from '../../src/scenario/vary.js';
+import { effort } from '../support/effort.js';
 import { runnerOf } from '../support/runner.js';
 import { models } from '../support/small-scenario.js';
 
@@ -77,7 +78,7 @@ describe('the syntax', () => {
 
 describe('intervals with measured inputs', () => {
   it('cover the true mean of M/M/1, which intervals over seeds alone do not', async () => {
-    const [trials, n, truthMs] = [60, 200, 1000 / (100 - 60)];
+    const [trials, n, truthMs] = [effort(15, 60), 200, 1000 / (100 - 60)];
     const uniform = createStreams('coverage').named('samples');
     const covered = [0, 0];
     for (let trial = 0; trial < trials; trial++) {
@@ -89,9 +90,10 @@ describe('intervals with measured inputs', () => {
         if (ciLow !== null && ciLow <= truthMs && truthMs <= ciHigh!) covered[i]! += 1;
       }
     }
-    // With a coverage of 95 %, fewer than 53 of 60 has a probability of 1 %.
-    expect(covered[0]).toBeGreaterThanOrEqual(53);
-    expect(covered[1]).toBeLessThan(53);
+    // With a coverage of 95 %, fewer than 53 of 60 has a probability of 1 %, and fewer than 12 of 15 of 0.5 %.
+    const least = effort(12, 53);
+    expect(covered[0]).toBeGreaterThanOrEqual(least);
+    expect(covered[1]).toBeLessThan(least);
   }, 120_000);
 
   it('make a bound inside them inconclusive, and name the input that matters', async () => {

@@ -17,10 +17,11 @@ import { capacityOf, isAbout } from './decoys.js';
 import { bottleneckOf } from './estimated.js';
 import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
 
-/** Outside campaigns, there is one system for each kind of bottleneck, and no miss is allowed. */
+/** Outside campaigns, the systems are a sample of one for each kind of bottleneck, and no miss is allowed. */
 const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
 /** A search for the limit takes about ten seconds, so only campaigns search every system. */
-const searched = numbers.filter((number) => number % effort(10, 1) === 0);
+const searched = numbers.filter((number) => number % effort(bottlenecks.length, 1) === 0);
+const faulty = numbers.filter((number) => number % effort(3, 1) === 0);
 const MISSES_MAX = effort(0, 2);
 const EXCESSES_MAX = effort(0, 1);
 
@@ -80,7 +81,7 @@ async function runOf(system: System, faults: readonly unknown[]) {
 
 test('run names the harmful fault, and neither of two harmless ones', async () => {
   const misses: string[] = [];
-  for (const system of numbers.map(faultySystemOf)) {
+  for (const system of faulty.map(faultySystemOf)) {
     const faults = system.scenario.faults as readonly unknown[];
     const harmless = await runOf(system, faults.toSpliced(system.harmful, 1));
     expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('pass');
@@ -92,6 +93,6 @@ test('run names the harmful fault, and neither of two harmless ones', async () =
         `${system.title}: ${result.verdict}, by ${named.join(' and ') || 'no fault'}; planted: ${planted}`,
       );
   }
-  console.log(`causes: ${numbers.length - misses.length} of ${numbers.length} right`);
+  console.log(`causes: ${faulty.length - misses.length} of ${faulty.length} right`);
   expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
 });

@@ -1,7 +1,7 @@
 /**
  * Each bug that is injected into a protocol is found by the expected checker.
  *
- * This file hunts one mutant of each family. It runs zoo.mjs on the build, so build first (`npm test` does).
+ * This file hunts one mutant of nearly every family. It runs zoo.mjs on the build, so build first (`npm test` does).
  * `npm run campaign -- full` hunts all of them.
  */
 import { spawnSync } from 'node:child_process';
@@ -13,6 +13,7 @@ import { runCase } from '../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../src/experiment/hunt/generate.js';
 import { loadScenario } from '../../src/host/testing/load.js';
 import { casesOf } from '../experiment/hunt/systems.js';
+import { effort } from '../support/effort.js';
 import { SHORT_LIVED } from '../support/foretell.js';
 import { models as builtin } from '../support/small-scenario.js';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
@@ -85,9 +86,18 @@ const SAMPLE = [
   'a participant votes before its prepare is synced',
   'a service reads a balance, and writes it back after an await',
 ];
+/** A test file detects each of these, in a test runner that must transform all sources. One such mutant is enough here. */
+const ONLY_IN_CAMPAIGNS = effort(
+  [
+    'smooth round robin gives a tie to the last server',
+    'a half-open breaker admits every call',
+    'jitter lengthens the time to live',
+  ],
+  [],
+);
 const SEEDS = 20;
-/** The number of seeds per hunt. Over all hunts, this detects a checker with one false positive in thirty runs. */
-const CLEAN_SEEDS = 6;
+/** The number of seeds per hunt. Over all hunts, this detects a checker with one false positive in fifteen runs. */
+const CLEAN_SEEDS = effort(3, 6);
 
 const catalogue = readCatalogue();
 const sample = catalogue.filter(({ name }) => SAMPLE.includes(name));
@@ -97,14 +107,16 @@ test('the catalogue matches the sources: each text to replace occurs exactly onc
   expect(catalogue.length).toBeGreaterThanOrEqual(160);
 });
 
-test('one mutant of each family is found by an expected checker within a few seeds', () => {
+test('each mutant of the sample is found by an expected checker within a few seeds', () => {
   const familiesOf = (mutants: typeof catalogue) => new Set(mutants.map(({ family }) => family));
   expect(familiesOf(sample)).toEqual(familiesOf(catalogue));
+  const hunted = sample.filter(({ name }) => !ONLY_IN_CAMPAIGNS.includes(name));
   const { status, out } = zoo(
-    sample.map(({ family: _, about: __, ...mutant }) => ({ ...mutant, seeds: SEEDS })),
+    hunted.map(({ family: _, about: __, ...mutant }) => ({ ...mutant, seeds: SEEDS })),
   );
   expect(out).not.toMatch(/MISSED|NOT EXPECTED/);
-  expect(out).toContain(`${SAMPLE.length} of ${SAMPLE.length} mutants found as expected`);
+  const count = SAMPLE.length - ONLY_IN_CAMPAIGNS.length;
+  expect(out).toContain(`${count} of ${count} mutants found as expected`);
   expect(status).toBe(0);
 });
 

@@ -1,6 +1,6 @@
 /**
- * Measures causes and remedies from outside the search. `npm run campaign -- advice` runs all cases; otherwise there is
- * one for each kind of decoy. The campaign reads these environment variables:
+ * Measures causes and remedies from outside the search. `npm run campaign -- advice` runs all cases; otherwise there are
+ * two. The campaign reads these environment variables:
  *
  * - `ADVICE_LOG`: a file, to which one line of JSON is appended after each case
  * - `ADVICE_ONLY`: a regular expression for the names of cases, such as `^generated` or `web-stack`
@@ -18,8 +18,8 @@ import { FAILURES } from './designs.js';
 import { type Measured, measure, namedBy } from './measure.js';
 
 const GENERATED = 30;
-/** For each kind of decoy, a case with cheap runs. */
-const CHEAPEST = [3, 5, 12, 14, 16];
+/** Cases with cheap runs: one with an irrelevant fault, and one with a busy resource as the decoy. */
+const CHEAPEST = [3, 5];
 
 const { ADVICE_LOG, ADVICE_ONLY, ADVICE_SHARD, ADVICE_GENERATED = GENERATED } = process.env;
 const isCampaign = effort(false, true);

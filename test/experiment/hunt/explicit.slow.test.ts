@@ -10,6 +10,7 @@ import { combineDigests } from '../../../src/kernel/digest.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { fileOf, messageOf, OUT } from '../../host/testing/register.js';
+import { effort } from '../../support/effort.js';
 import { models as builtin, scenarioOf } from '../../support/small-scenario.js';
 import { type Bug, PAXOS, paxos } from './paxos.js';
 
@@ -102,7 +103,8 @@ test('a duplicate that the failure needs becomes a fault, and no message is lost
   expect(signaturesOf(minimal, modelsWith('none'))).toEqual([]);
 });
 
-test('a protocol with random election timeouts shrinks too', () => {
+// This search takes as long as all the others together.
+test.runIf(effort(false, true))('a protocol with random election timeouts shrinks too', () => {
   const set = {
     'network.latency': 'uniform(1ms, 300ms)',
     'network.loss': '30%',

@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { effort } from '../../support/effort.js';
 import { projectOutside } from '../../support/outside.js';
 
 const project = projectOutside();
@@ -24,7 +25,7 @@ test('lru-cache undoes a delete; the first screen shows the late response, and t
 });
 
 test.each(['IGNORE_FETCH_ABORT', 'ALLOW_STALE_ON_FETCH_ABORT'])('the hunt passes without %s', (option) => {
-  const { code, text } = hunt(`lru-cache.yaml --runs 60 --set nodes.web.env.${option}=false`);
+  const { code, text } = hunt(`lru-cache.yaml --runs ${effort(30, 60)} --set nodes.web.env.${option}=false`);
   expect(text).not.toMatch(/never reached/);
   expect(code).toBe(0);
 });

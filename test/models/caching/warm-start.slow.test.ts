@@ -3,15 +3,21 @@ import { expect, test } from 'vitest';
 import { aside, CASES, proxy, through, webStack } from '../../../bench/warm-start/cases.js';
 import { hitRatio } from '../../../bench/warm-start/measure.js';
 import { che, zipfClasses } from '../../../src/analysis/stats/theory.js';
+import { effort } from '../../support/effort.js';
 
 // Each side has at least 36,000 reads, so the standard error of a difference is about a third of a point.
 test.each([
   'LRU',
   'Cache-aside with 10 % writes',
-  'Four shards',
   'HTTP proxy',
-  'HTTP proxy whose entries do not expire',
-  'Web stack with daily traffic, a fixed CDN hit ratio and a database',
+  ...effort(
+    [],
+    [
+      'Four shards',
+      'HTTP proxy whose entries do not expire',
+      'Web stack with daily traffic, a fixed CDN hit ratio and a database',
+    ],
+  ),
 ])('a warm start is within one point of a long run, and a cold start is not: %s', (name) => {
   const system = CASES[name]!;
   const long = hitRatio(system, 'cold', 60, 150, 1);

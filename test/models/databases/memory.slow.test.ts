@@ -4,6 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import type { World } from '../../../src/sim/world/world.js';
+import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
@@ -83,10 +84,10 @@ describe.each([
   ],
 ])('freeing changes no result of %s', (_, model) => {
   test.each([
-    '{ at: 6s, for: 3s, crash: db/1 }',
+    // The last case combines two of these faults.
+    ...effort([], ['{ at: 6s, for: 3s, crash: db/1 }', '{ at: 6s, for: 3s, partition: isolate(db/1) }']),
     '{ at: 6s, for: 1s, crash: db }',
     '{ at: 6s, for: 3s, pause: db/2 }',
-    '{ at: 6s, for: 3s, partition: isolate(db/1) }',
     '{ at: 6s, for: 3s, partition: isolate(db/1) }, { at: 8s, for: 2s, crash: db/1 }',
   ])('after %s', (faults) => {
     // With many keys, the final contents depend on the freed entries.

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../src/scenario/scenario.js';
 import { effort } from '../../support/effort.js';
 import { models as builtin, scenarioOf } from '../../support/small-scenario.js';
 
-const SEEDS = effort(45, 200);
+const SEEDS = effort(15, 200);
 const P = 'nodes.db.params';
 
 /** The seeds use these settings in turn: requests are rejected, requests queue, and replicas fall far behind. */

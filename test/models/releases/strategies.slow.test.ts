@@ -1,5 +1,6 @@
 /** Versions, strategies and gates, against arithmetic. Each release begins at 10 s. */
 import { expect, test } from 'vitest';
+import { effort } from '../../support/effort.js';
 import { MS, S } from '../../support/scenario.js';
 import { apiOf, monitoringOf, released, rolloutOf, usersOf } from './released.js';
 
@@ -132,7 +133,8 @@ test('a gate stops a release as often as the binomial distribution says', () => 
     deploy: rolloutOf({ strategy: 'canary', stages: '50%', ...GATE, gate: 'errors < 1.7%' }),
   };
   const tree = { duration: '75s', nodes, clients: { users: usersOf('constant(4/s)') } };
-  const runs = 400;
+  // A gate that is off by one error stops 27 % or 84 % of the releases instead of 54 %, which 100 runs detect.
+  const runs = effort(100, 400);
   const stopped = Array.from(
     { length: runs },
     (_, seed) => released(tree, String(seed)).measured('rolled-back')!,
