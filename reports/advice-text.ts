@@ -23,11 +23,15 @@ export const setOptions = ({ set }: Pick<Remedy, 'set'>): string =>
     .map(([path, value]) => `--set ${quoted(`${path}=${value}`)}`)
     .join(' ');
 
-/** States a change, its effect and its price. */
-export function remedyText(remedy: Remedy): string {
+/**
+ * States a change, its effect and its price.
+ *
+ * @param shown the names of the metrics whose values without the change are already on the screen
+ */
+export function remedyText(remedy: Remedy, shown: readonly string[] = []): string {
   const { label, metric, cost, success, givesUp, huntRuns, verdict } = remedy;
   const effects = [
-    metric && metricChangeText(metric),
+    metric && metricChangeText(metric, shown),
     huntRuns !== undefined && `a hunt of ${formatCount(huntRuns, 'run')} passes`,
     !metric && huntRuns === undefined && verdict === 'pass' && 'the scenario passes',
     success && `success falls from ${formatRatio(success.before)} to ${formatRatio(success.after)}`,
@@ -44,18 +48,16 @@ const INSTEAD: Partial<Record<NoValue, string>> = {
   'not finished': ' instead of never finishing',
 };
 
-export function metricChangeText({
-  name,
-  unit,
-  before,
-  missing,
-  after,
-}: NonNullable<Remedy['metric']>): string | false {
+export function metricChangeText(
+  { name, unit, before, missing, after }: NonNullable<Remedy['metric']>,
+  shown: readonly string[] = [],
+): string | false {
   if (after === null) return false;
   const format = formatterOf({ unit });
   if (before === null) return `${name} is then ${format(after)}${(missing && INSTEAD[missing]) ?? ''}`;
   if (format(before) === format(after)) return `${name} stays at ${format(after)}`;
-  return `${name} ${after > before ? 'rises' : 'falls'} from ${format(before)} to ${format(after)}`;
+  const from = shown.includes(name) ? '' : ` from ${format(before)}`;
+  return `${name} ${after > before ? 'rises' : 'falls'}${from} to ${format(after)}`;
 }
 
 export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost']>, same: string): string {

@@ -7,6 +7,7 @@ import { notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
 import { brief, MAXIMUM_REPORTED, short } from './text.js';
 import { alignAt, FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
+import { unmeasuredText } from './unmeasured.js';
 import { type Bounded, boundsOf, intervalText, verdictTitle } from './verdicts.js';
 
 const ROWS_MAX = 4;
@@ -60,13 +61,11 @@ function row({ text, verdict, observed, metric }: Bounded): Spec {
   const shown = brief(value, unit);
   const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / WIDTH);
   const label = { type: 'text', y: 8, align, fontWeight: 'bold' };
+  const why = metric.missing === undefined ? observed : unmeasuredText(metric.missing);
   const to = { x2: { field: 'to' } };
   return {
     title: {
-      text: short(
-        `${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${observed.split(';')[0]}` : ''}`,
-        96,
-      ),
+      text: short(`${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${why}` : ''}`, 96),
       fontWeight: 'normal',
       color: verdict === 'fail' ? FAILING : INK.text,
       offset: 4,

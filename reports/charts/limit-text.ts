@@ -33,8 +33,15 @@ const failsOnMetric =
   ({ verdict, expectations }: SizingStep): boolean =>
     verdict === 'fail' && expectations.some((each) => each.text === deciding && each.verdict === 'fail');
 
-/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms (95 % confidence, …)`. */
-export function limitFinding(result: LimitResult): string {
+/**
+ * States the limit, for example `The design sustains 700/s with p99(users) < 900ms (95 % confidence, …)`.
+ *
+ * @param terms the words that follow the load
+ */
+export function limitFinding(
+  result: LimitResult,
+  terms = `with ${sloText(result)} (${requiredConfidence(result)})`,
+): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
   const slo = sloText(result);
@@ -64,7 +71,7 @@ export function limitFinding(result: LimitResult): string {
     failure === undefined
       ? ''
       : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
-  return `The design ${claim} with ${slo} (${requiredConfidence(result)})${upper}`;
+  return `The design ${claim} ${terms}${upper}`;
 }
 
 /** The sentences that follow the finding. */

@@ -10,15 +10,7 @@ import { afterText, busiestText, detailTexts, limitFinding, resourceName } from 
 import { group } from './marks.js';
 import { atPixels, textsAt } from './pixels.js';
 import { searchPanels } from './search-panel.js';
-import {
-  bottleneckTexts,
-  lastSteps,
-  metricName,
-  requiredConfidence,
-  sizing,
-  sizingHeadline,
-  sloText,
-} from './sizing.js';
+import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline, sloText } from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 3;
@@ -157,6 +149,6 @@ function overloadPanels({ overloads, resources }: LimitResult): Spec[] {
 
 /** A title that does not fit would displace the bottleneck from the line below it. */
 function titleOf(result: LimitResult): string {
-  const finding = limitFinding(result).replace(` (${requiredConfidence(result)})`, '');
-  return fitTitle(finding).rest ? finding.replace(`with ${sloText(result)}`, 'within its SLO') : finding;
+  const finding = limitFinding(result, `with ${sloText(result)}`);
+  return fitTitle(finding).rest ? limitFinding(result, 'within its SLO') : finding;
 }

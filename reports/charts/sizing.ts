@@ -41,10 +41,10 @@ export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated
   unevaluated.map((text) => `Not evaluated: ${text}`);
 
 /** The confirmed bottleneck or other cause, and the experiment that confirmed it. */
-export function bottleneckFindings({ bottleneck, relief, parameter }: Search) {
+export function bottleneckFindings({ bottleneck, relief, parameter, metric = '' }: Search) {
   if (bottleneck === undefined || relief === undefined) return [];
   const label = isBottleneck(bottleneck) ? 'Bottleneck' : 'Cause';
-  const effect = (relief.metric && metricChangeText(relief.metric)) || 'the failure disappears';
+  const effect = (relief.metric && metricChangeText(relief.metric, [metric])) || 'the failure disappears';
   const evidence = `At ${parameter.label} = ${relief.at}, ${effect} in reruns that ${relief.label}`;
   return [{ label, text: `${label}: ${causeText(bottleneck)}. ${evidence}` }];
 }
@@ -100,8 +100,8 @@ export const requiredConfidence = ({
   `${quantity(confidence, 'ratio')} confidence, ${quantity(tolerance, 'ratio')} tolerance on the metric`;
 
 /** The metric whose values are shown: `p99(users)`. */
-export const metricName = ({ slo, deciding = slo }: Pick<Search, 'slo' | 'deciding'>): string =>
-  short(deciding.replace(/\s*[<>]=?\s*\S+/, '').replace(' in every ', ' in the worst '), 40);
+export const metricName = ({ slo, metric = slo }: Pick<Search, 'slo' | 'metric'>): string =>
+  short(metric, 40);
 
 function survivingText(faults: Search['surviving'], worstPlace: string | undefined): string {
   const worst = worstPlace === undefined ? '' : ` (worst case: ${worstPlace})`;

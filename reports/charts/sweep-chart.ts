@@ -8,7 +8,7 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { type BarCell, barMarks, barTable } from './bar-table.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
 import { smallMultiples } from './small-multiples.js';
-import { failureText, kneeIn, standardFinding } from './sweep-finding.js';
+import { failureOf, kneeIn, type SweepFinding, standardFinding } from './sweep-finding.js';
 import { failsAt, outcomeText } from './sweep-outcomes.js';
 import { isSaturated, levelName } from './sweep-times.js';
 import { cellOf, curveOf, limitsOf } from './sweep-values.js';
@@ -37,7 +37,11 @@ const AXIS_WIDTH = 52;
 export function defineSweepChart(definition: SweepChartDefinition): Chart<SweepResult> {
   const { name, title, question, needs, howToRead, finding = standardFinding } = definition;
   const viewOf = (result: SweepResult) => sweepView(definition, result)!;
-  const findingOf = (view: SweepView) => failureText(view) ?? finding(view);
+  const findingOf = (view: SweepView): SweepFinding =>
+    failureOf(view) ?? {
+      text: finding(view),
+      restates: finding === standardFinding ? view.main.expectation?.text : undefined,
+    };
   return {
     name,
     title,
@@ -45,10 +49,11 @@ export function defineSweepChart(definition: SweepChartDefinition): Chart<SweepR
     needs,
     howToRead: (result) => sentences(readingOf(viewOf(result)), howToRead ?? false),
     applies: (result) => sweepView(definition, result) !== undefined,
-    finding: (result) => findingOf(viewOf(result)),
+    finding: (result) => findingOf(viewOf(result)).text,
+    restates: (result) => findingOf(viewOf(result)).restates,
     spec(result) {
       const view = viewOf(result);
-      return specOf(view, findingOf(view));
+      return specOf(view, findingOf(view).text);
     },
   };
 }

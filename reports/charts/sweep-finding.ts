@@ -27,29 +27,41 @@ const valueOn = ({ parameter }: Axis, x: number): string => quantity(x, paramete
 export const courseOf = (metric: Metric, variant: Variant): { x: number; y: number }[] =>
   placesOf(metric, variant).flatMap(({ x, row }) => (row?.value == null ? [] : [{ x, y: row.value }]));
 
+/** A finding. `restates` is the text of an expectation, if the finding says only where that holds or fails. */
+export interface SweepFinding {
+  readonly text: string;
+  readonly restates?: string | undefined;
+}
+
 /** Says where a bound fails. Returns `undefined` if it fails nowhere. */
-export function failureText({ axis, variants, main, panels }: SweepView): string | undefined {
+export function failureOf({ axis, variants, main, panels }: SweepView): SweepFinding | undefined {
   if (axis === undefined)
     return [main, ...panels.flat()].flatMap((each) => failingVariants(each, variants) ?? [])[0];
   const curves = variants.map((variant) => placesOf(main, variant));
   const { text } = curves.flat().find(fails)?.check ?? {};
   if (text === undefined) return undefined;
-  if (curves.length === 1) return `${text} fails ${whereText(axis, curves[0]!, fails)}`;
+  if (curves.length === 1) return restating(text, `fails ${whereText(axis, curves[0]!, fails)}`);
+  const ranges = rangesText(axis, variants, curves);
   const share = `at ${curves.flat().filter(passes).length} of ${curves.flat().filter(({ check }) => check).length} points`;
-  return `${text} holds ${rangesText(axis, variants, curves) ?? share}`;
+  return ranges === undefined ? restating(text, `holds ${share}`) : { text: `${text} holds ${ranges}` };
 }
 
-function failingVariants(metric: Metric, variants: readonly Variant[]): string | undefined {
+const restating = (restates: string, outcome: string): SweepFinding => ({
+  text: `${restates} ${outcome}`,
+  restates,
+});
+
+function failingVariants(metric: Metric, variants: readonly Variant[]): SweepFinding | undefined {
   const all = variants.map((variant) => ({ name: variant.fullName, ...placesOf(metric, variant)[0]! }));
   const [failing, passing] = [all.filter(fails), all.filter(passes)];
   const { text } = failing[0]?.check ?? {};
   if (text === undefined) return undefined;
-  if (all.length === 1) return `${text} fails`;
-  if (failing.length === all.length) return `${text} fails in all ${all.length} variants`;
+  if (all.length === 1) return restating(text, 'fails');
+  if (failing.length === all.length) return restating(text, `fails in all ${all.length} variants`);
   if (failing.length > 1 && passing.length === 1 && failing.length === all.length - 1)
-    return `${text} holds only with ${passing[0]!.name}`;
-  if (failing.length > 2) return `${text} fails in ${failing.length} of ${all.length} variants`;
-  return `${text} fails with ${listed(failing.map(({ name }) => name))}`;
+    return restating(text, `holds only with ${passing[0]!.name}`);
+  if (failing.length > 2) return restating(text, `fails in ${failing.length} of ${all.length} variants`);
+  return restating(text, `fails with ${listed(failing.map(({ name }) => name))}`);
 }
 
 /** Says at which places a condition is true, as in `at arrivals ≥ 700 per s`. It must be true somewhere. */

@@ -121,22 +121,23 @@ export const valuesAt = (variants: readonly Variant[], rowAt: RowAt, x?: number)
 /** If the names of the lowest and highest variant exceed this many characters, the title names only the highest. */
 const NAMES_MAX = 48;
 
-/** Names the extremes, as in `from 52 ms with hedge = always to 99 ms with hedge = never`. */
-export function extremesText(values: readonly Named[], unit: string): string {
+/** Names the extremes, as in `from 52 ms with hedge = always to 99 ms with hedge = never`, and the verb that fits them. */
+function extremesOf(values: readonly Named[], unit: string): readonly [verb: 'is' | 'ranges', text: string] {
   const sorted = values.toSorted((a, b) => a.value - b.value);
   const [least, most] = [sorted[0], sorted.at(-1)];
-  if (least === undefined || most === undefined) return 'not measurable';
+  if (least === undefined || most === undefined) return ['is', 'not measurable'];
   const text = ({ name, value }: Named) => `${measuredText(value, unit)}${name && ` with ${name}`}`;
-  if (least === most) return text(least);
-  if (measuredText(least.value, unit) === measuredText(most.value, unit))
-    return `${measuredText(least.value, unit)} in ${counted(values.length, 'variant')}`;
-  if (least.name.length + most.name.length > NAMES_MAX)
-    return `from ${measuredText(least.value, unit)} to ${text(most)}`;
-  return values.length === 2 ? `${text(least)} and ${text(most)}` : `from ${text(least)} to ${text(most)}`;
+  if (least === most) return ['is', text(least)];
+  const lowest = measuredText(least.value, unit);
+  if (lowest === measuredText(most.value, unit))
+    return ['is', `${lowest} in ${counted(values.length, 'variant')}`];
+  if (least.name.length + most.name.length > NAMES_MAX) return ['ranges', `from ${lowest} to ${text(most)}`];
+  if (values.length === 2) return ['is', `${text(least)} and ${text(most)}`];
+  return ['ranges', `from ${text(least)} to ${text(most)}`];
 }
 
+export const extremesText = (values: readonly Named[], unit: string): string => extremesOf(values, unit)[1];
+
 /** Describes the lowest and highest values in a phrase with a verb. The caller prepends the name of the metric. */
-export function rangeText(values: readonly Named[], unit: string): string {
-  const text = extremesText(values, unit);
-  return `${text.startsWith('from ') ? 'ranges' : 'is'} ${text}`;
-}
+export const rangeText = (values: readonly Named[], unit: string): string =>
+  extremesOf(values, unit).join(' ');

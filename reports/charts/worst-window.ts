@@ -39,7 +39,7 @@ const leadOf = (data: ReportData): { bounded: Bounded; series: WindowSeries } | 
 
 function spec(data: ReportData): Spec {
   const { bounded, series } = leadOf(data)!;
-  const { metric, verdict, observed } = bounded;
+  const { metric, verdict } = bounded;
   const { span, points, worst, clock } = series;
   const [low, high] = domainOf(bounded, series);
   const y = unitAxis([low, high], series.name, metric.unit, HEIGHT);
@@ -95,13 +95,6 @@ function spec(data: ReportData): Spec {
     ]),
     ...lineLabels([{ name: label, y: (HEIGHT * (high - metric.bound)) / (high - low) }], width, HEIGHT),
   ];
-  const [first, ...others] = observed.split('; ');
-  const { length: runs } = data.result.seeds;
-  const basis =
-    runs === 1
-      ? `The metric has this value ${metric.window?.text}.`
-      : `The value is the mean of ${runs} runs, and the line shows a typical run.`;
-  const when = metric.value === null ? `Worst window: ${first}.` : basis;
   return runFrame(
     data,
     {
@@ -109,7 +102,7 @@ function spec(data: ReportData): Spec {
         metric.value === null
           ? `${bounded.text} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`
           : verdictTitle(bounded),
-      subtitle: [sentences(when, others.length > 0 && `${capital(others[0]!)}.`)],
+      subtitle: [subtitleOf(bounded, series, data.result.seeds.length)],
       notes: [
         `Each point covers ${seconds(series.window_s)} of the run with seed ${series.seed}.`,
         failed.length > 0 && 'The line has a gap at the red bar, because too many requests fail.',
@@ -117,6 +110,17 @@ function spec(data: ReportData): Spec {
       span,
     },
     { vconcat: [timePanel(data, span, HEIGHT, true, layers, { width })] },
+  );
+}
+
+function subtitleOf({ metric, observed, seeds }: Bounded, { lengthened }: WindowSeries, runs: number): string {
+  if (metric.value === null) return `Worst window: ${observed}.`;
+  const note = runs > 1 && seeds.length > 0 ? `violated in ${seeds.length} of ${runs} runs` : lengthened;
+  return sentences(
+    runs === 1
+      ? `The metric has this value ${metric.window?.text}.`
+      : `The value is the mean of ${runs} runs, and the line shows a typical run.`,
+    note !== undefined && `${capital(note)}.`,
   );
 }
 

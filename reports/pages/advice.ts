@@ -38,20 +38,24 @@ export function causeRemarks(
   ];
 }
 
-export function adviceRemarks({ advice = [], diagnosis }: Partial<Advised>): Remark[] {
+/** @param shown see {@link remedyText} */
+export function adviceRemarks(
+  { advice = [], diagnosis }: Partial<Advised>,
+  shown?: readonly string[],
+): Remark[] {
   if (diagnosis === undefined) return [];
   const { closest, tried, runs, complete } = diagnosis;
   const partial = closest
     ? [
         {
-          ...remark('Partial', `${remedyText(closest)} ${shortfallText(closest)}`),
+          ...remark('Partial', `${remedyText(closest, shown)} ${shortfallText(closest)}`),
           ...(closest.shortfall !== 'harms' && { options: setOptions(closest) }),
         },
       ]
     : [];
   const remedies = advice.map((each, i) => {
     const open = each.verdict === 'pass' ? '' : ' Another expectation stays inconclusive.';
-    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each) + open), options: setOptions(each) };
+    return { ...remark(i === 0 ? 'Next' : 'Or', remedyText(each, shown) + open), options: setOptions(each) };
   });
   if (remedies.length > 0) return [...remedies, ...partial];
   const ended = complete

@@ -102,9 +102,9 @@ function namedIn({ expectations }: Result): ExpectationResult[] {
 
 function passed(result: Result): string {
   const { expectations, informational } = result;
-  const clauses = namedIn(result).map(({ metric, text, observed, opensWith }) =>
+  const clauses = namedIn(result).map(({ metric, text, observed, brief = observed, opensWith }) =>
     metric?.value == null
-      ? `${text} holds${opensWith === undefined ? ':' : ' over'} ${observed.split(/[;,] /)[0]}`
+      ? `${text} holds${opensWith === undefined ? ':' : ' over'} ${brief}`
       : `${valueText(metric)} (bound: ${boundText(metric)})`,
   );
   const violated = informational.filter(({ finding }) => finding === 'fail').map(({ text }) => text);

@@ -2,7 +2,7 @@
 
 import { formatBeside, formatRate, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
-import type { ExpectationResult, ReportData, Row } from '../../src/analysis/results/result.js';
+import type { ExpectationResult, MetricResult, ReportData, Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
@@ -13,7 +13,7 @@ import { steadinessText } from '../steadiness-text.js';
 import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
 import { basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
-import type { Check } from './page.js';
+import type { Cell, Check } from './page.js';
 import { type Drawn, questionText, right, table } from './page.js';
 import { answerOf, type Judged, violationOf } from './run-answer.js';
 import { findingsOf } from './run-findings.js';
@@ -33,7 +33,8 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const evidence = isWitnessed && `${lost} ${context}`.trim();
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure ? [command('Replay', failure.replay)] : [];
-  const next = isAdvice ? [remark('Next', rest)] : adviceRemarks(result);
+  const shown = result.expectations.flatMap(({ metric }) => (metric?.value == null ? [] : metric.name));
+  const next = isAdvice ? [remark('Next', rest)] : adviceRemarks(result, shown);
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
   // Without faults, the critical path is the best explanation of a latency.
@@ -51,7 +52,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],
     chain: verdict === 'fail' && isViolation(data) ? failure?.chain : undefined,
-    steps: [...next, ...replay, ...headroomRemarks(result.sensitivity)],
+    steps: [...next, ...replay, ...headroomRemarks(result.sensitivity, shown)],
     basis: basisOf(result),
     rerun: detail.rerun,
     files,
@@ -130,76 +131,77 @@ function failedText(data: Judged, expectation: ExpectationResult): string {
   return seeds.length === 1 ? kind : `${kind}; fails in ${expectation.seeds.length} of ${seeds.length} runs`;
 }
 
+/** Takes the place of a value that the line of an expectation states. */
+const STATED: Cell = { text: 'see above' };
+
+type Cells = (Cell | string)[];
+
 function clientTable({ result: { rows, faults, expectations } }: ReportData): Overview['numbers'] {
   const clients = clientNames(rows);
   if (clients.length === 0) return undefined;
   const hasOutage = faults.length > 0 && clients.some((client) => hasNotableOutage(rows, client));
+  const bounded = expectations.flatMap(({ metric }) => metric ?? []);
   const body = clients.flatMap((client) => {
     const of = (metric: string, quantile?: number) => clientMetric(rows, client, metric, quantile);
-    const whole = [client, ...clientCells(of), ...(hasOutage ? [outageCell(rows, client)] : [])];
-    const parts = [...classRows(rows, client), ...regionRows(rows, client)];
+    const whole = [client, ...clientCells(of, bounded), ...(hasOutage ? [outageCell(rows, client)] : [])];
+    const parts = [...classRows(rows, client, bounded), ...regionRows(rows, client, bounded)];
     return [whole, ...parts.map((cells) => (hasOutage ? [...cells, ''] : cells))];
   });
   const columns = [right('Throughput', 6), right('Success', 9), right('p50', 5), right('p99', 8)];
-  const whole = table(['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])], body);
-  // Omit a column whose values are all in the lines of the expectations.
-  const isBounded = (row: Row | undefined) =>
-    row !== undefined && expectations.some(({ metric }) => metric && !metric.window && isRowOf(metric, row));
-  const isRepeated = (column: number) =>
-    body.length === clients.length &&
-    column in CLIENT_METRICS &&
-    clients.every((client) => isBounded(clientMetric(rows, client, ...CLIENT_METRICS[column]!)));
-  const isNew = (_: unknown, i: number) => !isRepeated(i - 1);
+  const titles = ['Clients', ...columns, ...(hasOutage ? [right('Longest outage', 7)] : [])];
+  const isNew = (_: unknown, i: number) => body.some((cells) => cells[i] !== STATED);
   return {
-    table: {
-      ...whole,
-      columns: whole.columns.filter(isNew),
-      rows: whole.rows.map((row) => row.filter(isNew)),
-    },
+    table: table(
+      titles.filter(isNew),
+      body.map((cells) => cells.filter(isNew)),
+    ),
     noun: 'client group',
   };
 }
 
-const CLIENT_METRICS: readonly (readonly [metric: string, quantile?: number])[] = [
-  ['throughput'],
-  ['availability'],
-  ['latency', 0.5],
-  ['latency', 0.99],
-];
-
 /** One row for each class of keys, such as `users.healthy`, unless the client group uses only one. */
-function classRows(rows: readonly Row[], client: string): string[][] {
+function classRows(rows: readonly Row[], client: string, bounded: readonly MetricResult[]): Cells[] {
   const own = rows.filter(({ of, isKeyClass }) => of === client && isKeyClass);
   const classes = [...groupedBy(own, ({ operation }) => operation)];
   return (classes.length > 1 ? classes : []).map(([name, metrics]) => {
     const of = (metric: string, quantile?: number) =>
       metrics.find((row) => row.metric === metric && row.quantile === quantile);
-    return [`${client}.${name}`, ...clientCells(of)];
+    return [`${client}.${name}`, ...clientCells(of, bounded)];
   });
 }
 
-function clientCells(of: (metric: string, quantile?: number) => Row | undefined): string[] {
-  const rate = of('throughput')?.value;
+function clientCells(
+  of: (metric: string, quantile?: number) => Row | undefined,
+  bounded: readonly MetricResult[],
+): Cells {
+  const cell = (row: Row | undefined, text = cellOf(row)) =>
+    row !== undefined && bounded.some((metric) => isRowOf(metric, row)) ? STATED : text;
+  const rate = of('throughput');
   return [
-    rate == null ? '–' : formatRate(rate),
-    cellOf(of('availability')),
-    ...[0.5, 0.99].map((quantile) => cellOf(of('latency', quantile))),
+    cell(rate, rate?.value == null ? '–' : formatRate(rate.value)),
+    cell(of('availability')),
+    ...[0.5, 0.99].map((quantile) => cell(of('latency', quantile))),
   ];
 }
 
 /** One row for each region of a client group that is in several, such as `users.eu`. */
-function regionRows(rows: readonly Row[], client: string): string[][] {
+function regionRows(rows: readonly Row[], client: string, bounded: readonly MetricResult[]): Cells[] {
   const own = rows.filter(({ of }) => of === client);
+  const ownBounded = bounded.filter(({ row }) => row.of === client);
   return own.flatMap((errors) => {
     const [, region] = /^(.+)\.errors$/.exec(errors.measured ?? '') ?? [];
     if (region === undefined) return [];
     const success = errors.value === null ? '–' : formatRatio(1 - errors.value);
+    const isStated = ownBounded.some(({ measured }) => measured === `${region}.availability`);
     const latency = (at: number) => {
-      const row = own.find(({ measured, quantile }) => measured === region && quantile === at);
+      const isIt = (key?: Pick<Row, 'measured' | 'quantile'>) =>
+        key?.measured === region && key.quantile === at;
+      if (ownBounded.some(({ percentile }) => isIt(percentile))) return STATED;
+      const row = own.find(isIt);
       // A failed operation is recorded as a measurement that never finished.
       return cellOf(row?.missing === 'not finished' ? { ...row, missing: 'failed' } : row);
     };
-    return [[`${client}.${region}`, '', success, latency(0.5), latency(0.99)]];
+    return [[`${client}.${region}`, '', isStated ? STATED : success, latency(0.5), latency(0.99)]];
   });
 }
 

@@ -8,12 +8,12 @@ import type { Remark } from './page.js';
 import { type Block, paragraph, titled } from './page.js';
 
 /** Gains and savings take turns, so that the best of each remain if the list is cut. */
-export function headroomRemarks(headroom: Headroom | undefined): Remark[] {
+export function headroomRemarks(headroom: Headroom | undefined, shown?: readonly string[]): Remark[] {
   if (headroom === undefined) return [];
   const { metric, gains, savings, notes } = headroom;
   const line = (label: string, change: Remedy | undefined, caveat = '') =>
     change
-      ? [{ ...remark(label, `${remedyText(change)} ${caveat}`.trim()), options: setOptions(change) }]
+      ? [{ ...remark(label, `${remedyText(change, shown)} ${caveat}`.trim()), options: setOptions(change) }]
       : [];
   return [
     ...(metric && gains.length === 0

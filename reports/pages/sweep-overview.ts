@@ -1,5 +1,6 @@
 /** The overview of a sweep: the main finding, where each expectation holds, and one short line per point. */
 
+import type { Chart } from '../../src/analysis/results/chart.js';
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { type Verdict, worst } from '../../src/analysis/verdict.js';
@@ -20,13 +21,13 @@ const FINDINGS_MAX = 2;
 const ONE_RUN = 'Some verdicts rest on one run, without an interval. Use --runs 5 or more';
 
 /**
- * @param found the findings of the charts, most important first
+ * @param charts the charts of the sweep, most important first
  * @param verdict the verdict as a sentence, the reasons why points did not pass, and which of these explains the first
  *   inconclusive point
  */
 export function sweepOverview(
   result: SweepResult,
-  found: readonly string[],
+  charts: readonly Chart<SweepResult>[],
   verdict: { readonly text: string; readonly reasons: readonly string[]; readonly doubt: string | undefined },
 ): Pick<Overview, 'verdict' | 'answer' | 'warnings' | 'checks' | 'numbers' | 'findings' | 'steps'> {
   const { points, pointsAll } = result;
@@ -38,8 +39,14 @@ export function sweepOverview(
   const ofVariants = variantsAnswer(result);
   const failure = ofVariants ?? (failed ? failureText(result, failed) : otherFailureText(result));
   // The table of variants already has the numbers of the other findings.
-  const further = ofVariants === undefined ? found : findings([guarantees], result);
-  const [answer = verdict.text, ...others] = [...(failure ? [failure] : []), ...further];
+  const usable = (ofVariants === undefined ? charts : [guarantees]).filter(
+    (each) => each.finding && each.applies(result),
+  );
+  const answered = failure === undefined ? usable[0]?.restates?.(result) : failed?.text;
+  const further = usable.filter((each) => answered === undefined || each.restates?.(result) !== answered);
+  const [answer = verdict.text, ...others] = failure
+    ? [failure, ...findings(further, result)]
+    : findings([...usable.slice(0, 1), ...further], result);
   // The table has the values of a bound that fails.
   const isOfMetric = failed?.at.every(({ expectations }) =>
     expectations?.some(({ text, metric }) => text === failed.text && metric?.value != null),
@@ -64,7 +71,7 @@ export function sweepOverview(
       ...steadinessWarnings(result),
       ...familyWarnings(result),
     ].map(sentence),
-    checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? failed : undefined),
+    checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? answered : undefined),
     numbers: points.length === 0 ? undefined : numbersOf(result),
     findings: [
       ...reasons,
@@ -192,7 +199,7 @@ function otherFailureText(result: SweepResult): string | undefined {
 }
 
 /** One check per expectation. If several expectations hold at all points, they share one. The answer has `stated`. */
-function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: Outcome | undefined): Check[] {
+function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: string | undefined): Check[] {
   const where = (each: Outcome) =>
     (areVariants ? `in ${each.at.length} of ${counted(each.evaluated, 'variant')}` : `at ${shareOf(each)}`) +
     (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '');
@@ -212,7 +219,9 @@ function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: Ou
       verdict: each.verdict,
       text: each.text,
       observed: `${verbs[each.verdict]} ${where(each)}`,
-      ...(each === stated && { besideAnswer: '' }),
+      ...(each.text === stated &&
+        each.verdict !== 'inconclusive' &&
+        each.rough.length === 0 && { besideAnswer: '' }),
     })),
   );
 }

@@ -42,7 +42,7 @@ const NAMED_MAX = 12;
 const PLACES_MAX = 2;
 
 export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
-  const found = findings(sweepChartsFor(result, drawn.families ?? []), result);
+  const charts = sweepChartsFor(result, drawn.families ?? []);
   const informational = informationalTables(result);
   const points = pointTables(result);
   const outcome = verdict(result);
@@ -50,14 +50,14 @@ export function composeSweep(result: SweepResult, drawn: Drawn): ResultPage {
   const overview = {
     topic: `How do the results depend on ${listed(namingParameters(result).map((i) => result.parameters[i]!.label))}?`,
     question: questionText(result, fixedSettings(result)),
-    ...sweepOverview(result, found, outcome),
+    ...sweepOverview(result, charts, outcome),
     basis: basisOf(result),
     rerun,
     files,
   };
   const isNew = (text: string) =>
     ![overview.answer, ...overview.findings.map((each) => each.text)].includes(sentence(text));
-  const texts = [outcome.text, ...outcome.reasons, ...found].filter(isNew);
+  const texts = [outcome.text, ...outcome.reasons, ...findings(charts, result)].filter(isNew);
   return resultPage(result.scenario, overview, drawn, {
     evidence: [
       ...(texts.length === 0 ? [] : [{ kind: 'list', texts } as const]),

@@ -24,6 +24,8 @@ export interface Chart<Data = ReportData> {
   readonly applies: (data: Data) => boolean;
   /** The main finding as a sentence, if there is one. Used as the chart's title and in the report. */
   readonly finding?: (data: Data) => string;
+  /** If the finding says only where an expectation holds or fails, returns the text of that expectation. */
+  readonly restates?: (data: Data) => string | undefined;
   /**
    * If the chart chooses among several expectations, returns the text of the chosen one. If that expectation made the
    * run fail, the chart comes first.

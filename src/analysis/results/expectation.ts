@@ -41,6 +41,10 @@ export const metric = record('The metric that an expectation bounds, over all ru
   population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('The fields that identify this metric’s entry in `rows`.', statistic),
   measured: text('Name of the model’s measure whose mean or maximum is bounded, if any.').exactOptional(),
+  percentile: record('The percentile of a model’s measure that is bounded, if any.', {
+    measured: text('Name of the measure.'),
+    quantile: number('The percentile as a share, such as 0.99.'),
+  }).exactOptional(),
   chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
 });
 
@@ -53,6 +57,9 @@ export const expectation = record('One expectation, over all runs.', {
   text: text('The expectation as written in the scenario.'),
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
+  brief: text(
+    '`observed` without its notes on the mean or on untested rules, if it has any.',
+  ).exactOptional(),
   opensWith,
   reason: expectationReason.exactOptional(),
   isUnconfirmed: mark('Present if the verdict rests on a single run that gives no confidence interval.'),

@@ -241,6 +241,7 @@ export const sizingResult = record('Output of foretell size.', {
   worstPlace: text(
     'With `--surviving zone` or `region`, the place whose loss decides the answer.',
   ).exactOptional(),
+  metric: text('The metric whose values are reported, such as p99(users).').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
   maximum: mark('Present if the metric is the worst case within a run.'),

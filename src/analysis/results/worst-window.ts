@@ -27,6 +27,8 @@ export interface WindowSeries {
   /** Start and end of the measured period, and of the worst window. */
   readonly span: readonly [number, number];
   readonly worst: readonly [number, number];
+  /** See {@link WorstWindow.lengthened}. Absent if it is empty, or if the run fails. */
+  readonly lengthened?: string;
   /** The value is `null` if the metric is unknown because too many operations failed. */
   readonly points: readonly { readonly time_s: number; readonly value: number | null }[];
   /** With daily traffic: the simulated length of a day, and the time of day at which the run starts, in hours. */

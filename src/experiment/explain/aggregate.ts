@@ -368,7 +368,7 @@ function windowSeriesOf(
   return expect.flatMap((each, i) => {
     const run = each.kind === 'in every' && typicalRun(boundedBy(each)!, evaluationsOf(i));
     if (!run || run.evaluation.worst === undefined) return [];
-    const { from, to, course } = run.evaluation.worst;
+    const { from, to, course, lengthened } = run.evaluation.worst;
     const { scale } = UNITS[unitOf(each.inner)];
     return {
       text: each.text,
@@ -377,6 +377,7 @@ function windowSeriesOf(
       window_s: each.window / SECOND,
       span: [warmUp / SECOND, duration / SECOND],
       worst: [from / SECOND, to / SECOND],
+      ...(lengthened !== '' && run.evaluation.verdict !== 'fail' && { lengthened }),
       points: course.map(({ at, value }) => ({
         time_s: at / SECOND,
         value: value === Infinity ? null : value / scale,

@@ -164,6 +164,7 @@ describe('sizing', () => {
   const throughput = (): SizingResult => ({
     ...sizing(),
     slo: 'throughput(users) > 80/s',
+    metric: 'throughput(users)',
     unit: '1/s',
     goal: 'smallest',
     parameter: { path: 'a.b', label: 'queue limit', unit: 'count' },

@@ -150,6 +150,7 @@ export function sizing(bound = 90): SizingResult {
     file: 'scenarios/queueing/desks.yaml',
     parameter: { path: 'nodes.desk.params.servers', label: 'desk servers', unit: 'count' },
     slo: `p99(users) < ${bound}ms`,
+    metric: 'p99(users)',
     unit: 'ms',
     bound,
     confidence: 0.95,

@@ -75,7 +75,7 @@ function describePass(
   expectation: Expectation,
   evaluations: readonly SeedEvaluation[],
   checked: number,
-): Pick<Finding, 'observed' | 'opensWith'> {
+): Pick<Finding, 'observed' | 'brief' | 'opensWith'> {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);
   const untested = (one ?? []).filter((rule) => others.every((rules) => rules.includes(rule)));
   // For an expectation with a time limit, report the run that took longest.
@@ -96,6 +96,10 @@ function describePass(
   const runs = evaluations.length === 1 ? '' : ` in ${which}${formatCount(evaluations.length, 'run')}`;
   const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const ofOneRun = longest.opensWith && (longest.checked === checked ? longest.opensWith : 'count');
-  const observed = `${seen}${runs}${meanNote(expectation, evaluations)}${untestedNote}`;
-  return { observed, opensWith: isTotal ? 'checked' : ofOneRun };
+  const [brief, notes] = [seen + runs, meanNote(expectation, evaluations) + untestedNote];
+  return {
+    observed: brief + notes,
+    ...(notes !== '' && { brief }),
+    opensWith: isTotal ? 'checked' : ofOneRun,
+  };
 }

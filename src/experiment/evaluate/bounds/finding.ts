@@ -29,6 +29,8 @@ export interface Finding {
   /** The verdict of the value alone, before its error is considered. */
   readonly verdict: Verdict;
   readonly observed: string;
+  /** `observed` without its notes, if it has any. */
+  readonly brief?: string;
   readonly opensWith?: Evaluation['opensWith'] | 'runs';
   readonly checked: number;
   readonly reason: ExpectationReason | undefined;

@@ -66,6 +66,7 @@ export function expectationResultOf(
     text: expectation.text,
     verdict,
     observed: found.observed + (isOfTheseRuns ? `, in ${runs === 1 ? 'this run' : 'these runs'} only` : ''),
+    ...(found.brief && { brief: found.brief }),
     ...(found.opensWith && { opensWith: found.opensWith }),
     ...(verdict !== 'pass' && { reason }),
     ...(tested === undefined && verdict !== 'inconclusive' && { isUnconfirmed: true }),
@@ -183,11 +184,14 @@ function estimateIn(
   };
 }
 
-/** Identifies the row of a model's measure whose mean or maximum the expectation bounds. */
-function measureOf(expectation: Expectation): Pick<MetricResult, 'measured'> {
+/** Identifies the row of a model's measure that the expectation bounds. */
+function measureOf(expectation: Expectation): Pick<MetricResult, 'measured' | 'percentile'> {
   if (expectation.kind !== 'measured') return {};
   const { metric, measure, keyClass } = expectation;
-  return metric.kind === 'quantile' || keyClass !== undefined ? {} : { measured: measure };
+  if (keyClass !== undefined) return {};
+  return metric.kind === 'quantile'
+    ? { percentile: { measured: measure, quantile: metric.quantile } }
+    : { measured: measure };
 }
 
 /** Returns the key of the standard result row for the bound's metric, if there is such a row. */

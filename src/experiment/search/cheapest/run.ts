@@ -110,7 +110,7 @@ export async function findCheapest(
     ...(interrupted && { interrupted }),
     ...outcomeOf({ scenario: base.scenario, axes, designs, trials, search }),
     ...trafficOf(base.scenario),
-    rerun: rerunOf(file, { ...request, vary: varied }, seeds, runner.options),
+    rerun: rerunOf('size', file, { ...request, vary: varied }, seeds, runner.options),
     files: {},
   };
 }
@@ -198,6 +198,7 @@ function outcomeOf(searched: Searched) {
   return {
     parameters: axes.map(({ parameter }) => parameter),
     deciding: text,
+    metric: metric.name,
     unit: metric.unit,
     bound: metric.bound,
     costUnit: costUnit(currencyIn(scenario.nodes)!),

@@ -68,7 +68,10 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const sizing = { source, fixed, axis, request, farthest: farthestFor(request.precision ?? 0) };
   let wasSpent = false;
   const isSpent = (tried: readonly TestedValue[]) => (wasSpent ||= exceedsBudget(tried, request));
-  const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless, isSpent }) }, runner);
+  const sized = await runSizing(
+    { ...sizing, command: 'limit', ...(ofLoad && { isEndless, isSpent }) },
+    runner,
+  );
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
@@ -78,7 +81,6 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     ...found,
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
     kind: 'limit',
-    rerun: found.rerun.replace('foretell size', 'foretell limit'),
     notes: [
       ...(wasSpent && isWide(found, request.precision) ? [SPENT] : []),
       ...(found.notes ?? []),

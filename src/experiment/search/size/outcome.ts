@@ -10,6 +10,7 @@ import { bestSoFar, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
+  | 'metric'
   | 'unit'
   | 'bound'
   | 'maximum'
@@ -64,6 +65,7 @@ export function outcomeOf(
   const answer = isAffordable ? smallest : undefined;
   const unevaluated = unevaluatedIn(answer);
   return {
+    ...(metric && { metric: metric.name }),
     unit: metric?.unit ?? 'ratio',
     bound: metric?.bound ?? 0,
     ...(metric?.maximum && { maximum: true as const }),

@@ -67,6 +67,8 @@ export interface Sizing extends EffortLimits {
   readonly fixed: readonly Setting[];
   readonly axis: Axis;
   readonly request: SizingRequest;
+  /** The command that repeats the search. The default is `size`. */
+  readonly command?: 'size' | 'limit';
   /** Set for a further search after the main one. Its values are not in the result, so an interrupt does not count them. */
   readonly isFollowUp?: true;
 }
@@ -77,7 +79,7 @@ export const TOLERANCE = 0.05;
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
-  { source, fixed, axis, request, isFollowUp, ...effortLimits }: Sizing,
+  { source, fixed, axis, request, isFollowUp, command = 'size', ...effortLimits }: Sizing,
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
@@ -146,7 +148,7 @@ export async function runSizing(
     ...(unevaluated.length > 0 && { unevaluated }),
     ...(cautions.length > 0 && { notes: cautions }),
     ...trafficOf(base.scenario),
-    rerun: rerunOf(file, request, seeds, runner.options),
+    rerun: rerunOf(command, file, request, seeds, runner.options),
     files: {},
   };
   return { result, undecided, interrupted, tried, chosen };
@@ -167,6 +169,7 @@ async function searchFromEstimate(options: SizingOptions, models: Models) {
 }
 
 export function rerunOf(
+  command: 'size' | 'limit',
   file: string,
   {
     vary = [],
@@ -182,7 +185,7 @@ export function rerunOf(
   { shuffleTies = false }: RunOptions,
 ): string {
   const args = [
-    `foretell size ${quoted(file)}`,
+    `foretell ${command} ${quoted(file)}`,
     ...[vary].flat().map((text) => `--vary ${quoted(text)}`),
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
