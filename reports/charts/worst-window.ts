@@ -113,7 +113,11 @@ function spec(data: ReportData): Spec {
   );
 }
 
-function subtitleOf({ metric, observed, seeds }: Bounded, { lengthened }: WindowSeries, runs: number): string {
+function subtitleOf(
+  { metric, observed, seeds }: Bounded,
+  { lengthened }: WindowSeries,
+  runs: number,
+): string {
   if (metric.value === null) return `Worst window: ${observed}.`;
   const note = runs > 1 && seeds.length > 0 ? `violated in ${seeds.length} of ${runs} runs` : lengthened;
   return sentences(

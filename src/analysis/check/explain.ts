@@ -1,6 +1,6 @@
 /** Turns a failed linearizability search into an explanation with the relevant operations. */
 import { byStart } from '../../kernel/collect.js';
-import type { Json, Operation } from '../history/history.js';
+import { type Json, type Operation, processName } from '../history/history.js';
 import type { ModelResponse } from '../results/check-result.js';
 import type { Explanation } from './evaluation.js';
 import { explainFailedEffect } from './failed-effects.js';
@@ -220,7 +220,7 @@ const operationIn = (part: Exclude<ExplanationPart, string>): Operation =>
 /** Names an operation for use in a sentence, for example `"read 3" of process 5 (event 12)`. */
 export function operationName(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
   const { f, name = f } = operation;
-  return `"${spec.describeCall(operation).replace(f, name)}" of process ${operation.process} (event ${operation.start})`;
+  return `"${spec.describeCall(operation).replace(f, name)}" of ${processName(operation)} (event ${operation.start})`;
 }
 
 /** The time in seconds if the history has times, else the position. */

@@ -96,10 +96,11 @@ function namedByPredicates(anomaly: Anomaly, sent: readonly Sent[]): Anomaly {
 const readsNoList = (step: MicroOp): boolean => step[0] === 'r' && step[2] != null && !Array.isArray(step[2]);
 
 function transactionOf({ operation }: Sent, id: number, onItems: boolean): Transaction {
-  const { process, outcome, start, end } = operation;
+  const { process, client, outcome, start, end } = operation;
   return {
     id,
     process,
+    client,
     outcome,
     start,
     end,

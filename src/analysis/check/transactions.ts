@@ -5,7 +5,7 @@
  * that Adya (1999) defines. Every reported anomaly is real, but a history may not reveal all anomalies. Detecting a cycle
  * takes linear time. Only the search for short example cycles has a budget.
  */
-import type { Json } from '../history/history.js';
+import { type Json, processName } from '../history/history.js';
 import type { Transaction } from '../history/transaction.js';
 import type { Verdict } from '../verdict.js';
 import { forbiddenBy, ruledOutBy, UNKNOWNS, withSpecialCases } from './transactions/anomalies.js';
@@ -305,7 +305,7 @@ function why(link: Link, a: string, b: string, history: History): string {
         ? `${a} read ${x} up to ${u}, without ${b}'s append of ${v}`
         : `${a} read ${x} = ${u}, which ${b} replaced by ${v}`;
     case 'process':
-      return `process ${first.process} completed ${a} before it began ${b}`;
+      return `${processName(first)} completed ${a} before it began ${b}`;
     case 'realtime':
       return `${a} had completed before ${b} was invoked`;
   }

@@ -40,6 +40,8 @@ export interface Operation {
   /** The index of this operation's invocation among all invocations in the history, starting at 0. */
   readonly id: number;
   readonly process: number | string;
+  /** The client group of the process, in a simulation. */
+  readonly client?: string | undefined;
   /** The operation name that checkers use. For a declared operation, it is `read` or `write`. */
   readonly f: string;
   /** The name of a declared operation, such as `upload`. Metrics and reports use it in place of `f`. */
@@ -89,3 +91,7 @@ export const hasResponse = ({
   degraded,
 }: Pick<Operation, 'outcome' | 'no' | 'degraded'>): boolean =>
   outcome === 'ok' || no === true || degraded === true;
+
+/** Names the process of an operation: `app#4` in a simulation, as in tables and charts, and otherwise `process 4`. */
+export const processName = ({ process, client }: Pick<Operation, 'process' | 'client'>): string =>
+  client === undefined ? `process ${process}` : `${client}#${process}`;

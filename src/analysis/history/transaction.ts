@@ -23,6 +23,8 @@ export interface Transaction {
   /** Number of the transaction in the history. */
   readonly id: number;
   readonly process: number | string;
+  /** The client group of the process, in a simulation. */
+  readonly client?: string | undefined;
   /** `ok` if the transaction committed, `fail` if it had no effect, and `info` if it may have committed. */
   readonly outcome: Outcome;
   /** Position of its invocation; `-Infinity` if only its completion was recorded. */

@@ -76,6 +76,7 @@ export function createRecorder(
       operations.push({
         id,
         process,
+        client: name,
         f,
         key: request.key,
         input: request.value ?? null,

@@ -82,7 +82,7 @@ describe('a lock', () => {
       ...done(0, 'release', null),
       ...done(1, 'release', null),
     ];
-    expect(explain('mutex', lines)).toMatch(/^Process 1 and process 0 .*lock.* 3 s to 4 s/);
+    expect(explain('mutex', lines)).toMatch(/^Both process 1 and process 0 .*lock.* 3 s to 4 s/);
     expect(explain('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('pass');
   });
 });

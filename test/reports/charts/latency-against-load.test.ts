@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { kneeOf } from '../../../reports/charts/knee.js';
 import { dodged } from '../../../reports/charts/pixels.js';
 import { latencyAgainstLoad } from '../../../reports/charts/sweep-charts.js';
+import { sweepOverview } from '../../../reports/pages/sweep-overview.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { GROWING } from '../../support/reasons.js';
 import {
@@ -183,6 +184,19 @@ function bounded(sweep: SweepResult, bound: number): SweepResult {
   });
   return { ...sweep, points };
 }
+
+test('a finding that restates the answer of a sweep is omitted', () => {
+  const rising = curve([
+    [10, 80],
+    [20, 90],
+    [30, 155],
+  ]);
+  const overviewOf = (bound: number, chart = latencyAgainstLoad) =>
+    sweepOverview(bounded(rising, bound), [chart], { text: '', reasons: [], doubt: undefined });
+  expect(overviewOf(150).findings).toEqual([]);
+  // Negative control: the chart does not declare what it restates.
+  expect(overviewOf(150, { ...latencyAgainstLoad, restates: () => undefined }).findings).toHaveLength(1);
+});
 
 test('the bound of an expectation is drawn, and the title says where it fails', () => {
   const rising = curve([

@@ -11,6 +11,7 @@ import {
   table,
 } from '../../../reports/pages/page.js';
 import { fitted, upTo } from '../../../reports/pages/priority.js';
+import { runOverview } from '../../../reports/pages/run-overview.js';
 import { summary } from '../../../reports/pages/run-page.js';
 import { advised } from '../../support/advice.js';
 
@@ -74,4 +75,51 @@ expect: [ p99(users) < ${bound} ]`;
     summary(report, { width: 200, color: false, verbose }).split(value).length - 1;
   expect(countIn(false)).toBe(1);
   expect(countIn(true)).toBeGreaterThan(1); // negative control
+});
+
+const timesIn = (text: string, part: string): number => text.split(part).length - 1;
+const SCREEN = { width: 200, color: false, verbose: false };
+
+test('a remedy omits the value that the answer states, and keeps any other', async () => {
+  const file = `duration: 10s
+runs: 2
+nodes: { api: { model: service, params: { operations: [ wait 20ms ] } } }
+clients: { users: { target: api, arrivals: poisson(40/s), operations: { get: 100% } } }
+expect: [ p50(users) < 10ms ]`;
+  const report = await advised(file, {}, { advice: false });
+  const { name, unit, value } = report.result.expectations[0]!.metric!;
+  const timesWithRemedyFor = (name: string) => {
+    const metric = { name, unit, before: value, after: 5 };
+    const advice = [
+      { set: {}, label: 'change it', verdict: 'pass', metric, givesUp: [], seeds: [] } as const,
+    ];
+    const diagnosis = { causes: [], tried: [], runs: 1, complete: true };
+    const text = summary({ ...report, result: { ...report.result, advice, diagnosis } }, SCREEN);
+    expect(text).toContain('to 5.00 ms');
+    return timesIn(text, `${value!.toFixed(1)} ms`);
+  };
+  expect(timesWithRemedyFor('another metric')).toBe(timesWithRemedyFor(name) + 1);
+});
+
+test('the table of clients omits the values that have a bound, and only those', async () => {
+  const statedWith = async (bounds: string) => {
+    const file = `duration: 4s
+runs: 2
+regions: { us: { like: us-east-1 }, eu: { like: eu-west-1 } }
+nodes: { db: { model: database, placement: us } }
+clients:
+  users: { target: db, count: 2, placement: { us: 50%, eu: 50% }, arrivals: constant(100/s), timeout: 1s }
+expect: [ ${bounds} ]`;
+    const { numbers } = runOverview(await advised(file, {}, { advice: false }), { charts: [], missing: [] });
+    const { columns, rows } = numbers!.table;
+    return rows.flatMap((cells) =>
+      cells.flatMap(({ text }, i) => (text === 'see above' ? `${columns[i]!.title} ${cells[0]!.text}` : [])),
+    );
+  };
+  expect(await statedWith('p50(users) < 1s, p50(users.eu) < 1s, availability(users.us) > 50%')).toEqual([
+    'p50 users',
+    'Success users.us',
+    'p50 users.eu',
+  ]);
+  expect(await statedWith('p90(users.eu) < 1s')).toEqual([]); // negative control
 });

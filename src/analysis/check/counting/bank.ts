@@ -5,7 +5,7 @@
  */
 import { byStart, groupedBy } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { isList, showJson, showList } from '../objects/value.js';
 import { balancesOf, type Expected, expectedOf, totalOf } from './bank/expected.js';
@@ -122,7 +122,7 @@ function explainError(
       ? ''
       : `. ${formatCount(others, 'more read')} ${others === 1 ? 'is' : 'are'} wrong in the same way`;
   return {
-    explanation: `process ${op.process} read ${wrong(first, expected)} (event ${op.end})${why}${more}`,
+    explanation: `${processName(op)} read ${wrong(first, expected)} (event ${op.end})${why}${more}`,
     window: half === undefined ? [op] : [half, op].sort(byStart),
   };
 }
@@ -157,5 +157,5 @@ function halfSeen(read: Operation, off: number, operations: readonly Operation[]
 const amountOf = (input: Operation['input']): unknown =>
   typeof input === 'object' && input !== null && !isList(input) ? input.amount : undefined;
 
-const transferText = ({ input, process, start }: Operation): string =>
-  `${showJson(input)} of process ${process} (event ${start})`;
+const transferText = (transfer: Operation): string =>
+  `${showJson(transfer.input)} of ${processName(transfer)} (event ${transfer.start})`;

@@ -7,7 +7,7 @@
  * linear time. Listing the missing values could take longer, so that list has a size limit.
  */
 import { byStart } from '../../../kernel/collect.js';
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import { jsonKey, listOf, showJson } from '../objects/value.js';
 import {
   type CountingChecker,
@@ -112,6 +112,6 @@ function explainWrong({ read, latest, missing }: Wrong, operations: readonly Ope
     .reduce((a, b) => (b.end < a.end ? b : a));
   const [later, lacking] = [showJson(latest.input), showJson(first)];
   const more = missing.length > 1 ? ` (and ${missing.length - 1} more missing)` : '';
-  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
+  const explanation = `${processName(read)} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
   return { explanation, window: [earlier, latest, read].sort(byStart) };
 }

@@ -6,7 +6,7 @@
  * acknowledged before the read began. The check takes linear time.
  */
 import { byStart } from '../../../kernel/collect.js';
-import type { Operation } from '../../history/history.js';
+import { type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { amountOf } from '../objects/counter.js';
 import { type CountingChecker, type CountingResult, inOrder, reportOnce } from './checker.js';
@@ -98,7 +98,7 @@ function explainError(
   operations: readonly Operation[],
   right: Operation | undefined,
 ): Explanation {
-  const { process, end, start } = operation;
+  const { end, start } = operation;
   const since = right?.start ?? -1;
   const changes = operations.filter(
     (one) => one.f !== 'read' && one.outcome !== 'fail' && one.start < end && one.end > since,
@@ -117,7 +117,7 @@ function explainError(
     responseOf(operation) < lower
       ? `the changes acknowledged before the read began (event ${start}) make the counter at least ${lower}`
       : `the changes attempted by then make the counter at most ${upper}`;
-  const explanation = `process ${process} read ${responseOf(operation)} (event ${end}), but ${bound}`;
+  const explanation = `${processName(operation)} read ${responseOf(operation)} (event ${end}), but ${bound}`;
   return {
     explanation,
     window: [...(right === undefined ? [] : [right]), operation, ...meanwhile].sort(byStart),

@@ -7,7 +7,7 @@
  * The result is `inconclusive` if a key is written twice or seen with two values, or if reads have different numbers of
  * keys.
  */
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { isList, jsonKey, showJson } from '../objects/value.js';
 import { type CountingChecker, type CountingResult, eventOf, reportOnce } from './checker.js';
@@ -85,9 +85,7 @@ function keysOf([a, b]: readonly [Read, Read]): readonly Json[] {
 
 function explainFork([a, b]: readonly [Read, Read]): Explanation {
   const [x, y] = keysOf([a, b]).map(showJson);
-  const [first, second] = [a, b].map(
-    ({ operation: { process, end } }) => `process ${process} (event ${end})`,
-  );
+  const [first, second] = [a, b].map(({ operation }) => `${processName(operation)} (event ${operation.end})`);
   const explanation = `${first} saw the write of key ${x} but not of key ${y}, while ${second} saw the write of key ${y} but not of key ${x}; no order of the two writes explains both reads`;
   return { explanation, window: [a.operation, b.operation].sort((one, other) => one.start - other.start) };
 }

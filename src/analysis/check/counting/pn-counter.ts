@@ -4,7 +4,7 @@
  * as `final?`.
  */
 import { byStart, countHolding } from '../../../kernel/collect.js';
-import type { Operation } from '../../history/history.js';
+import { type Operation, processName } from '../../history/history.js';
 import { amountOf } from '../objects/counter.js';
 import {
   type CountingChecker,
@@ -42,7 +42,7 @@ export const pnCounter: CountingChecker = {
           const sums = acceptable.map(([from, to]) => (from === to ? `${from}` : `${from} to ${to}`));
           const some = sums.length > 8 ? [...sums.slice(0, 8), '…'] : sums;
           const unsure = open.length === 0 ? '' : ` (${open.length} of its changes have an unknown outcome)`;
-          const explanation = `process ${read.process} read ${read.output} in a final read (event ${read.end}), but the counter can only be ${some.join(', ')}${unsure}`;
+          const explanation = `${processName(read)} read ${read.output} in a final read (event ${read.end}), but the counter can only be ${some.join(', ')}${unsure}`;
           return { explanation, window: [...open, read].sort(byStart) };
         }),
       ),

@@ -2,7 +2,7 @@
  * `queue`: each dequeued value must have been enqueued before. Every `enqueue` that began may have taken effect, and
  * only successful dequeues count. Elements may remain. Matches Jepsen's checker with an unordered queue.
  */
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { isList, jsonKey, showJson } from '../objects/value.js';
 import { type Bag, countOf, put, valuesOf } from './bag.js';
@@ -63,6 +63,6 @@ function fromNowhere(value: Json, by: Operation, operations: readonly Operation[
   const times = puts === 1 ? 'once' : `${puts} times`;
   const had = puts === 0 ? 'no enqueue of it had begun' : `it had been enqueued ${times} at most`;
   const more = puts === 0 ? '' : `, and had already been dequeued ${puts} ${puts === 1 ? 'time' : 'times'}`;
-  const what = `process ${by.process} dequeued ${showJson(value)} (event ${by.end})`;
+  const what = `${processName(by)} dequeued ${showJson(value)} (event ${by.end})`;
   return { explanation: `${what}, but by then ${had}${more}`, window };
 }

@@ -12,7 +12,7 @@
  */
 
 import { byStart } from '../../../kernel/collect.js';
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { compareJson, nameOfJson, showJson } from '../objects/value.js';
 import {
@@ -147,11 +147,11 @@ const explainDuplicate = ({ value, count, read }: Duplicate): Explanation => ({
 
 function knownBy({ known, add }: Element): string {
   return known === add
-    ? `its add was acknowledged (process ${add.process}, event ${add.end})`
+    ? `its add was acknowledged (${processName(add)}, event ${add.end})`
     : `it was seen by ${named(known!)}`;
 }
 
-const named = ({ process, end }: Operation): string => `the read of process ${process} (event ${end})`;
+const named = (read: Operation): string => `the read of ${processName(read)} (event ${read.end})`;
 
 function windowOf({ add, known, lastWith, lastWithout }: Element): readonly Operation[] {
   const all = [add, known, lastWith, lastWithout].filter((one) => one !== undefined);

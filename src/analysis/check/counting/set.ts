@@ -3,7 +3,7 @@
  * counts. As in Jepsen.
  */
 import { greatest } from '../../../kernel/collect.js';
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { isMalformedRead } from '../objects/list-append.js';
 import { jsonKey, listOf, showJson } from '../objects/value.js';
@@ -66,7 +66,7 @@ export const set: CountingChecker = {
           options,
         ),
         explainSome(unexpected, (element) => ({
-          explanation: `the last read (process ${last.process}, event ${last.end}) contains ${showJson(element)}, which no process tried to add`,
+          explanation: `the last read (${processName(last)}, event ${last.end}) contains ${showJson(element)}, which no process tried to add`,
           window: [last],
         })),
       ),
@@ -84,6 +84,6 @@ export function malformedRead(operation: Operation): string | undefined {
 function explainLost(element: Json, acknowledged: readonly Operation[], last: Operation): Explanation {
   const key = jsonKey(element);
   const add = acknowledged.find(({ input }) => jsonKey(input) === key)!;
-  const explanation = `the add of ${showJson(element)} by process ${add.process} was acknowledged (event ${add.end}), but the last read (process ${last.process}, event ${last.end}) lacks it`;
+  const explanation = `the add of ${showJson(element)} by ${processName(add)} was acknowledged (event ${add.end}), but the last read (${processName(last)}, event ${last.end}) lacks it`;
   return { explanation, window: [add, last] };
 }

@@ -2,7 +2,7 @@
  * `total-queue`: every acknowledged `enqueue` must have a `dequeue`, and only enqueued elements may be dequeued. As in
  * Jepsen, the queue must have been emptied at the end, by dequeues or a `drain`.
  */
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { jsonKey, showJson } from '../objects/value.js';
 import { absentFrom, bagOf, entriesOf, intersection, minus, sizeOf, valuesOf } from './bag.js';
@@ -82,13 +82,13 @@ function explainLost(value: Json, count: number, operations: readonly Operation[
     count === window.length
       ? 'it was never dequeued'
       : `${count} of its copies ${count === 1 ? 'was' : 'were'} never dequeued`;
-  const explanation = `${showJson(value)} was enqueued by process ${put.process} and acknowledged (event ${put.end}), but ${never}`;
+  const explanation = `${showJson(value)} was enqueued by ${processName(put)} and acknowledged (event ${put.end}), but ${never}`;
   return { explanation, window };
 }
 
 function explainUnexpected(value: Json, operations: readonly Operation[]): Explanation {
   const key = jsonKey(value);
   const by = operations.find((one) => takenBy(one).some((taken) => jsonKey(taken) === key))!;
-  const explanation = `process ${by.process} dequeued ${showJson(value)} (event ${by.end}), which no process tried to enqueue`;
+  const explanation = `${processName(by)} dequeued ${showJson(value)} (event ${by.end}), which no process tried to enqueue`;
   return { explanation, window: [by] };
 }

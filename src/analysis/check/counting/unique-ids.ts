@@ -1,5 +1,5 @@
 /** `unique-ids`: no id is returned twice. As in Jepsen. Linear time. */
-import type { Json, Operation } from '../../history/history.js';
+import { type Json, type Operation, processName } from '../../history/history.js';
 import { compareJson, jsonKey, nameOfJson, showJson } from '../objects/value.js';
 import { bagOf, entriesOf } from './bag.js';
 import { type CountingChecker, type CountingResult, explainSome, sampleFailures } from './checker.js';
@@ -46,8 +46,8 @@ function explainTwice(value: Json, count: number, succeeded: readonly Operation[
   const [first, second] = window as [Operation, Operation];
   const who =
     first.process === second.process
-      ? `twice to process ${first.process} (events ${first.end} and ${second.end})`
-      : `to both process ${first.process} (event ${first.end}) and process ${second.process} (event ${second.end})`;
+      ? `twice to ${processName(first)} (events ${first.end} and ${second.end})`
+      : `to both ${processName(first)} (event ${first.end}) and ${processName(second)} (event ${second.end})`;
   const more = count > 2 ? `, ${count} times in all` : '';
   return { explanation: `${showJson(value)} was issued ${who}${more}`, window };
 }

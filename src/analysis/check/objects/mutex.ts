@@ -1,6 +1,6 @@
 /** A mutex as in Knossos' model: any process may `acquire` it while it is free, or `release` it while it is held. */
 import { byStart } from '../../../kernel/collect.js';
-import type { Operation } from '../../history/history.js';
+import { type Operation, processName } from '../../history/history.js';
 import { type Contradiction, type ExplanationPart, ILLEGAL, type Specification } from './specification.js';
 import { showJson } from './value.js';
 
@@ -57,8 +57,8 @@ function explainBothHeld(operations: readonly Operation[], stuckAt: Operation): 
 function explain([one, other]: readonly [Hold, Hold]): Contradiction {
   const releases = [one.release, other.release].filter((release) => release !== undefined);
   const first = releases.sort(byStart)[0];
-  const { key, process } = other.acquire;
-  const what = `Process ${one.acquire.process} and process ${process} both held the lock${key === undefined ? '' : ` ${showJson(key)}`}, `;
+  const { key } = other.acquire;
+  const what = `Both ${processName(one.acquire)} and ${processName(other.acquire)} held the lock${key === undefined ? '' : ` ${showJson(key)}`}, `;
   const until: ExplanationPart[] =
     first === undefined
       ? [' onwards, and neither released it']

@@ -1,6 +1,6 @@
 /** Explains violations of session guarantees: what a session read, and what it should have read. */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
-import type { Operation } from '../../history/history.js';
+import { type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { momentText, operationName } from '../explain.js';
 import { listAppend } from '../objects/list-append.js';
@@ -67,7 +67,7 @@ export function createDescriber({ history, object }: Pick<Explaining, 'history' 
     completion: (i) => describeCompletion(operations[i]!),
     value: (version) =>
       version >= operations.length ? 'the initial value' : showJson(writtenBy(operations[version]!)!),
-    process: (i) => `process ${operations[i]!.process}`,
+    process: (i) => processName(operations[i]!),
   };
 }
 

@@ -49,20 +49,6 @@ export function contextOf(record: RunRecord, { window, at, node, culprit = '' }:
 export const operationOf = ({ clients }: Pick<RunRecord, 'clients'>, client: string, id: number): Operation =>
   clients.find(({ name }) => name === client)!.operations[id]!;
 
-/** Replaces a checker's `process 4` by the name that tables and charts use, such as `app#4`. */
-export const withClientNames = (
-  text: string,
-  record: Pick<RunRecord, 'clients'>,
-  window: readonly OperationRef[],
-): string =>
-  text.replace(/\b[Pp]rocess (\d+)/g, (words, number: string) => {
-    const owners = window.filter(
-      ({ client, id }) => String(operationOf(record, client, id).process) === number,
-    );
-    const [name, other] = new Set(owners.map(({ client }) => client));
-    return name === undefined || other !== undefined ? words : `${name}#${number}`;
-  });
-
 /** The last successful operation of the window, because it is most likely the inconsistent one. */
 function lastResponded(operations: readonly Owned[]): Owned | undefined {
   return operations

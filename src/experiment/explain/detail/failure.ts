@@ -13,7 +13,7 @@ import { SECOND } from '../../../kernel/time.js';
 import { type Expectation, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { circumstances } from './circumstances.js';
-import { contextOf, withClientNames } from './context.js';
+import { contextOf } from './context.js';
 import { operationRows } from './operations.js';
 
 export interface FailureOptions {
@@ -145,7 +145,7 @@ function ofHistory(
     ...(anomaly && { anomaly }),
     expectation: text,
     // The stale cache or replica is named in the context, because the overview shows only the context.
-    explanation: withClientNames(stale?.finding ?? reason ?? observed, record, window),
+    explanation: stale?.finding ?? reason ?? observed,
     context,
     operations: window.map(({ id }) => id),
     ...(steps && { steps: steps.map(({ at, text }) => ({ time_s: at / SECOND, text })) }),
