@@ -78,15 +78,21 @@ export function limitFinding(
 export const detailTexts = (result: LimitResult): readonly string[] =>
   [bottleneckTexts, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
 
-/** Describes the lowest tested load above the limit that fails the SLO. */
-export function beyondText(result: LimitResult): string | undefined {
-  if (!isOfLoad(result)) return nextCheaperText(result);
-  const { answer, nextCheaper, steps } = result;
+/** The lowest tested load above the limit that fails the SLO. */
+export function failureAbove(result: LimitResult): SizingStep | undefined {
+  const { answer } = result;
   const above = lastSteps(result).filter(
     (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
   );
   // If no load passes, the lowest loads may fail only because they give too little work to check.
-  const failing = (answer === null && above.find(failsOnMetric(result))) || above[0];
+  return (answer === null && above.find(failsOnMetric(result))) || above[0];
+}
+
+/** Describes the lowest tested load above the limit that fails the SLO. */
+export function beyondText(result: LimitResult): string | undefined {
+  if (!isOfLoad(result)) return nextCheaperText(result);
+  const { answer, nextCheaper, steps } = result;
+  const failing = failureAbove(result);
   if (failing === undefined && result.interrupted) return 'No load has failed yet';
   if (failing === undefined && nextCheaper !== null)
     return `No load is shown to fail. At ${nextCheaper.text}: ${stepText(nextCheaper)}`;

@@ -21,6 +21,7 @@ import {
   afterText,
   beyondText,
   busiestText,
+  failureAbove,
   limitFinding,
   loadText,
   needsText,
@@ -246,15 +247,17 @@ export function limitOverview(result: LimitResult): Overview {
       ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
       ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
-      ...ifAny(
-        'Margin',
-        isTabulated(distantFailureOf(result) ?? result.nextCheaper, result) ? undefined : beyondText(result),
-      ),
+      ...ifAny('Margin', isTabulated(marginOf(result), result) ? undefined : beyondText(result)),
       ...ifAny('Traffic', result.traffic),
     ],
     steps: [...searchSteps(result), ...ifAny('Next', needsText(result))],
   };
 }
+
+/** The tested value that shows how much margin the limit has. */
+const marginOf = (result: LimitResult) =>
+  (result.parameter.path === 'load' && result.answer ? failureAbove(result) : distantFailureOf(result)) ??
+  result.nextCheaper;
 
 const topicOf = ({ goal, parameter }: SizingResult | LimitResult): string =>
   `What is the ${goal} ${parameter.label} that meets the SLO?`;
