@@ -33,8 +33,15 @@ const failsOnMetric =
   ({ verdict, expectations }: SizingStep): boolean =>
     verdict === 'fail' && expectations.some((each) => each.text === deciding && each.verdict === 'fail');
 
-/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms (95 % confidence, …)`. */
-export function limitFinding(result: LimitResult): string {
+/**
+ * States the limit, for example `The design sustains 700/s with p99(users) < 900ms (95 % confidence, …)`.
+ *
+ * @param terms the words that follow the load
+ */
+export function limitFinding(
+  result: LimitResult,
+  terms = `with ${sloText(result)} (${requiredConfidence(result)})`,
+): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
   const slo = sloText(result);
@@ -64,22 +71,28 @@ export function limitFinding(result: LimitResult): string {
     failure === undefined
       ? ''
       : `. The limit is below ${loadText(result, failure.number)}${daily ? ' at the peak' : ''}`;
-  return `The design ${claim} with ${slo} (${requiredConfidence(result)})${upper}`;
+  return `The design ${claim} ${terms}${upper}`;
 }
 
 /** The sentences that follow the finding. */
 export const detailTexts = (result: LimitResult): readonly string[] =>
   [bottleneckTexts, busiestText, beyondText, needsText].flatMap((of) => of(result) ?? []);
 
-/** Describes the lowest tested load above the limit that fails the SLO. */
-export function beyondText(result: LimitResult): string | undefined {
-  if (!isOfLoad(result)) return nextCheaperText(result);
-  const { answer, nextCheaper, steps } = result;
+/** The lowest tested load above the limit that fails the SLO. */
+export function failureAbove(result: LimitResult): SizingStep | undefined {
+  const { answer } = result;
   const above = lastSteps(result).filter(
     (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
   );
   // If no load passes, the lowest loads may fail only because they give too little work to check.
-  const failing = (answer === null && above.find(failsOnMetric(result))) || above[0];
+  return (answer === null && above.find(failsOnMetric(result))) || above[0];
+}
+
+/** Describes the lowest tested load above the limit that fails the SLO. */
+export function beyondText(result: LimitResult): string | undefined {
+  if (!isOfLoad(result)) return nextCheaperText(result);
+  const { answer, nextCheaper, steps } = result;
+  const failing = failureAbove(result);
   if (failing === undefined && result.interrupted) return 'No load has failed yet';
   if (failing === undefined && nextCheaper !== null)
     return `No load is shown to fail. At ${nextCheaper.text}: ${stepText(nextCheaper)}`;
