@@ -22,13 +22,19 @@ export function steadinessText(found: SteadinessResult): string {
     case 'steady':
       return '';
     case 'too short':
-      return 'backlog' in found ? `${capitalised(unclearTrendText(found))}.` : tooShortText(found);
+      return 'backlog' in found
+        ? `${capitalised(unclearTrendText(found))}.`
+        : `${tooShortText(found)}. Use --set duration=${found.needs_s}s`;
     case 'growing':
       return `${overloadText(found.backlog)} ${consequenceText(found)}`;
     case 'changing':
       return `The metrics describe ${theseRuns(found.runs)}, not a steady state, because ${changeText(found.change)}.`;
   }
 }
+
+/** Like {@link steadinessText}, without the option that lengthens runs that are too short. */
+export const steadinessFact = (found: SteadinessResult): string =>
+  'slowest' in found ? tooShortText(found) : steadinessText(found);
 
 /** Says how a backlog grows, as the predicate of a sentence. */
 export function growthText({ isAtPeak, queueLimit }: GrowingBacklog): string {
@@ -60,7 +66,7 @@ function tooShortText(found: Extract<SteadinessResult, { slowest: object }>): st
   const [lasts, each] = runs === 1 ? ['The run lasts', 'It'] : ['Each run lasts', 'Each'];
   return (
     `${lasts} ${seconds(duration_s)}, which is too short to measure steady-state latency, because the busiest ` +
-    `queue (${slowest.resource} of ${slowest.group}) changes too slowly. ${each} would have to last ${seconds(needs_s)}. Use --set duration=${needs_s}s`
+    `queue (${slowest.resource} of ${slowest.group}) changes too slowly. ${each} would have to last ${seconds(needs_s)}`
   );
 }
 

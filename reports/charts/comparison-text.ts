@@ -5,7 +5,7 @@ import type { ExpectationResult, MetricResult } from '../../src/analysis/results
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
-import { brief, counted, joinedRange, listed, namesGroup, quantileName, quantity, short } from './text.js';
+import { brief, counted, joinedRange, listed, namesGroup, quantileName, quantity } from './text.js';
 
 /** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
@@ -41,9 +41,15 @@ export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
     const isLarge =
       a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
     return isLarge && verdict === 'no difference shown'
-      ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance. Use --runs ${4 * result.seeds.length}`
+      ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance`
       : [];
   });
+
+/** A resource is shown only if it is at least this busy in one design. */
+const BUSY_MIN = 0.01;
+
+export const isBusy = ({ metric, a, b }: ComparedRow): boolean =>
+  metric === 'utilisation' && Math.max(a ?? 0, b ?? 0) >= BUSY_MIN;
 
 /** Whether the runs show that the designs differ in this metric. */
 export const isShown = (row: ComparedRow | undefined): boolean =>
@@ -200,6 +206,12 @@ function otherFailures(
   });
 }
 
+/** A longer name of a design would bury the finding. */
+const NAME_LENGTH_MAX = 40;
+
+const subjectB = ({ b }: ComparisonResult): string =>
+  b.name.length > NAME_LENGTH_MAX ? 'B' : `B, ${b.name},`;
+
 /** States how the metric differs, for example `B, one queue, has a lower p99 latency of users: …`. */
 function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): string {
   if (row === undefined) return 'There is nothing to compare';
@@ -215,7 +227,7 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
   const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}`;
+    return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}`;
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
 }
 
@@ -231,7 +243,7 @@ function noResponseFinding(result: ComparisonResult, row: ComparedRow, what: str
       : `${sideText(row, side)} (${quantity(share, 'ratio')} succeeded)`;
   };
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${text('b')} versus ${text('a')}`;
+    return `${subjectB(result)} has the ${row.verdict} ${what}: ${text('b')} versus ${text('a')}`;
   const few = row.verdict === 'too few' ? ', with too few runs to determine whether they differ' : '';
   return `The ${what}: ${text('a')} in A, ${text('b')} in B${few}`;
 }

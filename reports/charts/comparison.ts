@@ -6,6 +6,7 @@ import { type BarColumn, barTable } from './bar-table.js';
 import {
   comparedName,
   comparisonFinding,
+  isBusy,
   isShown,
   mainRow,
   sideOf,
@@ -44,12 +45,12 @@ function rowsOf(result: ComparisonResult): ComparedRow[] {
   const main = mainRow(result);
   const isBounded = (row: ComparedRow) => SIDES.some((side) => boundOn(row, result[side].expectations));
   const usual = all.filter(
-    ({ metric, operation, quantile, a, b }) =>
-      operation === 'all' &&
-      (a !== 0 || b !== 0) &&
-      (metric === 'latency'
-        ? quantile === 0.5 || quantile === 0.99
-        : ['errors', 'utilisation'].includes(metric)),
+    (row) =>
+      row.operation === 'all' &&
+      (row.a !== 0 || row.b !== 0) &&
+      (row.metric === 'latency'
+        ? row.quantile === 0.5 || row.quantile === 0.99
+        : row.metric === 'errors' || isBusy(row)),
   );
   const clients = new Set(all.flatMap(({ metric, of }) => (metric === 'latency' ? [of] : [])));
   const rates = all.filter(

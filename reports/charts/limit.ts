@@ -33,7 +33,7 @@ export const limit: Chart<LimitResult> = {
     sentences(
       sizing.howToRead(result),
       result.overloads.length > 0 &&
-        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations.',
+        'In an overload, the dashed line is the offered load. The filled area is the goodput: the operations that succeeded within the latency bound. The red line is the rate of failed operations. The time to recover also covers backlogs, which are not drawn.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,
@@ -57,7 +57,7 @@ function spec(result: LimitResult): Spec {
 }
 
 /** The confirmed bottleneck comes first, because it need not be the busiest resource. */
-function resourcePanel({ resources, overloads, bottleneck = [] }: LimitResult): Spec[] {
+function resourcePanel({ resources, overloads, bottleneck = [], hasTimedFaults }: LimitResult): Spec[] {
   const confirmed = (isBottleneck(bottleneck) ? bottleneck : []).flatMap(
     (factor) =>
       resources.find(
@@ -93,8 +93,8 @@ function resourcePanel({ resources, overloads, bottleneck = [] }: LimitResult): 
     ),
   ];
   const title = {
-    text: 'Utilisation',
-    subtitle: confirmed.length > 0 ? 'mean at the limit; red: bottleneck' : 'mean at the limit',
+    text: 'Utilisation at the limit',
+    subtitle: `${hasTimedFaults ? 'peak' : 'mean'}${confirmed.length > 0 ? '; red: bottleneck' : ''}`,
     subtitlePadding: 3,
   };
   return [

@@ -64,7 +64,7 @@ export function searchPanels(
     missing:
       step.value === null ? step.missing : all[i]!.value === top ? ('off the scale' as const) : undefined,
   }));
-  // A value without a metric on the scale keeps its mark, in the band that gives the reason.
+  // A value without a metric on the scale keeps its mark, outside the scale and above the band that gives the reason.
   const unplaced = all
     .filter((row) => !rows.includes(row))
     .map((row) => ({ x: row.x, verdict: row.verdict }));
@@ -81,7 +81,7 @@ export function searchPanels(
     ),
     ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
     ...labels(result, rows, plot, bound, bandLabelBoxes(places, x, WIDTH, height)),
-    ...group(unplaced, { x, y: { value: RING }, ...verdicts }, [{ mark: { type: 'point', size: 90 } }]),
+    ...group(unplaced, { x, y: { value: -MARK - 2 }, ...verdicts }, [{ mark: { type: 'point', size: 90 } }]),
   ];
   return [{ width: WIDTH, height, layer }, ...failurePanel(steps, x)];
 }

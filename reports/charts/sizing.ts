@@ -5,7 +5,7 @@ import { isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
-import { frame, sentences, stacked } from './frame.js';
+import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
 import { setting } from './sweep-variants.js';
@@ -28,14 +28,14 @@ export const sizing: Chart<Search> = {
   spec,
 };
 
-/** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. */
-export const sloText = ({
-  slo,
-  expected = [],
-  surviving,
-  worstPlace,
-}: Pick<Search, 'slo' | 'expected' | 'surviving' | 'worstPlace'>): string =>
-  `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving, worstPlace)}`;
+type Slo = Pick<Search, 'slo' | 'expected' | 'requirements' | 'deciding' | 'surviving' | 'worstPlace'>;
+
+/** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. Of many parts, it names the deciding one. */
+export function sloText(search: Slo): string {
+  const { slo, expected = [], requirements, deciding = slo } = search;
+  const parts = requirements ? [deciding, 'the rest of the SLO'] : [slo, ...expected];
+  return `${parts.join(' and ')}${survivingText(search.surviving, search.worstPlace)}`;
+}
 
 export const unevaluatedTexts = ({ unevaluated = [] }: Pick<Search, 'unevaluated'>): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
@@ -140,7 +140,7 @@ export function sizingFinding(result: Search): string {
 }
 
 /** The finding of a search that was stopped before it had an answer. `tested` is a text such as `2 values`. */
-export const stoppedText = (tested: string, result: Parameters<typeof sloText>[0]): string =>
+export const stoppedText = (tested: string, result: Slo): string =>
   `The time limit (--for) or Ctrl-C ended the search after ${tested}, before it found one that meets ${sloText(result)}`;
 
 const noEffectText = ({ parameter, answer, identicalTo }: Search): string =>
@@ -181,8 +181,14 @@ export function sizingHeadline(result: Search): string {
   if (result.identicalTo !== undefined) return noEffectText(result);
   if (answer === null && result.interrupted)
     return stoppedText(counted(lastSteps(result).length, 'value'), result);
-  if (answer === null) return `No tested value of ${parameter.label} is shown to meet ${sloText(result)}`;
-  return `${setting(parameter, answer.number)} is the ${goal} value that meets ${sloText(result)}`;
+  const lead =
+    answer === null
+      ? `No tested value of ${parameter.label} is shown to meet`
+      : `${setting(parameter, answer.number)} is the ${goal} value that meets`;
+  const whole = `${lead} ${sloText(result)}`;
+  return fitTitle(whole).rest
+    ? `${lead} the SLO${survivingText(result.surviving, result.worstPlace)}`
+    : whole;
 }
 
 function spec(result: Search): Spec {

@@ -45,6 +45,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const isListed =
     margin !== undefined && near.some(({ text }) => text === margin.text) && isTabulated(margin, result);
   const findings = [
+    ...(result.requirements ? [remark('SLO', result.requirements.join('; '))] : []),
     remark('Search', searchText(result)),
     ...(margin === undefined || isListed ? [] : [remark('Margin', marginText(margin, result))]),
     ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),

@@ -2,13 +2,19 @@
 
 import { WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import { isRowOf } from '../../src/analysis/results/subject.js';
-import type { ComparedRow, ComparisonResult, SizingResult } from '../../src/analysis/results/sweep.js';
+import { counterpart, isRowOf } from '../../src/analysis/results/subject.js';
+import type {
+  ComparedRow,
+  ComparisonResult,
+  SizingResult,
+  SizingStep,
+} from '../../src/analysis/results/sweep.js';
 import { worst } from '../../src/analysis/verdict.js';
 import { sizeText } from '../charts/autoscaling.js';
 import {
   comparedName,
   comparisonHeadline,
+  isBusy,
   mainRow,
   observedDifferences,
   oneSidedTexts,
@@ -37,19 +43,20 @@ import {
   unevaluatedTexts,
 } from '../charts/sizing.js';
 import { briefReason, isTabulated, stepWarnings, verdictNote } from '../charts/step-text.js';
+import { quantity } from '../charts/text.js';
 import { reasonText, warningTexts } from '../reason-text.js';
 import { comparedCostRemarks } from './cost.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
+import { aside, basisOf, hinted, type Overview, remark, SIGNS, sentence, worstFirst } from './overview.js';
 import type { Check, Remark } from './page.js';
 import { left, questionText, right, table, verdictCell } from './page.js';
 import { sensitivityRemarks } from './sensitivity.js';
 
 const METRICS_MAX = 6;
-/** A resource is listed only if it is at least this busy in one design. */
-const BUSY_MIN = 0.01;
 /** The number of tested values that are shown on each side of the answer. */
 const AROUND = 2;
+/** The number of bounds whose metrics get a column. */
+const BOUNDS_MAX = 4;
 
 export function comparisonOverview(result: ComparisonResult): Overview {
   const { a, b, rows, rerun, files } = result;
@@ -86,16 +93,17 @@ export function comparisonOverview(result: ComparisonResult): Overview {
     question: questionText(result),
     answer: sentence(headline.text),
     warnings: [
-      ...(result.interrupted ? [reasonText(result.interrupted)] : []),
-      ...undecidedDifferenceTexts(result),
-      ...familyWarnings(result),
-      ...oneSidedTexts(result),
-    ].map(sentence),
+      ...(result.interrupted ? [sentence(reasonText(result.interrupted))] : []),
+      ...undecidedDifferenceTexts(result).map((text) =>
+        hinted(text, `Use --runs ${4 * result.seeds.length}`),
+      ),
+      ...[...familyWarnings(result), ...oneSidedTexts(result)].map(sentence),
+    ],
     checks: comparedChecks(result, [headline.row, ...listed]),
     numbers: body.length === 0 ? undefined : { table: table(columns, body), noun: 'metric' },
     findings: [
       ...contrasts,
-      remark('Designs', `A: ${a.name}; B: ${b.name}`),
+      aside('Designs', `A: ${a.name}; B: ${b.name}`),
       ...comparedCostRemarks(rows),
       ...reasons,
       ...[a, b].flatMap((side, i) =>
@@ -104,15 +112,11 @@ export function comparisonOverview(result: ComparisonResult): Overview {
       ...ifAny('Traffic', result.traffic),
       ...sensitivityRemarks(result.sensitivity),
       ...familyFindings(result).filter(({ text }) => contrasts.every((each) => each.text !== text)),
-      // A single run cannot show a significant difference.
-      ...(result.seeds.length > 1
-        ? [remark('Finding', `${rows.filter(differs).length} of ${rows.length} metrics differ significantly`)]
-        : []),
     ],
     steps:
       result.seeds.length > 1
         ? []
-        : [remark('Next', 'One run gives no interval. Compare again with --runs 3 or more')],
+        : [{ label: 'Next', ...hinted('One run gives no interval', 'Compare again with --runs 3 or more') }],
     basis: basisOf(result),
     rerun,
     files,
@@ -159,22 +163,16 @@ function familyFindings(result: ComparisonResult): Remark[] {
 }
 
 /** Whether a metric belongs in a short table. These are the client metrics, the total cost and the utilisation. */
-function isKey(
-  { metric, of, operation, quantile, a, b }: ComparedRow,
-  rows: readonly ComparedRow[],
-  main: ComparedRow | undefined,
-): boolean {
+function isKey(row: ComparedRow, rows: readonly ComparedRow[], main: ComparedRow | undefined): boolean {
+  const { metric, of, operation, quantile } = row;
   if (of === WHOLE_SYSTEM) return true;
-  const isOfClients = rows.some((row) => row.of === of && row.metric === 'availability');
+  const isOfClients = rows.some((each) => each.of === of && each.metric === 'availability');
   const isSeen =
     metric === 'latency'
       ? quantile === 0.5 || quantile === 0.99
       : metric === 'availability' || metric === 'throughput';
   const wanted = main?.isKeyClass && main.of === of ? main.operation : 'all';
-  return (
-    operation === wanted &&
-    (isOfClients ? isSeen : metric === 'utilisation' && Math.max(a ?? 0, b ?? 0) >= BUSY_MIN)
-  );
+  return operation === wanted && (isOfClients ? isSeen : isBusy(row));
 }
 
 /** For a utilisation, returns the row of the busiest resource of the same group. Other rows are returned unchanged. */
@@ -196,54 +194,65 @@ function comparedChecks(result: ComparisonResult, stated: readonly (ComparedRow 
   const all = [...ofA, ...ofB.filter(({ text }) => ofA.every((each) => each.text !== text))];
   const checks = all.map(({ text, metric }): Check => {
     const row = metric && result.rows.find((each) => isRowOf(metric, each));
-    const sides = (['a', 'b'] as const).flatMap((side) => {
+    const sides = (['a', 'b'] as const).map((side) => {
       const { verdict } = result[side].expectations?.find((each) => each.text === text) ?? {};
-      return verdict === undefined ? [] : { side, verdict };
+      return verdict === undefined ? null : { verdict, observed: row ? sideText(row, side) : '' };
     });
-    const textWith = (values: ComparedRow | undefined) =>
-      sides
-        .map(
-          ({ side, verdict }) =>
-            `${side.toUpperCase()} ${SIGNS[verdict]}${values ? ` ${sideText(values, side)}` : ''}`,
-        )
-        .join(', ');
-    return {
-      verdict: worst(sides.map(({ verdict }) => verdict)),
-      text,
-      observed: textWith(row),
-      besideAnswer: textWith(stated.includes(row) ? undefined : row),
-    };
+    return { ...checkOfBoth(text, sides), besideAnswer: sidesText(sides, !stated.includes(row)) };
   });
   const optional = observedDifferences(result).map(({ text, a, b, observed }): Check => {
-    const side = (finding: typeof a) => (finding === 'fail' ? `${SIGNS.fail} ${observed}` : SIGNS.pass);
-    return { verdict: 'fail', text, observed: `A ${side(a)}, B ${side(b)}`, isOptional: true };
+    const sides = [a, b].map((verdict) => ({ verdict, observed: verdict === 'fail' ? observed : '' }));
+    return { ...checkOfBoth(text, sides), isOptional: true };
   });
   return [...worstFirst(checks), ...optional];
 }
+
+type Sides = NonNullable<Check['sides']>;
+
+const checkOfBoth = (text: string, sides: Sides): Check => ({
+  verdict: worst(sides.flatMap((side) => side?.verdict ?? [])),
+  text,
+  observed: sidesText(sides, true),
+  sides,
+});
+
+const sidesText = (sides: Sides, hasValues: boolean): string =>
+  sides
+    .flatMap((side, i) =>
+      side ? `${'AB'[i]} ${SIGNS[side.verdict]} ${hasValues ? side.observed : ''}`.trim() : [],
+    )
+    .join(', ');
 
 export const sizingOverview = (result: SizingResult): Overview => ({
   ...searchOverview(result),
   topic: topicOf(result),
   answer: sentence(sizingFinding(result)),
   findings: [
-    ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
+    ...searchFindings(result),
     ...ifAny('Margin', isTabulated(result.nextCheaper, result) ? undefined : nextCheaperText(result)),
     ...sensitivityRemarks(result.sensitivity),
     ...ifAny('Traffic', result.traffic),
   ],
 });
 
+const TIMED_FAULTS = hinted(
+  'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run',
+  'Use --set faults=[] to omit all faults',
+);
+
 export function limitOverview(result: LimitResult): Overview {
   const overloads = result.overloads.map(
     (each) =>
       `at ${loadText(result, each.load)} (${each.factor} × the limit) for ${timeText(each.to_s - each.from_s)}: ${afterText(each)}`,
   );
+  const shared = searchOverview(result);
   return {
-    ...searchOverview(result),
+    ...shared,
+    warnings: [...shared.warnings, ...(result.hasTimedFaults ? [TIMED_FAULTS] : [])],
     topic: result.parameter.path === 'load' ? 'How much load does the design sustain?' : topicOf(result),
     answer: sentence(limitFinding(result)),
     findings: [
-      ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
+      ...searchFindings(result),
       ...ifAny('Busiest', busiestText(result)),
       ...ifAny('Overload', overloads.join('; ') || undefined),
       ...ifAny(
@@ -262,11 +271,30 @@ const topicOf = ({ goal, parameter }: SizingResult | LimitResult): string =>
 const ifAny = (label: string, text: string | undefined): Remark[] =>
   text === undefined ? [] : [remark(label, text)];
 
+const searchFindings = (result: SizingResult | LimitResult): Remark[] => [
+  ...ifAny('SLO', result.requirements?.join('; ')),
+  ...bottleneckFindings(result).map(({ label, text }) => remark(label, text)),
+];
+
 /** More runs cannot help if no value passes for a confirmed reason. */
 const searchSteps = (result: SizingResult | LimitResult): Remark[] =>
   result.answer === null && result.bottleneck
     ? []
-    : runsNeededTexts(result).map((text) => remark('Next', text));
+    : runsNeededTexts(result).map((text) => aside('Next', text));
+
+/** The columns for the bounds on other metrics than the deciding one, which a terminal has no room for, and the cost. */
+function otherColumns({ kind, steps, slo, deciding = slo, costUnit }: SizingResult | LimitResult) {
+  const bounds = steps[0]?.expectations ?? [];
+  const shown = bounds.filter(({ text }) => text === deciding);
+  for (const bound of bounds) if (shown.length < BOUNDS_MAX && !counterpart(bound, shown)) shown.push(bound);
+  const ofBounds = shown.slice(1).map((bound) => ({
+    column: right(bound.text, 0),
+    cellOf: ({ expectations }: SizingStep) => measuredCell(expectations[bounds.indexOf(bound)]!.metric!).text,
+  }));
+  if (kind === 'limit' || costUnit === undefined) return ofBounds;
+  const cellOf = ({ cost }: SizingStep) => (cost === undefined ? '–' : quantity(cost, costUnit));
+  return [...ofBounds, { column: right('Cost', 8), cellOf }];
+}
 
 /** Builds the overview that `size` and `limit` share. The table lists the tested values nearest to the answer, and the first value that fails. */
 function searchOverview(result: SizingResult | LimitResult): Omit<Overview, 'topic' | 'answer' | 'findings'> {
@@ -278,17 +306,20 @@ function searchOverview(result: SizingResult | LimitResult): Omit<Overview, 'top
   const key = [steps[at], beyond.find(({ verdict }) => verdict === 'fail')];
   const near = steps.filter((step, i) => at < 0 || Math.abs(i - at) <= AROUND || key.includes(step));
   const keyRows = near.flatMap((step, i) => (key.includes(step) ? i : []));
+  const others = otherColumns(result);
   const rows = near.map((step) => {
     const { brief: _, ...cell } = measuredCell({ ...step, unit });
     return [
       step.text,
       cell,
+      ...others.map(({ cellOf }) => cellOf(step)),
       verdictCell(step.verdict, verdictNote(step === steps[at] ? 'answer' : briefReason(step, result))),
     ];
   });
   const columns = [
     parameter.label,
     right(metricName(result), 10, { interval: '95 % interval' }),
+    ...others.map(({ column }) => column),
     left('Verdict', 9),
   ];
   return {

@@ -6,10 +6,11 @@
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { groupedBy } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
+import { assumptionBlocks } from './assumptions.js';
 import { escapeHtml, writeBlocks as writeHtml } from './html.js';
-import { assumptionTable, htmlDocument } from './html-report.js';
+import { htmlDocument } from './html-report.js';
 import { escapeMarkdown, writeBlocks as writeMarkdown } from './markdown.js';
-import { assumptionsMarkdown, withRowsCapped } from './markdown-report.js';
+import { withRowsCapped } from './markdown-report.js';
 import type { ResultPage } from './overview.js';
 import { type Block, blocksOf, note, table, verdictCell } from './page.js';
 import { priorityOf, upTo } from './priority.js';
@@ -19,7 +20,7 @@ export interface DocumentPart extends ResultPage {
   readonly version: string;
   /** The scenario files that the command read. */
   readonly scenarios: readonly ScenarioVersion[];
-  /** The values of `--set` that apply to the whole result. */
+  /** The values of `--set` that apply to the whole result, in words. */
   readonly overrides: readonly string[];
   readonly assumptions: readonly Assumption[];
 }
@@ -46,7 +47,6 @@ const OUTDATED = ' (earlier version of the scenario)';
 interface Chapter {
   readonly heading: string;
   readonly blocks: readonly Block[];
-  readonly assumptions?: readonly Assumption[];
 }
 
 /** Returns the files of the document by path. */
@@ -63,14 +63,13 @@ export function writeDocument(
     isOutdated: part.scenarios.some(({ file, digest }) => digest !== latestOf(file)),
   }));
   const chapters = chaptersOf(marked, versionWarnings(parts, currentOf));
-  const markdown = chapters.flatMap(({ heading, blocks, assumptions }) => [
+  const markdown = chapters.flatMap(({ heading, blocks }) => [
     `## ${escapeMarkdown(heading)}`,
     writeMarkdown(blocks),
-    ...(assumptions ? [assumptionsMarkdown(assumptions)] : []),
   ]);
-  const html = chapters.flatMap(({ heading, blocks, assumptions = [] }) => [
+  const html = chapters.flatMap(({ heading, blocks }) => [
     `<h2>${escapeHtml(heading)}</h2>`,
-    writeHtml([...blocks.map(asImage), ...assumptionTable(assumptions)]),
+    writeHtml(blocks.map(asImage)),
   ]);
   const charts = chapters.flatMap(({ blocks }) => blocksOf(blocks, 'chart'));
   return new Map([
@@ -120,8 +119,8 @@ function chaptersOf(parts: readonly Part[], warnings: readonly string[]): Chapte
       heading: 'Assumptions',
       blocks: [
         note('An entry applies to all answers, unless it or another entry on its topic names some of them.'),
+        ...assumptionBlocks(assumptionsOfAll(parts)),
       ],
-      assumptions: assumptionsOfAll(parts),
     },
     {
       heading: 'How to reproduce',
@@ -144,7 +143,7 @@ const commandOf = ({ blocks }: DocumentPart, i: number): Block[] =>
 
 function questionOf({ title, topic, overrides, isOutdated }: Part, all: readonly Part[]): string {
   const subject = all.every((each) => each.title === title) ? '' : `${title}: `;
-  return `${subject}${topic}${overrides.length === 0 ? '' : ` (with ${overrides.join(', ')})`}${isOutdated ? OUTDATED : ''}`;
+  return `${subject}${topic}${overrides.length === 0 ? '' : ` (with ${listed(overrides)})`}${isOutdated ? OUTDATED : ''}`;
 }
 
 const summaryOf = (parts: readonly Part[]): Block =>
@@ -164,16 +163,26 @@ function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]):
   const said = earlier.flatMap((each) => blocksOf(upTo(each.blocks, PRIORITY_MAX), 'remark'));
   const isWanted = (block: Block) =>
     block.kind === 'remark'
-      ? !block.isCommand && (block.role !== 'finding' || said.every(({ text }) => text !== block.text))
+      ? block.role !== 'finding' || said.every(({ text }) => text !== block.text)
       : ['answer', 'check', 'table', 'chain'].includes(block.kind);
   const proof = blocksOf(shown, 'chart').find(({ isDiagram }) => !isDiagram);
-  return [...shown.filter(isWanted).flatMap(withRowsCapped), ...(proof ? [proof] : [])];
+  return [
+    ...shown.filter(isWanted).flatMap(withoutCommandLine).flatMap(withRowsCapped),
+    ...(proof ? [proof] : []),
+  ];
+}
+
+/** The readers of a document do not run the command, so they get the facts without the advice on options. */
+function withoutCommandLine(block: Block): Block[] {
+  if (block.kind !== 'remark') return [block];
+  const { options: _, isCommand, fact = block.text, ...rest } = block;
+  return isCommand || fact === null ? [] : [{ ...rest, text: fact }];
 }
 
 /** Each assumption once. One that the first result does not share names the answers that rest on it. */
 function assumptionsOfAll(parts: readonly DocumentPart[]): Assumption[] {
   const uses = parts.flatMap(({ assumptions }, i) => assumptions.map((each) => ({ ...each, number: i + 1 })));
-  const distinct = groupedBy(uses, ({ topic, text, settings }) => JSON.stringify([topic, text, settings]));
+  const distinct = groupedBy(uses, ({ topic, lines }) => JSON.stringify([topic, lines]));
   const merged = Array.from(distinct.values(), (same) => {
     const { number, scope, ...assumption } = same[0]!;
     const names = same.map(

@@ -5,7 +5,8 @@
  * policy. The number of list items and pictures outside the collapsed sections is limited, to keep the report short.
  */
 
-import { type Assumption, scopedTopicOf } from '../../src/analysis/results/assumption.js';
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import { assumptionBlocks } from './assumptions.js';
 import { escapeHtml, POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
 import { writeSummary } from './html-summary.js';
@@ -18,7 +19,6 @@ import {
   type Page,
   type Section,
   sectionsOf,
-  table,
   titled,
 } from './page.js';
 
@@ -39,7 +39,7 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
   const proof = writeBlocks(lead ? [lead] : []) + (isLeft ? '' : numbersTable);
   const summary = writeSummary(title, leading, isLeft ? numbersTable : '');
   const into = (section: Section, some: readonly Block[]) => some.map((block) => ({ ...block, section }));
-  const assumed = titled('Assumptions', assumptionTable(assumptions));
+  const assumed = titled('Assumptions', assumptionBlocks(assumptions));
   const sections = sectionsOf([...into('evidence', summary.rest), ...into('reproduce', assumed), ...blocks]);
   return htmlDocument(title, [
     '<section class="overview">',
@@ -58,15 +58,6 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
     '</section>',
   ]);
 }
-
-export const assumptionTable = (assumptions: readonly Assumption[]): Block[] =>
-  capped(
-    table(
-      ['Topic', 'Assumption'],
-      assumptions.map((each) => [scopedTopicOf(each), `${each.text} ${each.settings ?? ''}`.trim()]),
-    ),
-    Infinity,
-  );
 
 export const htmlDocument = (title: string, body: readonly string[]): string =>
   [

@@ -6,7 +6,7 @@
 import { formatCount } from '../../src/analysis/format.js';
 import { short } from '../charts/text.js';
 import { answerHtml, escapeHtml, remarkHtml, writeBlocks } from './html.js';
-import { checkText, distinctLabels, observedText, SIGNS, withUnitsJoined } from './overview.js';
+import { checkText, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
 import { type Block, blocksOf, type Check, type Remark, remarksOf } from './page.js';
 import { fitted } from './priority.js';
 
@@ -58,7 +58,7 @@ function brief(text: string): string {
 }
 
 const check = (each: Check): string =>
-  `<li><b class="sign ${each.verdict}" role="img" aria-label="${each.verdict}">${SIGNS[each.verdict]}</b>` +
+  `<li><b class="sign ${each.verdict}" role="img" aria-label="${each.verdict}">${signOf(each)}</b>` +
   `<code>${brief(checkText(each))}</code><span>${brief(observedText(each))}</span></li>`;
 
 const remark = (each: Remark): string =>

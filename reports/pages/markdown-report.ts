@@ -3,9 +3,9 @@
  * and how to reproduce it.
  */
 
-import { type Assumption, scopedTopicOf } from '../../src/analysis/results/assumption.js';
-import { escapeMarkdown, inlineCode, labelled, writeBlocks } from './markdown.js';
-import { stopped } from './overview.js';
+import type { Assumption } from '../../src/analysis/results/assumption.js';
+import { assumptionBlocks } from './assumptions.js';
+import { escapeMarkdown, writeBlocks } from './markdown.js';
 import { type Block, blocksOf, capped, leadingBlocks, type Page } from './page.js';
 
 const PICTURES_MAX = 3;
@@ -19,7 +19,7 @@ export function writeMarkdown({ title, blocks }: Page, assumptions: readonly Ass
       ...leading.filter(isText).flatMap(withRowsCapped),
       ...blocksOf(leading, 'chart').slice(0, PICTURES_MAX),
     ]),
-    ...(assumptions.length === 0 ? [] : ['### Assumptions', assumptionsMarkdown(assumptions)]),
+    ...(assumptions.length === 0 ? [] : ['### Assumptions', writeBlocks(assumptionBlocks(assumptions))]),
     '### How to reproduce',
     writeBlocks(blocksOf(leading, 'basis')),
   ];
@@ -30,13 +30,3 @@ const isText = ({ kind }: Block): boolean => kind !== 'chart' && kind !== 'basis
 
 export const withRowsCapped = (block: Block): Block[] =>
   block.kind === 'table' ? capped(block, ROWS_MAX) : [block];
-
-export const assumptionsMarkdown = (assumptions: readonly Assumption[]): string =>
-  assumptions
-    .map((each) => {
-      const { text, settings } = each;
-      const line =
-        `- ${labelled(scopedTopicOf(each), settings === undefined ? stopped(text) : text)}`.trimEnd();
-      return settings === undefined ? line : `${line} ${inlineCode(settings)}`;
-    })
-    .join('\n');

@@ -17,7 +17,7 @@ export const writeBlocks = (blocks: readonly Block[]): string =>
 const isListItem = (item: Block): boolean =>
   item.kind === 'remark' && item.role !== 'warning' && !item.isCommand;
 
-export const labelled = (label: string, text: string): string =>
+const labelled = (label: string, text: string): string =>
   `**${escapeMarkdown(label)}:** ${escapeMarkdown(text)}`;
 
 /** Escapes a line of plain text, so that nothing is interpreted as markup or HTML. */

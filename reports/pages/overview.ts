@@ -33,7 +33,7 @@ export interface Overview {
   /** One sentence that says what was found, with the numbers. */
   readonly answer: string;
   /** Facts that limit trust in the answer. They are the last lines that a writer cuts. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly (string | Hinted)[];
   readonly checks: readonly Check[];
   /** The main numbers, in a table that needs no key. */
   readonly numbers?: Numbers | undefined;
@@ -52,6 +52,8 @@ export interface Overview {
   readonly charts?: readonly ChartBlock[];
   readonly diagram?: ChartBlock | undefined;
 }
+
+export type Hinted = Pick<Remark, 'text' | 'fact'>;
 
 interface Numbers {
   readonly table: Table;
@@ -111,7 +113,12 @@ function textBlocks(overview: Overview): Block[] {
     ...(numbers === undefined ? [] : [always(rankedRows(numbers))]),
     ...ranked(
       'warnings',
-      warnings.map((text) => ({ kind: 'remark', role: 'warning', label: 'Warning', text })),
+      warnings.map((each) => ({
+        kind: 'remark',
+        role: 'warning',
+        label: 'Warning',
+        ...(typeof each === 'string' ? { text: each } : each),
+      })),
     ),
     ...ranked(
       'findings',
@@ -137,6 +144,10 @@ function rankedRows({ table, noun, keyRows = [] }: Numbers): Table {
 
 export const SIGNS: Readonly<Record<Verdict, string>> = { pass: '✓', fail: '✗', inconclusive: '?' };
 
+/** The sign of a check. If two designs have different verdicts, neither verdict stands for both. */
+export const signOf = ({ verdict, sides = [] }: Check): string =>
+  sides.some((side) => side !== null && side.verdict !== verdict) ? '≠' : SIGNS[verdict];
+
 /** Replaces the space between a number and its unit, so that no line breaks there. */
 export const withUnitsJoined = (text: string, space: string): string =>
   text.replace(/(?<=\d) (?=(%|[nµm]?s|min)(\W|$))/g, space);
@@ -155,6 +166,16 @@ export const remark = (label: string, text: string): Remark => ({
   label,
   text: sentence(text.startsWith(`${label}: `) ? text.slice(label.length + 2) : text),
 });
+
+/** A fact, followed by advice on the command line that a design document omits. */
+export const hinted = (fact: string, hint: string): Hinted => ({
+  text: `${sentence(fact)} ${stopped(hint)}`,
+  fact: sentence(fact),
+});
+
+/** A remark that is of use only to whoever runs the command. A design document omits it. */
+export const aside = (label: string, text: string): Remark => ({ ...remark(label, text), fact: null });
+
 export const command = (label: string, text: string): Remark => ({ label, text, isCommand: true });
 
 /** The text of a check, with a remark if it does not affect the verdict. */

@@ -81,6 +81,8 @@ export interface Check {
   readonly observed: string;
   /** What a screen shows in place of `observed`, because the answer above already states that. */
   readonly besideAnswer?: string;
+  /** In a comparison, the results of A and B. A design that lacks the expectation has null. */
+  readonly sides?: readonly ({ readonly verdict: Verdict; readonly observed: string } | null)[];
   /** Set for a condition under `observe`, which does not affect the verdict. */
   readonly isOptional?: true;
 }
@@ -89,6 +91,8 @@ export interface Remark {
   /** One or two words, such as `Cause`. */
   readonly label: string;
   readonly text: string;
+  /** What a design document says in place of `text`, which has advice on the command line. Null if it says nothing. */
+  readonly fact?: string | null;
   /** Set if the text is a command to copy, which is never wrapped. */
   readonly isCommand?: true;
   /** Command-line options that apply the advice in the text. They are shown below it, and are never wrapped. */

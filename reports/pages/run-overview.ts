@@ -9,10 +9,10 @@ import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { caveatText, formatterOf } from '../expectation-reason.js';
 import { reasonText, warningTexts } from '../reason-text.js';
-import { steadinessText } from '../steadiness-text.js';
+import { steadinessFact, steadinessText } from '../steadiness-text.js';
 import { adviceRemarks } from './advice.js';
 import { measuredCell } from './metric-cells.js';
-import { basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { aside, basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import type { Check } from './page.js';
 import { type Drawn, questionText, right, table } from './page.js';
 import { answerOf, type Judged, violationOf } from './run-answer.js';
@@ -33,7 +33,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const evidence = isWitnessed && `${lost} ${context}`.trim();
   const isAdvice = verdict === 'inconclusive' && rest !== '';
   const replay = verdict === 'fail' && failure ? [command('Replay', failure.replay)] : [];
-  const next = isAdvice ? [remark('Next', rest)] : adviceRemarks(result);
+  const next = isAdvice ? [aside('Next', rest)] : adviceRemarks(result);
   const diagram = system.find(({ name }) => name === 'system-graph');
   const breakdown = system.filter(({ name }) => name === 'critical-path');
   // Without faults, the critical path is the best explanation of a latency.
@@ -43,7 +43,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     question: questionText(result, result.settings),
     verdict,
     answer,
-    warnings: warningsOf(data, reason).map(sentence),
+    warnings: warningsOf(data, reason),
     checks: checksOf(data),
     numbers: clientTable(data),
     findings: [
@@ -61,7 +61,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
 }
 
 /** Warns about problems that no expectation covers, and about metrics that do not describe a steady state. */
-function warningsOf({ result }: ReportData, answered: Reason | undefined): string[] {
+function warningsOf({ result }: ReportData, answered: Reason | undefined): Overview['warnings'] {
   const { reasons, steadiness } = result;
   // If a run fails because a resource is exhausted, a longer run would only refine the numbers.
   const isOverloaded =
@@ -77,10 +77,11 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): strin
     (reason) => reason !== answered && reason.kind !== 'expectation' && !repeatsSteadiness(reason),
   );
   return [
-    ...others.map(reasonText),
-
-    ...(warnsOfSteadiness ? [steadinessText(steadiness)] : []),
-    ...warningTexts(result),
+    ...others.map(reasonText).map(sentence),
+    ...(warnsOfSteadiness
+      ? [{ text: sentence(steadinessText(steadiness)), fact: sentence(steadinessFact(steadiness)) }]
+      : []),
+    ...warningTexts(result).map(sentence),
   ];
 }
 

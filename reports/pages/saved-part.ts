@@ -7,7 +7,7 @@ import { type Block, blocksOf } from './page.js';
 export const PART_FILE = 'blocks.json';
 
 /** Increases with each incompatible change to blocks. */
-const FORMAT = 1;
+const FORMAT = 2;
 
 /** The checksum stands in for a schema: only what this version has written is read back. */
 const checksumOf = (part: unknown): number => hashOf(JSON.stringify([FORMAT, part]));

@@ -10,14 +10,14 @@ import { hasVariantsOnly, variantsAnswer } from '../charts/sweep-outcomes.js';
 import { pointsDone, settingsInSentence, settingsText } from '../charts/sweep-variants.js';
 import { counted, listed } from '../charts/text.js';
 import { firstReasonText, warningTexts } from '../reason-text.js';
-import { command, type Overview, remark, sentence, worstFirst } from './overview.js';
+import { command, hinted, type Overview, remark, sentence, worstFirst } from './overview.js';
 import type { Check } from './page.js';
 import { namingParameters, numbersOf } from './sweep-numbers.js';
 
 const NAMED_MAX = 2;
 const FINDINGS_MAX = 2;
 
-const ONE_RUN = 'Some verdicts rest on one run, without an interval. Use --runs 5 or more';
+const ONE_RUN = hinted('Some verdicts rest on one run, without an interval', 'Use --runs 5 or more');
 
 /**
  * @param found the findings of the charts, most important first
@@ -63,7 +63,7 @@ export function sweepOverview(
 
       ...steadinessWarnings(result),
       ...familyWarnings(result),
-    ].map(sentence),
+    ].map((each) => (typeof each === 'string' ? sentence(each) : each)),
     checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? failed : undefined),
     numbers: points.length === 0 ? undefined : numbersOf(result),
     findings: [
@@ -93,7 +93,7 @@ const leadOf = (result: SweepResult, { at }: SweepPoint): string =>
     ? `With ${settingsInSentence(result, namingParameters(result), at)}`
     : `At ${settingsText(result, namingParameters(result), at, true)}`;
 
-function steadinessWarnings(result: SweepResult): string[] {
+function steadinessWarnings(result: SweepResult): Overview['warnings'] {
   const { points } = result;
   const count = (kind: string) => points.filter(({ steadiness }) => steadiness?.kind === kind).length;
   const at = (kind: string) =>
@@ -108,7 +108,7 @@ function steadinessWarnings(result: SweepResult): string[] {
     count('growing') > 0 &&
       `${at('growing')} a backlog keeps growing, so the results depend on the run length`,
     count('too short') > 0 &&
-      `${at('too short')} the runs are too short to measure latency. Use --set duration=${needs}s`,
+      hinted(`${at('too short')} the runs are too short to measure latency`, `Use --set duration=${needs}s`),
   ].filter((text) => text !== false);
 }
 

@@ -8,7 +8,7 @@ import { formatCount } from '../../src/analysis/format.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
 import { CHAIN_TITLE } from './chain.js';
-import { checkText, command, distinctLabels, observedText, SIGNS, withUnitsJoined } from './overview.js';
+import { checkText, command, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
 import {
   type Block,
   blocksOf,
@@ -123,7 +123,7 @@ function checkLines(checks: readonly Check[], { width, paint, isWhole }: Writing
             ...wrapped(text, room, linesMax),
             ...wrapped(observed, room - INDENT.length, linesMax).map((line) => INDENT + line),
           ];
-    const sign = toneOf(check.verdict, paint)(SIGNS[check.verdict]);
+    const sign = toneOf(check.verdict, paint)(signOf(check));
     return lines.map((line, y) => `${INDENT}${y === 0 ? sign : ' '} ${line}`);
   });
 }

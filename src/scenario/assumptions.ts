@@ -1,4 +1,4 @@
-/** Lists what a scenario assumes, in the notation of scenario files, for the readers of a report. */
+/** Lists what a scenario assumes for the readers of a report. */
 
 import { formatCount, formatDuration } from '../analysis/format.js';
 import type { Assumption } from '../analysis/results/assumption.js';
@@ -29,10 +29,10 @@ export function assumptionsOf(
   return [
     ...(varied === undefined
       ? []
-      : [{ topic: 'Varied', text: `${varied}. The other entries describe the scenario file.` }]),
+      : [{ topic: 'Varied', lines: [`${varied}. The other entries describe the scenario file.`] }]),
     ...clients.map((group) => {
       const { history: _, object: __, ...tree } = clientTree(group, scenario, models);
-      return { topic: `Load from ${group.name}`, text: '', settings: inline(tree) };
+      return { topic: `Load from ${group.name}`, lines: linesOf(tree) };
     }),
     ...nodes.map((group) => {
       const model = models.get(group.model);
@@ -40,22 +40,31 @@ export function assumptionsOf(
       const defaults =
         model && nodeTree({ ...group, params: defaultSettings(model) }, models, countOf).params;
       const changed = entriesOf(params).filter(
-        ([name, value]) => !entriesOf(defaults).some((each) => inline(each) === inline([name, value])),
+        ([name, value]) =>
+          !entriesOf(defaults).some((each) => JSON.stringify(each) === JSON.stringify([name, value])),
       );
-      const settings = inline({ ...Object.fromEntries(changed), ...rest });
-      const text = `${group.count} × ${group.model} with`;
-      const topic = `Nodes of ${group.name}`;
-      return settings === '' ? { topic, text: `${text} default parameters` } : { topic, text, settings };
+      const lead = `${group.count} × ${group.model}`;
+      return {
+        topic: `Nodes of ${group.name}`,
+        lines: linesOf({ ...Object.fromEntries(changed), ...rest }, lead),
+      };
     }),
     ...regionsOf(scenario),
     networkOf(scenario),
-    { topic: 'Faults', text: faultsText(scenario) },
-    { topic: 'Duration', text: durationText(scenario) },
+    { topic: 'Faults', lines: [faultsText(scenario)] },
+    { topic: 'Duration', lines: [durationText(scenario)] },
     ...used.flatMap(({ name, leavesOut }) =>
-      leavesOut ? [{ topic: `The model ${name} leaves out`, text: leavesOut }] : [],
+      leavesOut ? [{ topic: name, lines: clausesOf(leavesOut), isOmission: true as const }] : [],
     ),
   ];
 }
+
+/** Splits a text at the full stops and semicolons outside parentheses, and quotes what it marks as code. */
+const clausesOf = (text: string): string[] =>
+  text
+    .replace(/`([^`]*)`/g, '“$1”')
+    .replace(/\.$/, '')
+    .split(/(?:; |\. (?=[A-Z]))(?![^(]*\))/);
 
 const PAIRS_MAX = 10;
 
@@ -67,7 +76,7 @@ function regionsOf({ regions }: Scenario): Assumption[] {
   );
   const more = times.length > PAIRS_MAX ? `, and ${times.length - PAIRS_MAX} more` : '';
   const rtts = times.length === 0 ? '' : `. Round trips: ${times.slice(0, PAIRS_MAX).join(', ')}${more}`;
-  return [{ topic: 'Regions', text: sizes.join(', ') + rtts }];
+  return [{ topic: 'Regions', lines: [sizes.join(', ') + rtts] }];
 }
 
 function networkOf({ network }: Scenario): Assumption {
@@ -79,12 +88,14 @@ function networkOf({ network }: Scenario): Assumption {
   const text = length === 0 ? '' : `${formatCount(length, 'link rule')}, and for all other links`;
   return {
     topic: 'Network',
-    text,
-    settings: inline({
-      latency,
-      ...Object.fromEntries(own),
-      ...(network.zoneLatency !== undefined && { zoneLatency: durationNotation(network.zoneLatency) }),
-    }),
+    lines: linesOf(
+      {
+        latency,
+        ...Object.fromEntries(own),
+        ...(network.zoneLatency !== undefined && { zoneLatency: durationNotation(network.zoneLatency) }),
+      },
+      text,
+    ),
   };
 }
 
@@ -100,12 +111,26 @@ const durationText = ({ duration, warmUp }: Scenario): string =>
 const entriesOf = (tree: Tree): (readonly [string, Tree])[] =>
   Object.entries(tree ?? {}).filter(([, value]) => value !== undefined);
 
-/** Writes a tree on one line, such as `threads: 32, calls: { db: { timeout: 1s } }`. */
-function inline(tree: Tree, isNested = false): string {
-  if (typeof tree !== 'object' || tree === null) return String(tree);
-  if (Array.isArray(tree)) return `[${tree.map((each) => inline(each, true)).join(', ')}]`;
-  const text = entriesOf(tree)
-    .map(([name, value]) => `${name}: ${inline(value, true)}`)
-    .join(', ');
-  return isNested ? `{ ${text} }` : text;
+const isNested = (tree: Tree): boolean => typeof tree === 'object' && tree !== null;
+
+/** The plain values share the first line with `lead`. Each mapping, and each operation or call in one, gets a line. */
+function linesOf(tree: Tree, lead = ''): string[] {
+  const plain = entriesOf(tree).filter(([, value]) => !isNested(value));
+  const nested = entriesOf(tree).flatMap(([name, value]) => {
+    if (!isNested(value)) return [];
+    return Array.isArray(value) || !entriesOf(value).every(([, each]) => isNested(each))
+      ? `${name}: ${inline(value)}`
+      : entriesOf(value).map(([key, each]) => `${name}, ${key}: ${inline(each)}`);
+  });
+  const first = [lead, ...plain.map(([name, value]) => `${name}: ${value}`)].filter(Boolean).join('; ');
+  return first === '' ? nested : [first, ...nested];
+}
+
+/** Writes a tree on one line, such as `call cache, if missing: (call db, call cache.fill)`. */
+function inline(tree: Tree, isInner = false): string {
+  if (!isNested(tree)) return String(tree);
+  const parts = Array.isArray(tree)
+    ? tree.map((each) => inline(each, true))
+    : entriesOf(tree).map(([name, value]) => `${name}: ${inline(value, true)}`);
+  return isInner && parts.length > 1 ? `(${parts.join(', ')})` : parts.join(', ') || 'none';
 }

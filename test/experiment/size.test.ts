@@ -166,6 +166,24 @@ test('the nearest failure chooses the metric if the runs of the next cheaper val
   expect(briefReason(steps[1]!, { slo: below10.text })).toBe('runs too short');
 });
 
+test('a bound that is only undecided at the next cheaper value yields to the bound that fails beyond it', async () => {
+  const range = { from: 1, to: 4, whole: true, precision: 0, open: false };
+  const { tried } = await size({ took: (value) => (value < 3 ? 50 : 5) }, { range }, [rarely, below10]);
+  const at = (verdict: string) => tried.find(({ evaluation }) => evaluation.verdict === verdict)!;
+  const verdict = 'inconclusive' as const;
+  const bounds = at('pass').evaluation.bounds.map((each, i) => (i === 0 ? { ...each, verdict } : each));
+  const next = { ...at('pass'), number: 2, evaluation: { ...at('pass').evaluation, verdict, bounds } };
+  const decidingWith = (...beyond: typeof tried) =>
+    outcomeOf(
+      { goal: 'smallest', answer: 3, nextCheaper: 2 },
+      [...beyond, next, { ...at('pass'), number: 3 }],
+      (number) => ({ text: String(number), number }),
+      { goal: 'smallest', goalByDefault: 'smallest' },
+    ).deciding;
+  expect(decidingWith({ ...at('fail'), number: 1 })).toBe(below10.text);
+  expect(decidingWith()).toBe(rarely.text);
+});
+
 test('a value fails if its whole interval misses a bound, however many other bounds there are', async () => {
   const range = { from: 1, to: 1, whole: true, precision: 0, open: false };
   const loose = [80, 90].map((limit) =>

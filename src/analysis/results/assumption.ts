@@ -5,11 +5,8 @@ export interface Assumption {
   readonly topic: string;
   /** The part of the result that it applies to, such as the design `A`. By default, it applies to all. */
   readonly scope?: string;
-  /** May be empty if there are settings. */
-  readonly text: string;
-  /** Values that are shown after `text`, in the notation of scenario files. */
-  readonly settings?: string;
+  /** The statement, in parts that are each shown on a line. */
+  readonly lines: readonly string[];
+  /** Set if `topic` is a model, and `lines` say what it leaves out. */
+  readonly isOmission?: true;
 }
-
-export const scopedTopicOf = ({ topic, scope }: Assumption): string =>
-  scope === undefined ? topic : `${topic} (${scope})`;

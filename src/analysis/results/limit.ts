@@ -89,6 +89,9 @@ export const limitResult = record('Output of foretell limit. All loads are in th
   burst_s: number(
     'The length of the load, if it is a burst. The design may not sustain it for longer.',
   ).exactOptional(),
+  hasTimedFaults: mark(
+    'Present if a fault begins during the runs. Utilisations are then those of the busiest time window.',
+  ),
   resources: list('The resources at the limit, the busiest first.', resource),
   overloads: list('The overload tests. Empty if no limit was found, or if the load is a burst.', overload),
   needs: needs.exactOptional(),

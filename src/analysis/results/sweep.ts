@@ -220,8 +220,8 @@ export const sizingStep = record('A value that was tried.', {
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   failed: number('Share of the operations that did not succeed, if there are any.').exactOptional(),
+  cost: number('The mean cost of the whole system, in costUnit, if the scenario has prices.').exactOptional(),
   runs: count('Number of runs.'),
-
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
   ...circumstances,
@@ -234,6 +234,10 @@ export const sizingResult = record('Output of foretell size.', {
   parameter: record('What was varied.', parameter),
   slo: text('The SLO that must be met.'),
   expected: texts('The other expectations in the file, which must also pass.').exactOptional(),
+  requirements: texts(
+    'The bounds of slo and the entries of expected. Present only if there are more than two.',
+  ).exactOptional(),
+  costUnit: text('Unit of the costs, such as $/month, if the scenario has prices.').exactOptional(),
   unevaluated: texts(
     'Expectations of the file that could not be evaluated, each with the reason.',
   ).exactOptional(),

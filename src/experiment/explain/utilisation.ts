@@ -32,14 +32,16 @@ interface Used {
  * @param metrics at the limit
  * @param beyond metrics of the loads that failed, which show the capacity of plain queues
  * @param load the load at the limit, if known
+ * @param isAtPeak whether to use the busiest time window even under a constant load, as for a passing fault
  */
 export function resourcesOf(
   scenario: Scenario,
   metrics: Metrics,
   beyond: readonly Metrics[],
   load: number | undefined,
+  isAtPeak = false,
 ): readonly Resource[] {
-  const hasPeak = changeOf({ ...scenario, faults: [], nodes: [] }) !== undefined;
+  const hasPeak = isAtPeak || changeOf({ ...scenario, faults: [], nodes: [] }) !== undefined;
   const all = relevantResources(scenario, metrics)
     .map((resource, _, resources): Used => {
       const share = utilisationOf(resource);

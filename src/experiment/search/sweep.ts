@@ -51,6 +51,12 @@ export function labelsOf(paths: readonly string[], groups: Groups = []): readonl
 
 const LONGEST_LABEL = 10;
 
+/** A setting in words, such as `lb attempts = 2` or `no faults`. */
+export function settingText({ path, value }: { readonly path: string; readonly value: string }): string {
+  const label = wordsOf(path, []).words.join(' ');
+  return value === '[]' ? `no ${path.includes('.') ? label : path}` : `${label} = ${value}`;
+}
+
 /** The informative words of a path, and the minimum number of them for a label. */
 function wordsOf(
   path: string,

@@ -11,6 +11,7 @@ import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Advised } from '../../analysis/results/advice.js';
 import type { Experiment } from '../../experiment/experiment.js';
+import { settingText } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import { datasetsIn } from '../../scenario/family.js';
@@ -23,6 +24,7 @@ import { type Content, pointTo, writeFile } from '../files/read-write.js';
 import { send } from '../mcp/messages.js';
 import { published } from './published.js';
 import { type RunnerOptions, wasCutShort } from './runner.js';
+import { settingsOf } from './settings.js';
 
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, Content>;
@@ -189,7 +191,7 @@ export const versionOf = (source: ScenarioFile): ScenarioVersion => ({
 
 export const originOf = (sources: readonly ScenarioFile[], overrides: readonly string[] = []) => ({
   scenarios: sources.map(versionOf),
-  overrides,
+  overrides: settingsOf(overrides).map(settingText),
 });
 
 /** Hashes the parts to a name of 12 hex digits. */

@@ -43,17 +43,17 @@ test('a document has each answer, one diagram, each assumption once, and the com
   expect(markdown.match(/^## \d.*/gm)).toEqual([
     '## 1\\. Is the shop fast enough?',
     expect.stringContaining('(B) differ from'),
-    '## 3\\. Is the shop fast enough? (with clients.users.arrivals=poisson(60/s))',
+    '## 3\\. Is the shop fast enough? (with users arrivals = poisson(60/s))',
   ]);
   const charts = Array.from(markdown.matchAll(/\]\((charts\/.*)\)/g), ([, path]) => path!);
   expect(charts.map((path) => path.includes('system-graph'))).toEqual([true, false, false, false]);
   for (const path of charts) expect(read(`out/report/${path}`)).toMatch(/^<svg/);
-  expect(markdown.match(/^- \*\*(Load|Nodes)[^*]*/gm)).toEqual([
-    '- **Load from users:',
-    '- **Load from users (answer 3):',
-    '- **Nodes of api:',
-    '- **Nodes of db:',
-    '- **Nodes of db (answer 2 in design B):',
+  expect(markdown.match(/(?<=^\| )(Load|Nodes).*?(?= \|)/gm)).toEqual([
+    'Load from users',
+    'Load from users (answer 3)',
+    'Nodes of api',
+    'Nodes of db',
+    'Nodes of db (answer 2 in design B)',
   ]);
   expect(markdown.match(/^foretell \w+/gm)).toEqual(['foretell run', 'foretell compare', 'foretell run']);
   expect(countIn(read('out/report/report.html'), '<img')).toBe(charts.length);

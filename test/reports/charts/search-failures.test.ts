@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { labelledAxis, timeAxis, unitAxis } from '../../../reports/charts/axes.js';
 import { limit } from '../../../reports/charts/limit.js';
 import { VERDICTS } from '../../../reports/charts/search-panel.js';
-import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
+import { sizing as sizingChart, sizingHeadline } from '../../../reports/charts/sizing.js';
 import type { LimitResult } from '../../../src/analysis/results/limit.js';
 import type { SizingStep } from '../../../src/analysis/results/sweep.js';
 import { sizing } from '../pages/fixture-decisions.js';
@@ -26,6 +26,15 @@ test('a value that fails without a metric has a mark, and its failed operations 
   expect(rowsIn(spec, 'verdict')).toContainEqual({ x: first!.number, verdict: VERDICTS.fail.label });
   expect(rowsIn(spec, 'failed')).toContainEqual({ x: first!.number, failed: 0.4 });
   expect(rowsIn(sizingChart.spec(base), 'failed')).toEqual([]);
+});
+
+test('a title that would be cut off does not spell out the SLO', () => {
+  const expected = ['availability(users) > 99.9% in every 10s', 'p99(administrators) < 600ms in every 10s'];
+  expect(sizingHeadline({ ...base, expected })).toMatch(/meets the SLO$/);
+  const requirements = [base.slo, ...expected];
+  expect(sizingHeadline({ ...base, expected, requirements })).toContain(
+    `${base.slo} and the rest of the SLO`,
+  );
 });
 
 test('a search in which every value fails without a metric still has a chart', () => {

@@ -83,7 +83,6 @@ test('a comparison names both sides and every metric', async () => {
   const text = reportText(report);
   for (const part of [
     '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms versus 225 ms',
-    '6 of 9 metrics differ significantly.',
     'nodes.desk.params.queues=one for all',
     '| p99 latency of users | 225 ms | 146 ms | −79.6 ms (−86.5 to −72.8 ms) | lower |',
     'digest of B',

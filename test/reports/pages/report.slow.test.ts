@@ -70,11 +70,11 @@ test('a passing report shows no failure', () => {
 });
 
 test('report.md has the answer, at most three pictures, the assumptions and the command, in this order', async () => {
-  const assumptions = [{ topic: 'Faults', text: 'none' }];
+  const assumptions = [{ topic: 'Faults', lines: ['none'] }];
   const report = await renderReport(smallRun(), { assumptions });
   const page = text(report, 'report.md');
   expect(page).toMatch(
-    /^## .*\*\*Answer \(FAIL\):\*\* .*\(charts\/operations\.svg\).*### Assumptions\n\n- \*\*Faults:\*\* none\..*### How to reproduce.*foretell run /s,
+    /^## .*\*\*Answer \(FAIL\):\*\* .*\(charts\/operations\.svg\).*### Assumptions\n\n.*\| Faults \| none \|.*### How to reproduce.*foretell run /s,
   );
   expect(page.match(/^!\[/gm)).toHaveLength(3);
   expect([...report.files.keys()].filter((path) => path.endsWith('.svg')).length).toBeGreaterThan(3);

@@ -22,7 +22,15 @@ import {
   type TestedValue,
   unevaluatedIn,
 } from '../size/outcome.js';
-import { durationSettings, type Loss, RUNS_MAX, rerunOf, type Sizing, TOLERANCE } from '../size/run.js';
+import {
+  durationSettings,
+  type Loss,
+  RUNS_MAX,
+  rerunOf,
+  type Sizing,
+  sloFields,
+  TOLERANCE,
+} from '../size/run.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import { createDesignSearch, type Design, type DesignSearch, type Exclusion, type Trial } from './search.js';
@@ -100,10 +108,9 @@ export async function findCheapest(
     version: runner.version,
     seeds: seeds.slice(0, Math.max(...trials.map(({ evaluation }) => evaluation.runs))),
     file,
-    slo: slo.join(' and '),
+    ...sloFields(slo, expected),
     confidence,
     tolerance,
-    ...(expected.length > 0 && { expected }),
     ...(left.length > 0 && { unevaluated: left }),
     ...(surviving && { surviving }),
     ...(worstPlace && { worstPlace }),

@@ -74,6 +74,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
   const isKnown =
     !ofLoad || chosen === undefined || found.nextCheaper?.verdict === 'fail' || isBracketed(found);
+  const hasTimedFaults = ofLoad && scenario.faults.some(({ at }) => at > 0);
   let result: LimitResult = {
     ...found,
     ...(isKnown && (await bottleneckOf(sizing, sized, runner))),
@@ -85,6 +86,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       ...(ofLoad ? loadNotes(scenario, load!) : []),
     ],
     load: load === undefined ? null : { unit: load.unit, stated: load.stated, held: null },
+    ...(hasTimedFaults && { hasTimedFaults }),
     resources: [],
     overloads: [],
   };
@@ -96,7 +98,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
     const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
       evaluated.verdict === 'fail' ? evaluated.metrics : [],
     );
-    const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
+    const resources = resourcesOf(scenario, metrics, beyond, held?.stated, hasTimedFaults);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     const daily = ofLoad && dailyLoadOf(loaded.scenario, held);
     if (daily) result = { ...result, daily };
@@ -173,8 +175,6 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
     scenario.nodes.some(({ lifecycle }) => lifecycle) &&
       'Groups that change size begin every run at their initial count. If they must still grow after the warm-up, that period counts towards the SLO',
-    scenario.faults.some(({ at }) => at > 0) &&
-      'The search for the limit includes all faults in the file. The overload tests include only faults that last for the whole run. Use --set faults=[] to omit all faults',
   ].filter((note) => note !== false);
 }
 

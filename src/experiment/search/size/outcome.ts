@@ -1,9 +1,11 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
+import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
 import { greatest } from '../../../kernel/collect.js';
+import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { contradiction } from './bracket.js';
 import type { BoundResult, SizeEvaluation } from './evaluate.js';
 import { bestSoFar, type Found, type Goal } from './search.js';
@@ -90,16 +92,22 @@ export function outcomeOf(
 export const verdictsOf = (tried: readonly TestedValue[]) =>
   tried.map(({ number, evaluation, leaning }) => ({ number, verdict: leaning ?? evaluation.verdict }));
 
-/** Runs that were too short leave all bounds undecided. The nearest failure beyond them then shows which bound decides. */
+/**
+ * The value that shows which bound decides. A bound may be undecided at the next value only because its metric is noisy
+ * or the runs were too short, so it decides only if the nearest failure beyond does not point to another bound.
+ */
 function telling(
   next: TestedValue | undefined,
   goal: Goal,
   tried: readonly TestedValue[],
 ): TestedValue | undefined {
-  if (next?.evaluation.longer === undefined) return next;
+  if (next === undefined || next.evaluation.verdict === 'fail') return next;
   const beyond = ({ number }: TestedValue) => (goal === 'largest' ? 1 : -1) * (number - next.number);
   const failed = tried.filter((each) => each.evaluation.verdict === 'fail' && beyond(each) > 0);
-  return greatest(failed, (each) => -beyond(each));
+  const nearest = greatest(failed, (each) => -beyond(each));
+  const fails = nearest?.evaluation.bounds.map(({ verdict }) => verdict === 'fail') ?? [];
+  const isAnother = fails.includes(true) && !fails[decidingBound(next, tried)];
+  return isAnother || next.evaluation.longer !== undefined ? nearest : next;
 }
 
 /** The index of the bound that the next cheaper value violates or, if it violates none, of the bound that changes most. */
@@ -143,6 +151,7 @@ export function step(
   describe: Describe,
 ): SizingStep {
   const { verdict, reasons, bounds, runs, load, busiest, failed } = evaluation;
+  const bills = costsIn(evaluation.costs, WHOLE_SYSTEM);
   const costs = verdict === 'fail' ? [] : overBudget(evaluation);
   const { value, ciLow, ciHigh, missing, at_least_ms, succeeded } = shownMetric(
     bounds[deciding]!,
@@ -163,6 +172,7 @@ export function step(
     load,
     ...(busiest[0] && { resource: `${busiest[0].group} ${busiest[0].name}` }),
     ...(failed > 0 && { failed }),
+    ...(bills.some((bill) => bill > 0) && { cost: estimateCost(bills).value }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };

@@ -1,10 +1,12 @@
 /** Sizing: varies one number of a scenario to find the smallest or largest value that meets the bounds. */
+import { costUnit } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { listed, quoted } from '../../../kernel/text.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { AnyModel } from '../../../model/model.js';
+import { currencyIn } from '../../../scenario/price.js';
 import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -127,6 +129,7 @@ export async function runSizing(
   ];
   const expected = base.scenario.expect.slice(slo.length).map(({ text }) => text);
   const unevaluated = [...(request.unevaluated ?? []), ...(outcome.unevaluated ?? [])];
+  const currency = currencyIn(base.scenario.nodes);
   const result: SizingResult = {
     kind: 'sizing',
     scenario,
@@ -135,8 +138,8 @@ export async function runSizing(
     seeds: seeds.slice(0, Math.max(...outcome.steps.map(({ runs }) => runs))),
     file,
     parameter,
-    slo: slo.join(' and '),
-    ...(expected.length > 0 && { expected }),
+    ...sloFields(slo, expected),
+    ...(currency && { costUnit: costUnit(currency) }),
     ...(surviving && { surviving }),
     ...(interrupted && { interrupted }),
     confidence,
@@ -151,6 +154,13 @@ export async function runSizing(
   };
   return { result, undecided, interrupted, tried, chosen };
 }
+
+/** The fields of a result that say what a value must meet. */
+export const sloFields = (slo: readonly string[], expected: readonly string[]) => ({
+  slo: slo.join(' and '),
+  ...(expected.length > 0 && { expected }),
+  ...(slo.length + expected.length > 2 && { requirements: [...slo, ...expected] }),
+});
 
 /** The setting that replaces the duration of the scenario, if a value needs longer runs. */
 export const durationSettings = (duration: Duration | undefined): Setting[] =>

@@ -1,0 +1,87 @@
+/** What a design document says to readers who do not run the commands. */
+import { expect, test } from 'vitest';
+import { withCheckTable } from '../../../reports/pages/check-table.js';
+import {
+  comparisonOverview,
+  limitOverview,
+  sizingOverview,
+} from '../../../reports/pages/decision-overviews.js';
+import { writeDocument } from '../../../reports/pages/document.js';
+import { type Overview, resultPage, signOf } from '../../../reports/pages/overview.js';
+import { blocksOf } from '../../../reports/pages/page.js';
+import type { ExpectationResult } from '../../../src/analysis/results/result.js';
+import { resourcesOf } from '../../../src/experiment/explain/utilisation.js';
+import { settingText } from '../../../src/experiment/search/sweep.js';
+import { evaluated } from '../../support/evaluated.js';
+import { comparison, sizing } from './fixture-decisions.js';
+
+const pageOf = (overview: Overview) => resultPage('Title', overview, { charts: [], missing: [] }, {});
+
+test('a document keeps the fact of a warning, and omits its advice on options', () => {
+  const search = { ...sizing(), kind: 'limit', load: null, resources: [], overloads: [] } as const;
+  const page = pageOf({
+    ...limitOverview({ ...search, hasTimedFaults: true }),
+    steps: [{ label: 'Next', text: 'Add a node.', options: '--set nodes.api.count=4' }],
+  });
+  const [warning] = blocksOf(page.blocks, 'remark');
+  const part = { ...page, version: '1', scenarios: [], overrides: [], assumptions: [] };
+  expect(warning!.text).toContain('--set');
+  for (const text of writeDocument('Title', [part], () => undefined).values()) {
+    expect(text).toContain(warning!.fact);
+    expect(text).toContain('Add a node.');
+    expect(text).not.toContain('--set');
+  }
+});
+
+test.each([
+  ['nodes.lb.params.attempts', '2', 'lb attempts = 2'],
+  ['faults', '[]', 'no faults'],
+])('a heading gives the setting %s in words', (path, value, text) => {
+  expect(settingText({ path, value })).toBe(text);
+});
+
+test.each([
+  ['fail', 'pass', '≠'],
+  ['fail', 'fail', '✗'],
+] as const)('a comparison gives each design its own verdict: %s and %s', (a, b, sign) => {
+  const base = comparison();
+  const side = (verdict: string) => ({
+    ...base.a,
+    expectations: [{ text: 'e', verdict } as ExpectationResult],
+  });
+  const overview = comparisonOverview({ ...base, a: side(a), b: side(b) });
+  const [checks] = blocksOf(withCheckTable(pageOf(overview).blocks), 'table');
+  expect(checks!.rows[0]!.map(({ verdict }) => verdict)).toEqual([undefined, a, b]);
+  expect(signOf(overview.checks[0]!)).toBe(sign);
+});
+
+test('a search has a column for each bounded metric, and for the cost if there are prices', () => {
+  const base = sizing();
+  const bound = (text: string, name: string, value: number) =>
+    ({ text, metric: { name, value, unit: 'ms' } }) as ExpectationResult;
+  const expectations = [
+    bound('lag < 3s', 'lag', 12),
+    bound(base.slo, 'p99', 50),
+    bound('p99 < 1s', 'p99', 50),
+  ];
+  const steps = base.steps.map((step) => ({ ...step, expectations, cost: 100 * step.number }));
+  const { columns, rows } = sizingOverview({ ...base, steps, costUnit: '$/month' }).numbers!.table;
+  expect(columns.slice(2, -1).map(({ title }) => title)).toEqual(['lag < 3s', 'Cost']);
+  expect(rows[0]!.slice(2, -1).map(({ text }) => text)).toEqual(['12.0 ms', '$200/month']);
+  expect(sizingOverview(base).numbers!.table.columns).toHaveLength(3);
+});
+
+test('the utilisation at the peak is that during a fault', () => {
+  const { scenario, metrics } = evaluated(`
+duration: 20s
+warmUp: 1s
+nodes:
+  api: { model: service, params: { cores: 1, operations: [ compute 4ms ] } }
+clients:
+  users: { target: api, operations: { get: 100% }, arrivals: constant(50/s) }
+faults: [ { at: 8s, slow: api, by: 4, for: 3s } ]`);
+  const utilisation = (isAtPeak: boolean) =>
+    resourcesOf(scenario, metrics, [], undefined, isAtPeak)[0]!.utilisation;
+  expect(utilisation(true)).toBeCloseTo(0.8, 1);
+  expect(utilisation(false)).toBeCloseTo(0.3, 1);
+});
