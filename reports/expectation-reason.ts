@@ -111,6 +111,17 @@ export const dilutionTexts = (expectations: readonly ExpectationResult[] = []): 
     return `${text} is violated around ${during.join(' and ')}: ${found}. The rest of the run hides this. To check it, expect "${expectation}"`;
   });
 
+/** Warns of each bound on one stage that leaves out the backlog of an earlier stage. */
+export const earlierBacklogTexts = (expectations: readonly ExpectationResult[] = []): string[] =>
+  expectations.flatMap(({ text, earlierBacklog }) => {
+    if (earlierBacklog === undefined) return [];
+    const { stage, group, resource, longest, delay_s, isGrowing } = earlierBacklog;
+    const size = isGrowing
+      ? 'keeps growing'
+      : `reaches ${formatCount(Math.round(longest), 'item')}, the arrivals of ${formatDuration(delay_s * SECOND)}`;
+    return `${text} covers only the last stage. Before it, the backlog at ${resource} of ${group} ${size}. To include that wait, bound ${stage}.end-to-end`;
+  });
+
 const FORMATS: Readonly<Record<string, (value: number, digits?: number) => string>> = {
   ms: (value, digits) => formatDuration(value * 1e6, digits),
   ratio: formatRatio,

@@ -5,7 +5,7 @@ import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { SECOND } from '../src/kernel/time.js';
-import { dilutionTexts, expectationReasonText } from './expectation-reason.js';
+import { dilutionTexts, earlierBacklogTexts, expectationReasonText } from './expectation-reason.js';
 import { exemptText, growingReasonText, unclearTrendText } from './steadiness-text.js';
 
 export function reasonText(reason: Reason): string {
@@ -97,6 +97,7 @@ export const warningTexts = ({
   expectations,
 }: Pick<SweepPoint, 'notes' | 'steadiness' | 'expectations'>): string[] => [
   ...dilutionTexts(expectations),
+  ...earlierBacklogTexts(expectations),
   ...warningsIn(notes),
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];

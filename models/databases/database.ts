@@ -162,9 +162,11 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
   const protocolGroup = group as unknown as MonitoredGroup<LeaderFollower>;
   const protocol = withLag(protocolMonitor(protocolGroup), protocolGroup, lagView);
   const seenSteps = new Map<NodeId, number>();
+  let latest: State['contents'] | undefined;
   return {
     hasNoRules: group.members.length === 1,
-    after(node, { log }, now) {
+    after(node, { log, relay, contents }, now) {
+      if (relay !== undefined) latest = contents;
       if (!(log instanceof StreamingLog) || seenSteps.get(node) === log.steps) return undefined;
       seenSteps.set(node, log.steps);
       return protocol.after(node, log.protocol, now);
@@ -173,6 +175,9 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
       seenSteps.delete(node);
       protocol.crashed?.(node, now);
     },
-    ended: (now) => protocol.ended?.(now),
+    ended(now) {
+      protocol.ended?.(now);
+      for (const { id } of latest?.outbox ?? []) group.measure('end-to-end', 0, { message: id });
+    },
   };
 }

@@ -1,6 +1,5 @@
 /** Operations that each node starts by itself at fixed times of its wall clock, as cron does. */
 import {
-  type CallResult,
   type Context,
   type Duration,
   defineChannel,
@@ -8,9 +7,9 @@ import {
   MILLISECOND,
   type Process,
   type Request,
-  type StepsByOperation,
   structured,
 } from '../../src/model/index.js';
+import { perform } from './service.js';
 
 /** The period of each scheduled operation. */
 export type Schedule = Readonly<Record<string, Duration>>;
@@ -100,19 +99,9 @@ export function* followSchedule(f: string, ctx: Ctx): Process {
 export function* runTick(request: Request, ctx: Ctx): Process {
   const tick = tickOf.of(request)!;
   ctx.emit(ticks, { ...tick, kind: 'started', wallClock: ctx.wallClock() });
-  const thread = yield* ctx.acquire('threads');
-  let result: CallResult | undefined;
-  if (thread !== undefined) {
-    result = yield* (ctx.params.operations as StepsByOperation)(request, ctx);
-    ctx.release('threads', thread, 'finished');
-  }
-  const error = result === undefined ? 'no thread was free' : result.ok ? undefined : String(result.error);
-  ctx.emit(ticks, {
-    ...tick,
-    kind: 'ended',
-    status: result?.ok ? 'ok' : (result?.status ?? 'failed'),
-    error,
-  });
+  const result = yield* perform(request, ctx);
+  const error = result.ok ? undefined : String(result.error);
+  ctx.emit(ticks, { ...tick, kind: 'ended', status: result.ok ? 'ok' : result.status, error });
 }
 
 /** Reports that a request has passed a step that only some nodes pass. Does nothing unless a schedule has started it. */

@@ -109,6 +109,19 @@ export const serviceDemand = (p: MeansOf<typeof serviceParams>, operation: strin
 export const serve = (request: Request, ctx: Ctx, caller?: Caller): Process =>
   new Serving(request, ctx, caller);
 
+const NO_THREAD = { ok: false, status: 'failed', error: 'no thread is free' } as const;
+
+/** Runs the steps for work that the node has begun itself, such as a record or a scheduled job, on a thread. */
+export function* perform(request: Request, ctx: Ctx): Process<CallResult> {
+  const { operations, threads }: Params = ctx.params;
+  const failure = ctx.begin(request);
+  if (failure !== undefined) return ctx.end(request, failure);
+  const thread = threads === Infinity ? 0 : yield* ctx.acquire('threads');
+  const result = thread === undefined ? NO_THREAD : yield* operations(request, ctx);
+  if (thread) ctx.release('threads', thread, 'finished');
+  return ctx.end(request, result);
+}
+
 const ANY_THREAD = {
   done: false,
   value: { kind: 'acquire', resource: 'threads', options: undefined },
@@ -141,7 +154,7 @@ class Serving implements Process {
         return { done: false, value: { kind: 'acquire', resource: 'threads', options } };
       }
       if (result === undefined) {
-        ctx.fail(request, 'no thread is free');
+        ctx.fail(request, NO_THREAD.error);
         return DONE;
       }
       this.thread = result as Ticket;

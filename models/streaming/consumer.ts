@@ -16,6 +16,7 @@ import {
   SECOND,
   scalable,
   share,
+  stageMeasures,
   startsOperations,
 } from '../../src/model/index.js';
 import { serve, serviceResources } from '../kit/service.js';
@@ -39,7 +40,11 @@ import { consumerDemand } from './demand.js';
 const ignore = () => {};
 
 const measures = {
-  done: elapsed(duration('time from publishing until the record is processed or the run ends')),
+  done: {
+    ...elapsed(duration('time from publishing until the record is processed or the run ends')),
+    isOfStage: true as const,
+  },
+  ...stageMeasures,
   'partition-lag': overTime(count('unprocessed records in the partition with the most')),
   redelivered: share('deliveries of a record that was delivered before'),
   rebalances: count('rebalances in a run, after the first assignment'),

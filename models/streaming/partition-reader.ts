@@ -2,10 +2,12 @@
 
 import {
   type Context,
+  type Duration,
   MILLISECOND,
   type NamedGroup,
   type NodeId,
   type Process,
+  type Request,
   SECOND,
 } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
@@ -55,4 +57,40 @@ export function* fetchRecords(
   const { offset, batches, highWatermark } = fetched;
   const records = batches.flatMap((batch) => batch.records.slice(Math.max(0, offset - batch.offset)));
   return { offset, records, highWatermark };
+}
+
+/** The ids begin below this number, which leaves the range above it to batches. */
+const IDS_FROM = -1e15;
+const PARTITIONS_MAX = 1e5;
+
+/** The id of the work on the records of a partition, which is never done twice at a time. See `ctx.begin`. */
+export const ownRequestId = (node: NodeId, partition: number): number =>
+  IDS_FROM - (node * PARTITIONS_MAX + partition);
+
+/**
+ * Spends the service time of the records of one fetch. Returns false, after a pause, if a fault has failed the work. The
+ * reader must then fetch the records again.
+ */
+export function* workOn(
+  { length: items }: readonly LogRecord[],
+  { partition, resource, service }: { partition: number; resource: string; service: Duration },
+  // biome-ignore lint/suspicious/noExplicitAny: this works for every model that has the resource
+  ctx: Context<any>,
+): Process<boolean> {
+  const id = ownRequestId(ctx.self, partition);
+  const request: Request = {
+    kind: 'request',
+    from: ctx.self,
+    id,
+    f: 'apply',
+    items,
+    session: 0,
+    sequence: 0,
+    operationSeed: 0,
+  };
+  const failure = ctx.begin(request);
+  if (failure === undefined && service > 0) yield* ctx.work(resource, service);
+  if (ctx.end(request, failure ?? { ok: true, value: null, degraded: false }).ok) return true;
+  yield* ctx.sleep(BACKOFF);
+  return false;
 }

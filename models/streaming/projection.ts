@@ -21,7 +21,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { type Change, changeIn } from '../messaging/api.js';
-import { askLeaders, BACKOFF, checkUpstream, fetchRecords, WAIT_MAX } from './partition-reader.js';
+import { askLeaders, BACKOFF, checkUpstream, fetchRecords, WAIT_MAX, workOn } from './partition-reader.js';
 import type { LogRecord, Metadata, PartitionName } from './protocol.js';
 
 const definitions = {
@@ -66,7 +66,7 @@ interface Projection {
   messages:
     | Request
     | { readonly kind: 'load' }
-    | { readonly kind: 'follow'; readonly partition: PartitionName };
+    | { readonly kind: 'follow'; readonly partition: PartitionName; readonly index: number };
   measures: 'rebuild-time' | 'replayed';
   resources: 'projector';
 }
@@ -124,20 +124,21 @@ export const projection: Model<Projection> = {
       else ctx.ok(request, view.rows[JSON.stringify(request.key ?? null)]?.value ?? null);
     },
     *load({ view, rebuild }, _message, ctx) {
-      yield* spend(Object.keys(view.rows).length, ctx);
+      const service = timeToApply(Object.keys(view.rows).length, ctx);
+      if (service > 0) yield* ctx.work('projector', service);
       const names = Object.keys(yield* findLeaders(ctx));
       const topic = names[0]!.slice(0, names[0]!.lastIndexOf('/') + 1);
-      for (const partition of names.filter((name) => name.startsWith(topic))) {
+      for (const [index, partition] of names.filter((name) => name.startsWith(topic)).entries()) {
         rebuild?.behind.add(partition);
-        ctx.after(0, { kind: 'follow', partition });
+        ctx.after(0, { kind: 'follow', partition, index });
       }
     },
-    follow: (state, { partition }, ctx) => follow(state, partition, ctx),
+    follow: (state, { partition, index }, ctx) => follow(state, partition, index, ctx),
   },
 };
 
 /** Applies the events of one partition. It has caught up when it reaches the high watermark of its first fetch. */
-function* follow(state: State, partition: PartitionName, ctx: Ctx): Process {
+function* follow(state: State, partition: PartitionName, index: number, ctx: Ctx): Process {
   const { offsets } = state.view;
   let leader: NodeId | null = null;
   let goal: number | undefined;
@@ -154,7 +155,8 @@ function* follow(state: State, partition: PartitionName, ctx: Ctx): Process {
     }
     goal ??= fetched.highWatermark;
     const { records } = fetched;
-    yield* spend(records.length, ctx);
+    const work = { partition: index, resource: 'projector', service: timeToApply(records.length, ctx) };
+    if (records.length > 0 && !(yield* workOn(records, work, ctx))) continue;
     offsets[partition] = from + records.length;
     apply(state, records, ctx);
     const { rebuild } = state;
@@ -187,10 +189,10 @@ function apply(state: State, records: readonly LogRecord[], ctx: Ctx): void {
   ctx.persist(state.view);
 }
 
-function* spend(items: number, ctx: Ctx): Process {
+function timeToApply(items: number, ctx: Ctx): number {
   let service = 0;
   for (let i = 0; i < items; i++) service += ctx.params.apply();
-  if (service > 0) yield* ctx.work('projector', service);
+  return service;
 }
 
 function* findLeaders(ctx: Ctx): Process<Metadata['leaders']> {

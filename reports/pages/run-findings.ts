@@ -138,6 +138,6 @@ function slowestText({ system, expectations }: Result): string | undefined {
   const [hop] = path?.hops ?? [];
   return (
     hop &&
-    `the slowest 1 % of the operations of ${path!.client} take ${formatDuration(path!.mean_ms * 1e6)}, of which ${formatRatio(hop.mean_ms / path!.mean_ms, 2)} is ${hop.hop}`
+    `the slowest 1 % of the ${path!.isEndToEnd ? 'messages' : 'operations'} of ${path!.client} take ${formatDuration(path!.mean_ms * 1e6)}${path!.isEndToEnd ? ' from end to end' : ''}, of which ${formatRatio(hop.mean_ms / path!.mean_ms, 2)} is ${hop.hop}`
   );
 }

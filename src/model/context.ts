@@ -71,6 +71,8 @@ export interface Disk<M extends Message> {
 export interface MeasureOptions {
   /** The key to which the value belongs, for a measure with `byKey`. */
   readonly key?: Json;
+  /** For a stage of a pipeline: the id of the message whose time in the stage this is. See `stageMeasures`. */
+  readonly message?: number;
   /** The time since an event, for a measure that is plotted against that time. */
   readonly after?: Duration;
   /** The theoretical mean, which results show next to the measured mean. The last recorded value is used. */
@@ -154,6 +156,15 @@ export interface Context<T extends ModelTypes> {
    * `undefined`, the client tries any other node. `routing` is passed to the client’s `router`.
    */
   redirect(request: Request, to: NodeId | undefined, routing?: Json): void;
+  /**
+   * Begins work that no caller has sent, such as a record that the node has pulled, or a scheduled job. Defects, faults,
+   * monitoring, autoscalers, prices and traces then treat it as a request, or as `items` requests. The request must be
+   * from this node, with a negative id that no other open request has. If a defect or a fault fails the work, the result
+   * is that failure, and the work must not be done. Call {@link end} in either case.
+   */
+  begin(request: Request): CallResult | undefined;
+  /** Ends work from {@link begin}. Returns the result to act on, which is `unknown` if a fault has reset the work. */
+  end(request: Request, result: CallResult): CallResult;
   /**
    * Announces that this node now accepts the writes of its group; see `Model.primary`. `term` is the number of the
    * election, 0 by default. An announcement with a lower term than an earlier announcement is ignored.

@@ -147,7 +147,7 @@ export interface ControlPlane {
   incarnationOf(node: NodeId): number;
   /** The numbers of client operations that have ended and that have failed since the first call of this method. */
   outcomes(): { readonly ended: number; readonly failed: number };
-  /** The number of requests that the node has received since the run began. */
+  /** The number of requests that the node has received or begun itself since the run began. */
   requests(node: NodeId): number;
   /** `undefined` if the node has never run. Without `resource`, its first resource is used. */
   usage(node: NodeId, resource?: string): ResourceUsage | undefined;

@@ -159,6 +159,8 @@ export interface MeasureSpec {
    * The resource whose queueing time is part of the measure. If that queue grows without bound, so does the measure.
    */
   readonly growsWith?: string;
+  /** Marks the time of a message in one stage of a pipeline. A bound on it warns of a backlog in an earlier stage. */
+  readonly isOfStage?: true;
   /** Marks a share whose values are parts of a whole, such as a budget, and not outcomes. They may exceed 100 %. */
   readonly isAmount?: true;
   /** What an infinite duration means, as a clause such as `the release was not stopped`. */

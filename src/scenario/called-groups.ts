@@ -1,7 +1,9 @@
 /** Derives the call graph between node groups from the scenario file. */
 import { cached } from '../kernel/cached.js';
 import { pullsFrom } from '../model/extensions.js';
+import type { AnyModel } from '../model/model.js';
 import { groupsCalled } from '../sim/steps/parts.js';
+import { modelOf } from './model-of.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** Lists the node groups that a group calls in its steps, names in its parameters, or uses as a fallback. */
@@ -48,13 +50,27 @@ export const reachedFrom = cached((nodes: readonly NodeGroup[], target: string):
   return reached;
 });
 
+/** The queues from which a group pulls its work. */
+export function pulledBy({ params }: NodeGroup, model: AnyModel | undefined): readonly string[] {
+  return groupsNamed(params[pullsFrom.of(model) ?? ''] ?? false);
+}
+
 /** Lists the groups that pull from a queue. The queue does not name them, so the call graph has no edge to them. */
-export function pullersOf({ nodes, families }: Scenario, queue: string): readonly string[] {
-  const models = families.flatMap((family) => family.models);
-  return nodes.flatMap(({ name, model, params }) => {
-    const found = models.find((each) => each.name === model);
-    const param = found && pullsFrom.of(found);
-    const setting = param === undefined ? undefined : params[param];
-    return setting !== undefined && groupsNamed(setting).includes(queue) ? name : [];
-  });
+export const pullersOf = (scenario: Scenario, queue: string): readonly string[] =>
+  scenario.nodes.flatMap((each) =>
+    pulledBy(each, modelOf(scenario, each)).includes(queue) ? each.name : [],
+  );
+
+/** A group, and the node groups from which work can reach it by calls, deliveries and pulls. */
+export function upstreamOf(scenario: Scenario, target: string): ReadonlySet<string> {
+  const feeds = (group: NodeGroup, name: string) => {
+    const pulls = pulledBy(group, modelOf(scenario, group)).includes(name);
+    const named = pulls ? Object.values(group.params).flatMap(groupsInSteps) : groupsCalledBy(group);
+    return named.includes(name) || pullersOf(scenario, group.name).includes(name);
+  };
+  const upstream = new Set([target]);
+  // The loop also visits the groups that it adds.
+  for (const name of upstream)
+    for (const group of scenario.nodes) if (feeds(group, name)) upstream.add(group.name);
+  return upstream;
 }

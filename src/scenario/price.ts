@@ -46,7 +46,11 @@ export const priceFields = {
     '$0.04/h',
     'The price of each of a node’s cores, in addition to the price of the node.',
   ),
-  request: price('requests', '$0.20/million', 'The price of the requests that the group receives.'),
+  request: price(
+    'requests',
+    '$0.20/million',
+    'The price of the requests that the group receives. Each record that it takes from a log and each run of a scheduled operation counts as a request.',
+  ),
   execution: price(
     'time',
     '$0.0000167/s',

@@ -8,6 +8,7 @@ import {
   flag,
   type ParamsOf,
   type SettingsOf,
+  stageMeasures,
   withChanges,
 } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
@@ -175,6 +176,7 @@ export const measures = {
   'replication-lag': REPLICATION_LAG,
   ...replicationMeasures,
   waited: lockMeasures.waited,
+  ...stageMeasures,
 };
 
 export const sometimes = (settings: SettingsOf<typeof params>, nodes: number) =>

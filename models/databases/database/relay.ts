@@ -81,6 +81,8 @@ function* publishBatch(state: State, ctx: Ctx): Process<boolean> {
     });
     relay.attempted = Math.max(relay.attempted, wave.at(-1)!.change.version);
     const results = yield* ctx.callAll(calls);
+    for (const [i, { id }] of wave.entries())
+      if (results[i]!.ok) ctx.measure('end-to-end', 0, { message: id });
     const unconfirmed = wave.filter((_, i) => !results[i]!.ok);
     rows = [...unconfirmed, ...rows.slice(wave.length)];
     if (unconfirmed.length > 0) yield* ctx.sleep(backoff);

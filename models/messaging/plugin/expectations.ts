@@ -137,6 +137,7 @@ export const lag: ExpectationKeyword<Lag> = {
     chart: 'backlog',
   }),
   summary: 'the longest',
+  isOfStage: ({ source }) => source === undefined,
   isPerformance: true,
 };
 

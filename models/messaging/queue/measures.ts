@@ -9,15 +9,19 @@ import {
   type MonitoredGroup,
   type NodeId,
   share,
+  stageMeasures,
 } from '../../../src/model/index.js';
 import { balancesOf, Ledger, messagesIn } from './ledger.js';
 import type { StoredMessage } from './machine/commands.js';
 import { lengthOf, type Queue, type Subscription } from './machine/state.js';
 import type { Broker, State } from './types.js';
 
+const OF_STAGE = { byKey: true, isOfStage: true } as const;
+
 export const measures = {
-  done: { ...elapsed(duration('time from publishing to the acknowledgement')), byKey: true as const },
-  wait: { ...elapsed(duration('time from publishing to the first delivery')), byKey: true as const },
+  done: { ...elapsed(duration('time from publishing to the acknowledgement')), ...OF_STAGE },
+  wait: { ...elapsed(duration('time from publishing to the first delivery')), ...OF_STAGE },
+  ...stageMeasures,
   length: count('length of the longest subscription after a publish'),
   redelivered: share('deliveries flagged as redelivered'),
 };
@@ -49,8 +53,9 @@ export function measureAge(
 ): void {
   const { measuredOperations: measured, ack } = queue.setup.params;
   if (name === 'done' && ack === 'auto') return;
-  if (measured.length === 0 || measured.includes(message.f))
-    to.measure(name, Math.max(0, now - message.publishedAt), { key: message.key });
+  const { id, f, key, publishedAt } = message;
+  if (measured.length === 0 || measured.includes(f))
+    to.measure(name, Math.max(0, now - publishedAt), name === 'done' ? { key, message: id } : { key });
 }
 
 /**

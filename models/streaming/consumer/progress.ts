@@ -135,7 +135,9 @@ export class Progress {
     if (outcome === 'moved') this.retried.set(id, publishedAt);
     else {
       if (this.route.delay > 0) this.retried.delete(id);
-      ctx.measure('done', outcome === 'done' ? Math.max(0, ctx.wallClock() - publishedAt) : Infinity);
+      ctx.measure('done', outcome === 'done' ? Math.max(0, ctx.wallClock() - publishedAt) : Infinity, {
+        message: id,
+      });
     }
   }
 
@@ -153,7 +155,11 @@ export class Progress {
   ended(pendingFrom: number, now: Instant, to: Recorder): void {
     const { view } = this;
     const note = (offset: number, at: Instant | undefined) =>
-      to.measure('done', offset < pendingFrom || at === undefined ? Infinity : Math.max(0, now - at));
+      to.measure(
+        'done',
+        offset < pendingFrom || at === undefined ? Infinity : Math.max(0, now - at),
+        this.messageAt(offset),
+      );
     for (const [offset, publishedAt] of this.unfinished) note(offset, publishedAt);
     for (let offset = this.fresh; offset < view.highWatermark; offset++)
       note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);
@@ -171,6 +177,11 @@ export class Progress {
     if (offset <= this.fresh) return;
     ctx.count('records never processed', offset - this.fresh);
     this.meter.rejected(offset - this.fresh);
-    for (; this.fresh < offset; this.fresh++) ctx.measure('done', Infinity);
+    for (; this.fresh < offset; this.fresh++) ctx.measure('done', Infinity, this.messageAt(this.fresh));
+  }
+
+  /** A record that the log has deleted has no id. */
+  private messageAt(offset: number) {
+    return { message: (offset < this.view.start ? undefined : this.view.recordAt(offset)?.id) ?? Number.NaN };
   }
 }

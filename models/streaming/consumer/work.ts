@@ -1,6 +1,8 @@
 /** The poll loop: it gives batches to handlers, and runs the service's steps for each record. */
 import type { CallResult, Process, Request } from '../../../src/model/index.js';
+import { perform } from '../../kit/service.js';
 import { delivering, handled } from '../../messaging/api.js';
+import { ownRequestId } from '../partition-reader.js';
 import type { LogRecord } from '../protocol.js';
 import { makeReady, startFetches } from './fetch.js';
 import { isMember, poll, tell, tellLater, uncommitted } from './membership.js';
@@ -33,7 +35,7 @@ export function proceed(state: State, ctx: Ctx): void {
 
 /** Processes the first record of a lane. */
 export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): Process {
-  const { commitOffsets, commitBy, operations, threads, pollAfter, heartbeats, heartbeat, log } = ctx.params;
+  const { commitOffsets, commitBy, pollAfter, heartbeats, heartbeat, log } = ctx.params;
   const chunk = lane.chunks[0]!;
   const offset = chunk.offset + chunk.done;
   const record = chunk.records[chunk.done]!;
@@ -49,10 +51,8 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   lane.progress.started(offset, record, ctx);
   ctx.emit(handled, { broker: log[0]!, request });
   const handler = (yield* ctx.acquire('handlers'))!;
-  const thread = threads === Infinity ? 0 : yield* ctx.acquire('threads');
   const since = ctx.controlPlane().now();
-  const result = thread === undefined ? NO_THREAD : yield* operations(request, ctx);
-  if (thread) ctx.release('threads', thread, 'finished');
+  const result = yield* perform(request, ctx);
   ctx.release('handlers', handler, 'finished');
   lane.progress.occupied(ctx.controlPlane().now() - since);
   ctx.emit(handled, { broker: log[0]!, request, result });
@@ -80,8 +80,6 @@ export function* handle(state: State, lane: Lane, request: Request, ctx: Ctx): P
   else deliver(state, lane, ctx);
 }
 
-const NO_THREAD: CallResult = { ok: false, status: 'failed', error: 'no thread is free' };
-
 /**
  * Starts a process for the lane's first record. Each delivery is a new request, so its calls do not count as retries.
  */
@@ -92,8 +90,7 @@ function deliver(state: State, lane: Lane, ctx: Ctx): void {
   const request: Request = {
     kind: 'request',
     from: ctx.self,
-    // Use a negative id, which cannot collide with the id of a network request.
-    id: -1 - slot,
+    id: ownRequestId(ctx.self, lane.index),
     f: lane.progress.route.operation,
     key,
     value,

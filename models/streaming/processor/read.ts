@@ -1,7 +1,7 @@
 /** Reads one partition, and passes its events to the task's windows. */
 
 import type { Context, NodeId, Process } from '../../../src/model/index.js';
-import { askLeaders, BACKOFF, fetchRecords, WAIT_MAX } from '../partition-reader.js';
+import { askLeaders, BACKOFF, fetchRecords, WAIT_MAX, workOn } from '../partition-reader.js';
 import type { LogRecord } from '../protocol.js';
 import { ledgerOf } from './ledger.js';
 import type { Processor } from './types.js';
@@ -11,6 +11,7 @@ type Ctx = Context<Processor>;
 
 export function* read(state: Processor['state'], source: Source, ctx: Ctx): Process {
   const { partition } = source;
+  const index = state.task.sources.indexOf(source);
   const { upstream, idleness, perEvent } = ctx.params;
   const meter = ctx.meter({ name: 'backlog' });
   const emit = sinkOf(ctx);
@@ -40,7 +41,7 @@ export function* read(state: Processor['state'], source: Source, ctx: Ctx): Proc
       source.isIdle = false;
       let service = 0;
       for (let i = 0; i < records.length; i++) service += perEvent();
-      yield* ctx.work('task', service);
+      if (!(yield* workOn(records, { partition: index, resource: 'task', service }, ctx))) continue;
       for (const record of records) count(state.task, source, record, emit, ctx);
       meter.completed(records.length);
       setBehind(behind - records.length);

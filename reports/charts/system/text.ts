@@ -40,8 +40,8 @@ export const percentileText = ({ value_ms, missing }: SystemMetrics['p99']): str
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no response';
 
 /** Names the operations that a critical path covers, such as `shoppers` or `shoppers.browse`. */
-export const pathName = ({ client, operation }: CriticalPath): string =>
-  operation === 'all' ? client : `${client}.${operation}`;
+export const pathName = ({ client, operation, isEndToEnd }: CriticalPath): string =>
+  [client, ...(isEndToEnd ? ['end-to-end'] : []), ...(operation === 'all' ? [] : [operation])].join('.');
 
 /** Describes the longest hop of a path, for example `queue for threads at shop (62 %)`. */
 export const longestHop = (path: CriticalPath | undefined): string =>

@@ -63,5 +63,18 @@ export const dilution = record(
   },
 );
 
+export const earlierBacklog = record(
+  'Present if a bound covers one stage of a pipeline and does not fail, but an earlier stage has a backlog.',
+  {
+    stage: text('The group that the bound is about.'),
+    group: text('The group that has the backlog.'),
+    resource: text('The resource at which the work waits.'),
+    longest: number('The longest queue in any time window, as a mean over the runs.'),
+    delay_s: number('The time in which that much work arrives, at the mean rate.'),
+    isGrowing: flag('Whether the backlog grows without bound.'),
+  },
+);
+
+export type EarlierBacklog = TypeOf<typeof earlierBacklog>;
 export type ExpectationReason = TypeOf<typeof expectationReason>;
 export type Dilution = TypeOf<typeof dilution>;

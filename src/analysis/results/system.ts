@@ -1,5 +1,16 @@
 /** The analysis of one run of a system: metrics of edges and nodes, critical paths, traces and the timeline. */
-import { count, flag, list, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
+import {
+  count,
+  flag,
+  list,
+  mark,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  type TypeOf,
+  text,
+} from './definition.js';
 import { diagram } from './diagram.js';
 
 const part = oneOf(
@@ -86,7 +97,8 @@ const node = record('A node group that received requests or made calls.', {
 });
 
 const path = record('The critical path of some operations: what their clients were waiting for.', {
-  client: text('Client group.'),
+  client: text('Client group, or the stage at which a path from end to end ends.'),
+  isEndToEnd: mark('Present if the path leads from an action to the end of the work that it caused.'),
   operation: text('The name of an operation, or all.'),
   among: oneOf(
     'Which operations the path covers. "slowest" selects the slowest 1 % of the successful operations.',

@@ -26,6 +26,7 @@ import type { RunSummary } from '../run/summary.js';
 import type { Collector } from '../run/variants.js';
 import { behindBacklog } from './bounds/behind-backlog.js';
 import { findWorstRun } from './bounds/checks.js';
+import { earlierBacklogOf } from './bounds/earlier-backlog.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
 import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
@@ -92,12 +93,20 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   const lost: LostRun[] = [];
   let [checked, wanted] = [0, 1];
 
-  const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]) =>
-    expectationResultOf(expectation, evidence.find(expectation, bySeed), bySeed, {
+  const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
+    const found = evidence.find(expectation, bySeed);
+    const result = expectationResultOf(expectation, found, bySeed, {
       standard,
       statistics: metricsOf(scenario, [...merged.stations.values()]),
       steady: isSteady(steadiness) ? scenario : undefined,
     });
+    if (result.verdict === 'fail' || found.value === undefined) return result;
+    const earlierBacklog = earlierBacklogOf(expectation, found.value, scenario, {
+      ...evidence,
+      runs: runs.length,
+    });
+    return earlierBacklog ? { ...result, earlierBacklog } : result;
+  };
 
   return {
     runs,
@@ -199,7 +208,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           reason: undefined,
           test: undefined,
         };
-      return behindBacklog(expectation, found, steadiness, scenario);
+      return behindBacklog(expectation, found, all, scenario);
     },
   };
 }

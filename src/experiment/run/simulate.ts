@@ -58,6 +58,7 @@ import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
+import { lineageOf } from './simulate/stages.js';
 import { withUnseenWriters } from './simulate/unseen-writers.js';
 
 export type { Models };
@@ -121,9 +122,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const needs = needsOf(scenario);
   const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
   const world: World = buildWorld(scenario, models, options, { trace, watch, needs, preparation });
-  const control = new Control(world);
-  world.control = control;
-  control.deploy(deployedIn(scenario, models, world));
+  const control = deploy(world, scenario, models);
   sliced?.measures(world.measures);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const { clients, live, byClass } = addClientGroups(world, scenario, options, {
@@ -140,6 +139,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const billing = billingOf(scenario, world);
   const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
   world.observers = recordings && observersOf(world, recordings);
+  world.lineage = lineageOf(scenario, world, needs);
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
@@ -148,7 +148,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   world.stations.endMeasuring();
   awaitResponses(scenario, { driver, clients, stations });
   const contents = driver.finish();
-  for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
+  endMonitors(world);
   const deployments = control.records();
   const metrics = stationMetricsOf(stations.metrics(), audits, deployments);
   const histories = mapped(clients, (group) => group.record());
@@ -181,6 +181,20 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
   };
   return { record: billing?.billed(record) ?? record, trace, nodes: world.nodes };
+}
+
+function deploy(world: World, scenario: Scenario, models: Models): Control {
+  const control = new Control(world);
+  world.control = control;
+  control.deploy(deployedIn(scenario, models, world));
+  return control;
+}
+
+/** Lets the monitors report the work that is unfinished at the end of the run. */
+function endMonitors({ groups, kernel, lineage }: World): void {
+  lineage?.end();
+  for (const { monitor } of groups.values()) monitor?.ended?.(kernel.now);
+  lineage?.countUnfinished();
 }
 
 /** What the run provides for recording the operations of clients. */

@@ -28,6 +28,7 @@ import {
 } from '../../analysis/metrics/sample.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
+import { END_TO_END } from '../../model/end-to-end.js';
 import { SUCCEEDED_MIN } from './bound.js';
 import { type Compared, holds } from './holds.js';
 import type { MeasureMetric } from './metrics.js';
@@ -69,6 +70,11 @@ export function evaluateMeasured(
   const [low, high] = [at('low'), at('high')];
   const some = `${formatCount(undecided.length)} of ${formatCount(low.checked, 'case')}`;
   const open = `the run ended before ${some} ${undecided.length === 1 ? 'was' : 'were'} decided`;
+  if (low.verdict !== high.verdict && expectation.measure === END_TO_END) {
+    const untraced = `${some} cannot be traced back to a client or a schedule`;
+    const reason = `${untraced}, because a model sent the messages on its own account. Bound each stage instead`;
+    return evaluation('inconclusive', untraced, low.checked, { reason });
+  }
   if (low.verdict !== high.verdict) {
     const reason = `${open}. Lengthen the run by increasing its duration`;
     return evaluation('inconclusive', open, low.checked, { reason, idle: 'too short' });

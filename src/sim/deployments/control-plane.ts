@@ -237,9 +237,10 @@ class ResponseListeners implements Responses {
     this.open.add(node, id, this.clock.now);
   }
 
-  responded(node: NodeId, { id, f, name }: Request, status: Reply['status']): void {
+  responded(node: NodeId, { id, f, name }: Request, status: Reply['status'], count: number): void {
     const { now } = this.clock;
-    this.ended(node, name ?? f, status, now - this.open.take(node, id, now));
+    const latency = now - this.open.take(node, id, now);
+    for (let left = count; left > 0; left--) this.ended(node, name ?? f, status, latency);
   }
 
   ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void {

@@ -12,9 +12,9 @@ import type {
   SocketEvents,
 } from '../../model/program.js';
 import { tcpServer } from '../../model/tcp-server.js';
-import { fails } from '../world/lifecycle.js';
 import { type Node, ownSession } from '../world/node.js';
 import type { ProgramHooks, Usage } from '../world/program-hooks.js';
+import { failureOf } from '../world/work.js';
 import type { World } from '../world/world.js';
 import type { End, Owner, Sockets } from './sockets.js';
 
@@ -151,7 +151,7 @@ export class NodeMachine implements Machine, Owner {
 
   imposedFailure({ peer }: Socket): Failure | undefined {
     // A local peer means that a model's request came through a pipe. The world has already applied the fault to it.
-    return peer === this.node.id ? undefined : fails(this.node)?.failure;
+    return peer === this.node.id ? undefined : failureOf(this.node)?.failure;
   }
 
   log(line: LogLine): void {

@@ -18,6 +18,7 @@ import { Batches } from './batches.js';
 import { CallSpans } from './calls.js';
 import { Gauge } from './gauge.js';
 import { Jobs } from './jobs.js';
+import { Journeys } from './journeys.js';
 import { Ledger } from './ledger.js';
 import { type Load, loadOf, type NodeLoad, nodeLoadsOf } from './loads.js';
 import { edgeMetrics, nodeMetrics } from './metrics.js';
@@ -55,6 +56,7 @@ export class Spans implements Observer {
   readonly calls: CallSpans;
   readonly requests: Visits;
   readonly batches: Batches;
+  readonly journeys: Journeys;
   private readonly ledger: Ledger;
   private readonly operations: Operations;
   private readonly sample: Sample | undefined;
@@ -68,7 +70,8 @@ export class Spans implements Observer {
     this.sample = follow === 'spans' ? new Sample() : undefined;
     this.ledger = new Ledger(period);
     this.operations = new Operations(period, this.sample);
-    this.requests = new Visits(world, this.ledger);
+    this.requests = new Visits(world, this.ledger, this.sample);
+    this.journeys = new Journeys(world, period, this.requests, new Operations(period, this.sample));
     this.batches = new Batches(world, this.ledger, this.requests);
     this.calls = new CallSpans(world, this.ledger, this.requests, this.operations);
   }
@@ -120,23 +123,29 @@ export class Spans implements Observer {
     const clients = scenario.clients.flatMap(({ name }) => this.operations.clients.get(name) ?? []);
     for (const { resources } of groups) for (const gauge of resources) gauge.close(end);
     for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);
-    const chosen = new Map(clients.flatMap((client) => [...chosenOf(client)]));
+    const stages = [...this.journeys.operations.clients.values()];
+    const chosen = new Map([...stages, ...clients].flatMap((client) => [...chosenOf(client)]));
     const exported = sample && [...new Set([...chosen.keys(), ...sample.kept])];
     const sampling = 1 / (sample?.every ?? 1);
     const traces = exported?.map((span) => ({ ...traceOf(span, chosen.get(span) ?? [], endedAt), sampling }));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
     const samplers = [
+      this.journeys,
       ...[...edges, ...groups].map(({ sampler }) => sampler),
       ...clients.flatMap(({ operations }) => [...operations.values()].flatMap((each) => each.samplers)),
     ];
+    const awaitedPaths = clients.flatMap(pathsOf);
     const seen = {
       ...(samplers.some(({ isComplete }) => !isComplete) && { sampled: true as const }),
       edges: edges.map((edge) => edgeMetrics(edge, time, world.groups.get(edge.from)?.changes?.meanSize())),
       nodes: groups.map((group) => nodeMetrics(group, membersOf(group.name), time)),
-      paths: clients.flatMap(pathsOf),
+      paths: [
+        ...stages.flatMap(pathsOf).map((path) => ({ ...path, isEndToEnd: true as const })),
+        ...awaitedPaths,
+      ],
       traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
     };
-    const awaited = new Set(seen.paths.flatMap(({ hops }) => hops.map(({ at }) => at)));
+    const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });

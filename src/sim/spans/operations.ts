@@ -50,9 +50,8 @@ export class Operations {
     private readonly sample: Sample | undefined,
   ) {}
 
-  add(span: Span): void {
+  add(span: Span, name = span.node.group.name): void {
     const { period, clients } = this;
-    const { name } = span.node.group;
     const client: ClientRecord =
       clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
     const record =

@@ -71,8 +71,8 @@ export class Span<Place = unknown> {
   }
 }
 
-export const stepOf = (parent: Span, hop: Hop, from: Instant): Span =>
-  new Span('step', hop.hop, parent.node, hop, from, parent, undefined);
+export const stepOf = (parent: Span, hop: Hop, from: Instant, node = parent.node): Span =>
+  new Span('step', hop.hop, node, hop, from, parent, undefined);
 
 /** Returns the child spans in order of start time. */
 export function childrenOf({ last }: Span): Span[] {

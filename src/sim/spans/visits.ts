@@ -1,13 +1,14 @@
 /** Traces visits. A visit is the server span of a request, from its arrival at a node to the response. */
 
 import type { Instant } from '../../kernel/time.js';
-import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import type { CallResult, Message, NodeId, Reply, Request } from '../../model/message.js';
 import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { timesOf } from './counts.js';
 import type { Ledger, NodeRecord } from './ledger.js';
+import type { Sample } from './sample.js';
 import { addValue, isMeasured } from './series.js';
 import { childrenOf, isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
@@ -27,6 +28,8 @@ interface Pending {
   readonly attempt: Span | undefined;
   /** The open server spans of the request. There are several if the network has duplicated it. */
   visits: readonly Visit[];
+  /** Set for a message that is delivered, and for work that a node has begun itself. */
+  isRoot: boolean;
 }
 
 export class Visits implements RequestObserver {
@@ -51,12 +54,14 @@ export class Visits implements RequestObserver {
   constructor(
     private readonly world: WorldView,
     private readonly ledger: Ledger,
+    /** Keeps for export the work that has no caller. */
+    private readonly sample: Sample | undefined,
   ) {}
 
   /** Registers a request before it is sent. */
   expect(id: number, attempt: Span | undefined): Pending {
     if (this.pending.size >= this.sweepAt) this.sweep();
-    const pending = { id, attempt, visits: NO_VISITS };
+    const pending = { id, attempt, visits: NO_VISITS, isRoot: false };
     this.pending.add(pending);
     return pending;
   }
@@ -90,12 +95,25 @@ export class Visits implements RequestObserver {
     stepOf(visit, visit.place.group.inbox, visit.from);
   }
 
-  received(node: Node, { id, f }: Request): void {
+  received(node: Node, { id, f, meta }: Request): void {
     const pending = this.pending.find(id) ?? this.expect(id, undefined);
+    if (pending.attempt === undefined) pending.isRoot = id < 0 || meta?.operationSeed !== undefined;
     const held = pending.visits.length === 0 ? undefined : this.takeHeld(node, pending);
     const visit = held ?? this.arrive(node, f, pending);
     this.resumed(visit);
     if (this.waits.size > 0) this.joinWait(visit);
+  }
+
+  endedOwn(node: Node, id: number, result: CallResult): void {
+    const visit = this.find(node, id);
+    if (visit === undefined) return;
+    const isOk = result.ok || result.status === 'no';
+    this.leave(
+      this.pending.find(id)!,
+      visit,
+      isOk ? 'ok' : 'failed',
+      isOk ? undefined : String(result.error),
+    );
   }
 
   serves(node: Node, request: Request | undefined): void {
@@ -157,7 +175,7 @@ export class Visits implements RequestObserver {
    * node is currently handling.
    */
   causeAt(node: Node, id: number | undefined): Span | undefined {
-    if (id !== undefined) return id < 0 ? this.batches.get(id) : this.find(node, id);
+    if (id !== undefined) return (id < 0 ? this.batches.get(id) : undefined) ?? this.find(node, id);
     if (this.latestNode !== node.id || this.latestAt !== this.world.kernel.now) return undefined;
     const latest = this.find(node, this.latestId);
     return latest?.node === node ? latest : undefined;
@@ -232,6 +250,7 @@ export class Visits implements RequestObserver {
     this.take(visit);
     this.leaveWait(pending.id);
     this.record(visit, this.world.kernel.now, outcome, error);
+    if (pending.isRoot && isMeasured(this.ledger.period, visit.from)) this.sample?.offer(visit);
   }
 
   private record(visit: Visit, at: Instant, outcome: Outcome, error?: string): void {

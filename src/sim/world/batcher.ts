@@ -22,7 +22,7 @@ import type { NodeMeter } from './meters.js';
 import { type Node, ownSession } from './node.js';
 import type { MemberObserver } from './observer.js';
 
-export type BatcherPort = Pick<WorldCore, 'kernel' | 'meters' | 'spans' | 'later'> & {
+export type BatcherPort = Pick<WorldCore, 'kernel' | 'meters' | 'spans' | 'lineage' | 'later'> & {
   readonly callers: Callers;
 };
 
@@ -132,7 +132,9 @@ export class Batcher {
     const { world, node, batching } = this;
     const members: Member[] = [];
     while (members.length < batching.size && this.oldest() !== undefined) members.push(this.queue.shift()!);
-    const request = this.requestFor(members.map((member) => member.request));
+    const requests = members.map((member) => member.request);
+    const request = this.requestFor(requests);
+    world.lineage?.batched(request.id, requests);
     world.spans?.batches.began(node, request.id, members.length);
     for (const member of members) {
       member.phase = 'running';
@@ -189,6 +191,7 @@ export class Batcher {
     const tokens = callers.seen.get(id);
     callers.seen.delete(id);
     spans?.batches.ended(id);
+    this.world.lineage?.ended(id);
     this.running.delete(id);
     this.inService -= members.length;
     // Add the time that a full batch would have taken in addition: the time per item for each empty slot.

@@ -32,6 +32,7 @@ import type { Meters } from './meters.js';
 import { namePort, rankOf } from './names.js';
 import { type Group, type Node, ownSession, releaseHeld } from './node.js';
 import type { ProgramHooks } from './program-hooks.js';
+import type { Work } from './work.js';
 
 /** What calls need from the world. */
 type CallersPort = Pick<
@@ -44,13 +45,12 @@ type CallersPort = Pick<
   | 'spans'
   | 'storedValues'
   | 'meters'
-  | 'observers'
   | 'stream'
   | 'send'
   | 'callback'
   | 'asNode'
   | 'topology'
->;
+> & { readonly work: Work };
 
 const NOT_STATED: Partial<Policy> = {};
 
@@ -260,8 +260,8 @@ export class Callers {
     }
     if (token !== undefined) tokens = withField(tokens, node.group.name, token);
     if (request.revocable !== undefined) this.undo.delete(id);
-    const { onRead, responses } = node.group;
-    if (responses !== undefined && request.kind === 'request') responses.responded(node.id, request, status);
+    this.world.work.responded(node, request, status);
+    const { onRead } = node.group;
     if (onRead !== undefined && status === 'ok' && request.f === 'read')
       onRead(node.name, request.key ?? null, value);
     if (node.held !== undefined) releaseHeld(node, id, 'finished');
@@ -288,10 +288,7 @@ export class Callers {
 
   /** Prepares a request for its handler, by converting its remaining time to a deadline on this node's clock. */
   received(node: Node, request: Request): Request {
-    this.world.spans?.requests.received(node, request);
-    this.world.observers?.received(node, request);
-    node.requests++;
-    node.group.responses?.received(node.id, request);
+    this.world.work.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -326,7 +323,7 @@ export class Callers {
   refuse(node: Node, request: Request, error: string, failure: Failure): void {
     const { id, from, duplicated } = request;
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
-      node.group.responses?.responded(node.id, request, 'fail');
+      this.world.work.responded(node, request, 'fail');
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
     const refusal = {

@@ -36,10 +36,12 @@ import { NodeTimers } from './node-timers.js';
 import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
 import { track } from './track.js';
+import type { Work } from './work.js';
 
 /** What a `ctx` needs from the world. */
 export interface ContextPort extends WorldCore {
   readonly callers: Callers;
+  readonly work: Work;
   /** Created by the first `ctx.connect`. */
   connections: Connections | undefined;
   readonly control: ControlPlane | undefined;
@@ -169,6 +171,15 @@ export class NodeContext implements ContextWithTimers {
       to,
       routing,
     });
+  }
+
+  begin(request: Request): CallResult | undefined {
+    return this.world.work.beginOwn(this.node, request);
+  }
+
+  end(request: Request, result: CallResult): CallResult {
+    this.world.callers.seen.delete(request.id);
+    return this.world.work.endOwn(this.node, request, result);
   }
 
   announcePrimary(term = 0): void {

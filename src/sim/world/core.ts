@@ -20,7 +20,7 @@ import type { Meters } from './meters.js';
 import type { Network } from './network.js';
 import type { Group, Node } from './node.js';
 import type { TimerPort } from './node-timers.js';
-import type { Observer } from './observer.js';
+import type { LineageHooks, Observer } from './observer.js';
 import type { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
 import type { Tracer } from './trace.js';
@@ -46,6 +46,8 @@ export interface WorldCore extends TimerPort {
   readonly trace: Tracer | undefined;
   readonly spans: Observer | undefined;
   readonly observers: FamilyObservers | undefined;
+  /** Only a run that bounds the measure `end-to-end` has one. */
+  readonly lineage: LineageHooks | undefined;
   readonly series: SeriesPoint[];
   readonly conditions: Conditions;
   readonly measures: MeasureRegistry;

@@ -40,6 +40,14 @@ export class FamilyObservers {
     for (const each of this.running) each.received?.(node, request);
   }
 
+  beganOwn(node: ObservedNode, request: Request): void {
+    for (const each of this.running) each.beganOwn?.(node, request);
+  }
+
+  endedOwn(node: ObservedNode, request: Request): void {
+    for (const each of this.running) each.endedOwn?.(node, request);
+  }
+
   changed(node: ObservedNode): void {
     for (const each of this.running) each.changed?.(node);
   }

@@ -137,13 +137,6 @@ export function failRequests(node: Node, by: FailBy): void {
   setMode(node, node.mode);
 }
 
-/** The fault that makes the node fail the request that has just arrived, if any. */
-export function fails({ failing }: Node): FailBy | undefined {
-  const by = failing.find(({ share, draw }) => share === 1 || draw() < share);
-  if (by !== undefined) by.affected++;
-  return by;
-}
-
 /** Ends a fault that makes the node fail requests. */
 export function stopFailing(node: Node, by: FailBy): void {
   node.failing.splice(node.failing.indexOf(by), 1);

@@ -3,9 +3,10 @@ import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js
 import { windowCount } from '../../analysis/metrics/windows.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { pushTo } from '../../kernel/collect.js';
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { compileKeyClasses } from '../../language/keys/classes.js';
 import type { MeasureOptions } from '../../model/context.js';
+import { END_TO_END } from '../../model/end-to-end.js';
 import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
 import type { Timing } from './meters.js';
 import { withKeyClasses } from './part-measures.js';
@@ -27,6 +28,10 @@ export class MeasureRegistry {
   keyClasses = compileKeyClasses();
   /** Listeners for every value, also during the warm-up, by `group.key`. */
   taps: Map<string, ((value: number) => void)[]> | undefined = undefined;
+  /** Receives the time of each message in a stage; see `stageMeasures`. */
+  onMessage: ((stage: string, id: number, time: Duration) => void) | undefined = undefined;
+  /** The start of the value that is being recorded, if it is infinite. */
+  private since: Instant | undefined = undefined;
   /** The measures, keyed by group and then by name. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
@@ -72,16 +77,32 @@ export class MeasureRegistry {
   }
 
   note(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
+    if (options?.message !== undefined) {
+      this.onMessage?.(group, options.message, Number(value));
+      if (key === END_TO_END) return;
+    }
+    this.record(group, key, value, options);
+  }
+
+  /** Records an elapsed time with its start, which the value does not show if it is infinite. */
+  noteSince(group: string, key: string, since: Instant, value: Duration): void {
+    if (since < this.timing!.warmUp || since >= this.timing!.duration) return;
+    this.since = since;
+    this.record(group, key, value);
+    this.since = undefined;
+  }
+
+  private record(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
     const declared = this.groups.get(group)?.get(key);
     if (declared === undefined)
       throw new Error(`"${key}" is not among the measures of the model of ${group}`);
     const keyClass = options?.key === undefined ? undefined : this.keyClasses.of(options.key);
     if (keyClass !== undefined && this.byKey.has(declared))
-      this.note(group, `${key}.${keyClass}`, value, options);
+      this.record(group, `${key}.${keyClass}`, value, options);
     if (options?.isUndecided) {
       declared.undecided ??= [];
       declared.undecided.push(Number(value));
-      if (declared.unit === 'duration') this.note(group, key, Infinity);
+      if (declared.unit === 'duration') this.record(group, key, Infinity);
       return;
     }
     const metric = value === true ? 1 : value === false ? 0 : value;
@@ -114,7 +135,7 @@ export class MeasureRegistry {
     const { clock, duration } = this.timing!;
     const began = this.warmUp.elapsed.has(measure) && value !== Infinity ? clock.now - value : clock.now;
     for (const listener of this.listeners!.get(measure) ?? [])
-      listener(Math.min(began, duration - 1), value, key);
+      listener(Math.min(this.since ?? began, duration - 1), value, key);
   }
 
   private add(measure: Measure, value: number): void {

@@ -72,7 +72,8 @@ export interface GroupChanges {
 
 export interface Responses {
   received(node: NodeId, request: Request): void;
-  responded(node: NodeId, request: Request, status: Reply['status']): void;
+  /** `count` is the number of records or other items that the work stands for. */
+  responded(node: NodeId, request: Request, status: Reply['status'], count: number): void;
   /** An operation of a client has ended. */
   ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void;
   crashed(node: NodeId): void;
@@ -104,7 +105,7 @@ export interface Node {
   /** Whether callers send requests to the node. This flag follows the node's readiness after a delay. */
   isListed: boolean;
   version: string;
-  /** The number of requests that it has received. */
+  /** The number of requests that it has received or begun itself. */
   requests: number;
   /** Whether messages can be handled directly: the node is up, not delayed, and fails no requests. */
   plain: boolean;

@@ -53,6 +53,9 @@ export interface Observation<Result> {
   sent?(from: NodeId, to: NodeId, message: Message): void;
   /** A node's handler gets a request. */
   received?(node: ObservedNode, request: Request): void;
+  /** A node calls `ctx.begin` or `ctx.end`. */
+  beganOwn?(node: ObservedNode, request: Request): void;
+  endedOwn?(node: ObservedNode, request: Request): void;
   /** A node calls `ctx.emit`, with any channel. */
   emitted?(node: ObservedNode, channel: Channel<unknown>, event: unknown): void;
   /** A node has crashed or been removed, has been paused, or has resumed. */

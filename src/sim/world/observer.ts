@@ -1,5 +1,6 @@
 /** What the world reports to an observer, which must not change anything. Implemented in `src/sim/spans`. */
 
+import type { Instant } from '../../kernel/time.js';
 import type { CallResult, Message, NodeId, Request } from '../../model/message.js';
 import type { Batching } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
@@ -14,6 +15,7 @@ export interface Observer {
   };
   readonly requests: RequestObserver;
   readonly batches: BatchObserver;
+  readonly journeys: JourneyObserver;
   /** Returns the observer of a node's resource. `servers` is 0 for a queue that the model manages itself. */
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
@@ -27,6 +29,8 @@ export interface RequestObserver {
   held(node: Node, message: Message): void;
   /** The node's handler gets a request. */
   received(node: Node, request: Request): void;
+  /** The node ends work that it has begun itself. */
+  endedOwn(node: Node, id: number, result: CallResult): void;
   /** Reports which request the node's next job belongs to, if the model specifies one. */
   serves(node: Node, request: Request | undefined): void;
   /** See `ctx.waiting`. */
@@ -56,4 +60,42 @@ export interface JobObserver {
   blocked(): void;
   /** Called when a job leaves. `why` is the reason if the job was not served. */
   left(job: Job, why: string | undefined): void;
+}
+
+/** An action, or one attempt of a stage to handle a message. All requests that it leads to share this object. */
+export interface Cause {
+  /** When the action began. */
+  readonly since: Instant;
+  /** Both are absent for an action. */
+  readonly message?: Stored;
+  readonly stage?: string;
+  /** The stores to which it has published. */
+  readonly published: string[];
+  /** Data that the tracing observer attaches, if there is an observer. */
+  traced: unknown;
+}
+
+/** One message in one store. */
+export interface Stored {
+  readonly store: string;
+  readonly publishedBy: Cause;
+  /** The message with the same id in the store that it passed before. */
+  readonly earlier: Stored | undefined;
+  readonly handledBy: Cause[];
+  traced: unknown;
+}
+
+/** What the world reports to the lineage of messages; see `lineage.ts`. */
+export interface LineageHooks {
+  beganOwn(node: Node, request: Request): void;
+  began(node: Node, request: Request): void;
+  batched(id: number, members: readonly Request[]): void;
+  ended(request: number): void;
+}
+
+export interface JourneyObserver {
+  /** A request with this cause has reached a node. `stored` is the message that it publishes there, if any. */
+  reached(node: Node, id: number, cause: Cause, stored: Stored | undefined): void;
+  /** A stage whose measure `end-to-end` is needed has finished with a message. */
+  finished(stage: string, message: Stored): void;
 }

@@ -55,16 +55,22 @@ export const usageObserver = (
       meter.arrivals.delete(id);
       meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival, start));
     };
+    const begin = (meter: ReturnType<typeof meters.get>, id: number, count: number) => {
+      if (meter === undefined) return;
+      if (isMeasured()) meter.usage.requests += count;
+      if (!meter.hasExecution || meter.arrivals.has(id)) return;
+      if (meter.arrivals.size === UNANSWERED_MAX)
+        meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
+      meter.arrivals.set(id, now());
+    };
     return {
-      received(node, { id }) {
-        const meter = byNode[node.id];
-        if (meter === undefined) return;
-        if (isMeasured()) meter.usage.requests++;
-        if (!meter.hasExecution || meter.arrivals.has(id)) return;
-        if (meter.arrivals.size === UNANSWERED_MAX)
-          meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
-        meter.arrivals.set(id, now());
+      received: (node, { id }) => begin(byNode[node.id], id, 1),
+      beganOwn(node, { id, items = 1 }) {
+        // A crash may have cut off earlier work with this id.
+        byNode[node.id]?.arrivals.delete(id);
+        begin(byNode[node.id], id, items);
       },
+      endedOwn: (node, request) => finish(byNode[node.id], request),
       sent(from, to, message) {
         const { kind } = message;
         if (kind === CANCEL) finish(byNode[to], message);

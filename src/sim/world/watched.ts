@@ -2,6 +2,7 @@
 
 import { cached } from '../../kernel/cached.js';
 import { copyOf } from '../../kernel/collect.js';
+import { END_TO_END } from '../../model/end-to-end.js';
 import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { MonitoredGroup } from '../../model/monitor.js';
@@ -53,7 +54,8 @@ export function monitored(
   { name: group, model, params, bounded = [], measures: more }: GroupOptions,
   members: readonly NodeId[],
 ): Pick<Group, 'monitor' | 'checked'> {
-  measures.declare(group, { ...model?.measures, ...more });
+  const { [END_TO_END]: _, ...always } = model?.measures ?? {};
+  measures.declare(group, { ...(bounded.includes(END_TO_END) ? model?.measures : always), ...more });
   if (model?.monitor === undefined) return { monitor: undefined, checked: {} };
   const watched = watchedBy(model, {
     members,

@@ -29,7 +29,8 @@ import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
 import { handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
-import { fails, start } from './lifecycle.js';
+import { start } from './lifecycle.js';
+import type { Lineage } from './lineage.js';
 import { MeasureRegistry } from './measures.js';
 import { DISK, Meters } from './meters.js';
 import type { Network } from './network.js';
@@ -45,6 +46,7 @@ import { Stations } from './stations.js';
 import type { StoredValues } from './stored-values.js';
 import type { Tracer } from './trace.js';
 import { monitored } from './watched.js';
+import { failureOf, Work } from './work.js';
 
 /** Maximum number of violations kept. */
 const MAX_VIOLATIONS = 20;
@@ -61,6 +63,8 @@ export class World implements WorldCore {
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   readonly callers: Callers;
+  readonly work = new Work(this);
+  lineage: Lineage | undefined = undefined;
   connections: Connections | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
   control: ControlPlane | undefined = undefined;
@@ -227,6 +231,7 @@ export class World implements WorldCore {
     if (group === this.nodes[from]?.group && from !== to) group.peerMessages++;
     this.spans?.requests.sent(from, to, message);
     this.observers?.sent(from, to, message);
+    this.lineage?.sent(from, message);
     if (this.freeze === true) deepFreeze(message);
     if (this.connections?.send(from, to, message) === true) return;
     const { kernel } = this;
@@ -252,7 +257,7 @@ export class World implements WorldCore {
         this.callers.refuse(node, message as Request, REFUSED, { kind: 'refused' });
     } else
       this.admit(node, () => {
-        const by = message.kind === 'request' ? fails(node) : undefined;
+        const by = message.kind === 'request' ? failureOf(node) : undefined;
         if (by !== undefined) this.callers.refuse(node, message as Request, by.error, by.failure);
         if (by === undefined || by.failure.kind === 'reset') this.handle(node, from, message);
       });

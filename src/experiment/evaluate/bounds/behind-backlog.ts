@@ -1,5 +1,6 @@
 /** Prevents a bound from passing when its metric depends on a growing backlog. */
 
+import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { boundedBy, isLowerBetter } from '../../../scenario/expectations/bounded.js';
 import { holds } from '../../../scenario/expectations/holds.js';
@@ -9,6 +10,7 @@ import { keyClassOf } from '../../run/key-classes.js';
 import { behindQueues } from '../steadiness/clients.js';
 import { growingBacklogOf } from '../steadiness/result.js';
 import type { Steadiness, SteadinessTracker } from '../steadiness/types.js';
+import { isEndToEnd, resourcesBefore } from './earlier-backlog.js';
 import type { Finding } from './finding.js';
 
 /**
@@ -21,7 +23,7 @@ import type { Finding } from './finding.js';
 export function behindBacklog(
   expectation: Expectation,
   found: Finding,
-  tracker: SteadinessTracker,
+  { steadiness: tracker, merged }: { readonly steadiness: SteadinessTracker; readonly merged: Metrics },
   scenario: Scenario,
 ): Finding {
   const { steadiness } = tracker;
@@ -29,6 +31,10 @@ export function behindBacklog(
   const backlog = backlogBehind(expectation, steadiness);
   const grows =
     found.qualifiers?.missing === 'growing' ||
+    (isEndToEnd(expectation) &&
+      resourcesBefore(groupOf(expectation), scenario, merged).some(({ group, name }) =>
+        tracker.grows(group, name),
+      )) ||
     (expectation.kind === 'measured' &&
       expectation.growsWith !== undefined &&
       tracker.grows(expectation.group, expectation.growsWith));

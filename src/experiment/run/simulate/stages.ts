@@ -1,0 +1,27 @@
+/** Sets up the lineage of a run that bounds the measure `end-to-end`. */
+import { END_TO_END } from '../../../model/end-to-end.js';
+import { pulledBy, upstreamOf } from '../../../scenario/called-groups.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { Lineage, type Stage } from '../../../sim/world/lineage.js';
+import type { World } from '../../../sim/world/world.js';
+import type { Needs } from './needs.js';
+
+export function lineageOf(scenario: Scenario, world: World, { measures }: Needs): Lineage | undefined {
+  const bounded = new Map<string, ReadonlySet<string>>();
+  for (const [group, own] of measures)
+    if (own.includes(END_TO_END)) bounded.set(group, upstreamOf(scenario, group));
+  if (bounded.size === 0) return undefined;
+  const stages = scenario.nodes.flatMap((group): Stage[] => {
+    const { name } = group;
+    const isNeeded = bounded.has(name) || [...bounded.values()].some((upstream) => upstream.has(name));
+    const { model } = world.groups.get(name)!;
+    if (!isNeeded || model!.measures?.[END_TO_END] === undefined) return [];
+    return [{ name, store: pulledBy(group, model)[0] ?? name, upstream: bounded.get(name) }];
+  });
+  const { calls } = world.callers;
+  return new Lineage(
+    world,
+    stages,
+    (client, id) => calls.attemptOf(client, id)?.operation.outgoing.intendedAt,
+  );
+}

@@ -1,0 +1,77 @@
+/**
+ * The beginning and the end of all work at a node.
+ *
+ * Work is a request, whether it comes over the network or the node starts it with `ctx.begin`. Messages of a queue and
+ * invocations of a function are of the first kind. Records of a log and scheduled jobs are of the second. Defects,
+ * faults, monitoring, autoscalers, prices and traces learn of work only here, so they treat all kinds alike.
+ */
+import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
+import type { WorldCore } from './core.js';
+import type { FailBy, Node } from './node.js';
+
+type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
+
+export class Work {
+  /** The work whose result a fault replaces by a reset, with that fault's error. */
+  private readonly reset = new WeakMap<Request, string>();
+
+  constructor(private readonly world: WorkPort) {}
+
+  /** A request from the network reaches its handler. */
+  received(node: Node, request: Request): void {
+    this.world.observers?.received(node, request);
+    this.began(node, request, 1);
+  }
+
+  /** Implements `ctx.begin`. */
+  beginOwn(node: Node, request: Request): CallResult | undefined {
+    if (request.from !== node.id || request.id >= 0)
+      throw new Error('ctx.begin needs a request from this node, with a negative id');
+    const by = node.failing.length === 0 ? undefined : failureOf(node, true);
+    this.world.observers?.beganOwn(node, request);
+    this.world.lineage?.beganOwn(node, request);
+    this.began(node, request, request.items ?? 1);
+    if (by === undefined) return undefined;
+    if (by.failure.kind !== 'reset') return { ok: false, status: 'failed', error: by.error };
+    this.reset.set(request, by.error);
+    return undefined;
+  }
+
+  /** Implements `ctx.end`. */
+  endOwn(node: Node, request: Request, given: CallResult): CallResult {
+    const { spans, observers, lineage } = this.world;
+    const error = this.reset.get(request);
+    const result: CallResult =
+      error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
+    const status = result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status;
+    node.group.responses?.responded(node.id, request, status, request.items ?? 1);
+    spans?.requests.endedOwn(node, request.id, result);
+    observers?.endedOwn(node, request);
+    lineage?.ended(request.id);
+    return result;
+  }
+
+  /** The node sends the response to a request, or a fault sends an error in its place. */
+  responded(node: Node, request: Request, status: Reply['status']): void {
+    const { responses } = node.group;
+    if (responses !== undefined && request.kind === 'request')
+      responses.responded(node.id, request, status, 1);
+  }
+
+  private began(node: Node, request: Request, count: number): void {
+    const { spans, lineage } = this.world;
+    spans?.requests.received(node, request);
+    lineage?.began(node, request);
+    node.requests += count;
+    node.group.responses?.received(node.id, request);
+  }
+}
+
+/** The fault or defect that fails the work that has just arrived, if any. */
+export function failureOf({ failing }: Node, isOwn = false): FailBy | undefined {
+  // A node that refuses connections, as it does while it drains, still does its own work.
+  const applies = ({ failure }: FailBy) => !isOwn || failure.kind !== 'refused';
+  const by = failing.find((each) => applies(each) && (each.share === 1 || each.draw() < each.share));
+  if (by !== undefined) by.affected++;
+  return by;
+}

@@ -1,0 +1,139 @@
+/** The measure `end-to-end`, against arithmetic. The pipeline is: api, outbox, log, consumer. */
+import { expect, test } from 'vitest';
+import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
+import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { evaluated } from '../../support/evaluated.js';
+import { MS, S } from '../../support/scenario.js';
+import { models, type Settings } from '../../support/small-scenario.js';
+
+const PIPELINE = `
+duration: 40s
+warmUp: 5s
+network: { latency: 0ms }
+nodes:
+  api: { model: service, params: { operations: [ wait 100ms, call db.write, wait 500ms ] } }
+  db: { model: database, disk: { sync: 0ms }, params: { service: 1ms, outbox: cdc, captureDelay: 200ms, upstream: log } }
+  log: { model: streaming/log, disk: { sync: 0ms } }
+  indexer: { model: streaming/consumer, params: { log: log, operations: [ wait 30ms ] } }
+clients:
+  users: { target: api, arrivals: constant(2/s), operations: { write: 100% }, keys: uniform(1000), history: false }
+expect:
+  - p50(indexer.end-to-end) < 1s
+  - p50(indexer.done) < 1s
+`;
+
+const TWO_QUEUES = `
+duration: 60s
+nodes:
+  first: { model: messaging/queue, params: { consumers: resizer, maxDeliveries: 1, prefetch: 10 } }
+  resizer: { model: service, params: { operations: [ wait 100ms, publish second ] } }
+  second: { model: messaging/queue, params: { consumers: mailer, prefetch: 10 } }
+  mailer: { model: service, params: { operations: [ wait 50ms ] } }
+clients:
+  users: { target: first, arrivals: constant(10/s), operations: { publish: 100% }, history: false }
+expect:
+  - p90(second.end-to-end) < 1s
+  - p90(second.done) < 1s
+`;
+
+const measureOf = ({ record }: ReturnType<typeof evaluated>, group: string) =>
+  record.measures.find((each) => each.group === group && each.key === 'end-to-end');
+
+function decided(text: string, settings: Settings) {
+  const { scenario } = evaluated(text, settings);
+  const evaluator = createEvaluator(scenario);
+  for (const seed of ['1', '2']) evaluator.add(runOne(scenario, models, seed));
+  return evaluator.expectations();
+}
+
+test('the time runs from the request through the outbox and the log, and not to the response', () => {
+  const [whole, last] = evaluated(PIPELINE).evaluations.map(({ value }) => value! / MS);
+  expect(last).toBeGreaterThanOrEqual(30);
+  expect(whole! - last!).toBeCloseTo(100 + 1 + 200, -1);
+});
+
+test('the measure is absent unless it is bounded, and does not change the run', () => {
+  const [bounded, plain] = [evaluated(PIPELINE), evaluated(PIPELINE, { expect: '[]' })];
+  expect(measureOf(plain, 'indexer')).toBeUndefined();
+  expect(plain.record.digest).toBe(bounded.record.digest);
+});
+
+test('the latency breakdown follows the same path, and adds up to the measure', () => {
+  const { scenario, evaluations } = evaluated(PIPELINE);
+  const { system } = simulateAndFollow(scenario, models, { seed: '1' }, 'system');
+  const path = system!.paths.find(({ isEndToEnd, among }) => isEndToEnd && among === 'all')!;
+  const at = (group: string, part: string) =>
+    path.hops.find((hop) => hop.at === group && hop.part === part)!.mean_ms;
+  expect(path.mean_ms).toBeCloseTo(evaluations[0]!.value! / MS, -1);
+  expect([at('api', 'work'), at('db', 'queue'), at('indexer', 'work')].map(Math.round)).toEqual([
+    100, 200, 30,
+  ]);
+  const nodes = new Set(system!.traces[0]!.spans.map(({ node }) => node.split('/')[0]));
+  expect([...nodes]).toEqual(['users', 'api', 'db', 'log', 'indexer']);
+});
+
+test('messages that are stuck in the outbox count with their age', () => {
+  const run = evaluated(PIPELINE, { faults: '[{ at: 10s, for: 1min, crash: log }]' });
+  // Of 70 requests, 10 are fast, and 60 have ages that are 0.5 s apart. The median is the 25th of those ages.
+  expect(run.evaluations[0]!.value! / S).toBeCloseTo(12.5, -0.3);
+  expect(run.verdicts).toEqual(['fail', 'pass']);
+  expect(measureOf(run, 'indexer')!.values).toHaveLength(70);
+});
+
+test('a message that an earlier stage has dropped never finishes', () => {
+  const run = evaluated(TWO_QUEUES, { 'nodes.resizer.params.operations': '[fail 30%, publish second]' });
+  const { values, unfinished } = measureOf(run, 'second')!;
+  expect(values.length + unfinished!).toBeCloseTo(600, -0.5);
+  expect(run.verdicts).toEqual(['fail', 'pass']);
+  expect(evaluated(TWO_QUEUES).verdicts).toEqual(['pass', 'pass']);
+});
+
+test('dropped messages count only in the proportion in which others lead to the later stage', () => {
+  const operations = '{ publish: [fail 50%, { by chance: { 10%: [publish second], 90%: [wait 1ms] } }] }';
+  const { values, unfinished } = measureOf(
+    evaluated(TWO_QUEUES, { 'nodes.resizer.params.operations': operations }),
+    'second',
+  )!;
+  expect(unfinished! / values.length).toBeGreaterThan(0.75);
+  expect(unfinished! / values.length).toBeLessThan(1.33);
+});
+
+test('a batch passes on the action of its oldest member', () => {
+  const operations = '[{ "batch(size=5, wait=1s)": [publish second] }]';
+  const run = evaluated(TWO_QUEUES, { 'nodes.resizer.params.operations': operations });
+  expect(run.evaluations[0]!.value! / MS).toBeCloseTo(4 * 100 + 50, -1.5);
+});
+
+test('a message of unknown origin makes the verdict inconclusive', () => {
+  const source = '{ model: queueing/source, params: { interarrival: 100ms, upstream: first } }';
+  const run = evaluated(TWO_QUEUES, { 'nodes.source': source });
+  expect(run.verdicts).toEqual(['inconclusive', 'pass']);
+});
+
+test('a growing backlog in the outbox fails the whole path, and is named beside the last stage', () => {
+  const overloaded = {
+    'nodes.db.params': '{ outbox: poll, pollEvery: 1s, maxBatch: 15, upstream: log }',
+    'clients.users.arrivals': 'poisson(20/s)',
+    expect: '["p50(indexer.end-to-end) < 1min", "p50(indexer.done) < 5s"]',
+  };
+  const [whole, last] = decided(PIPELINE, overloaded);
+  expect(whole).toMatchObject({ verdict: 'fail', reason: { kind: 'backlog' } });
+  expect(last).toMatchObject({
+    verdict: 'pass',
+    earlierBacklog: { group: 'db', resource: 'outbox', isGrowing: true },
+  });
+  expect(decided(PIPELINE, {})[1]!.earlierBacklog).toBeUndefined();
+});
+
+test('a backlog that a fault leaves in an earlier stage is named too', () => {
+  const faults = '[{ at: 10s, for: 10s, crash: resizer }]';
+  const settings = {
+    faults,
+    'nodes.first.params.maxDeliveries': 'unlimited',
+    expect: '["lag(mailer) < 5s"]',
+  };
+  const { earlierBacklog } = decided(TWO_QUEUES, settings)[0]!;
+  expect(earlierBacklog).toMatchObject({ stage: 'second', group: 'first', isGrowing: false });
+  expect(earlierBacklog!.delay_s).toBeCloseTo(10, -0.5);
+});
