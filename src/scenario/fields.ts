@@ -135,6 +135,8 @@ const nodeFields = {
   ),
   placement: z.unknown().optional(),
   params: z.unknown().optional(),
+  resources: z.unknown().optional(),
+  runtime: z.unknown().optional(),
   calls: z.unknown().optional(),
   lifecycle: z.unknown().optional(),
   versions: z.unknown().optional(),

@@ -31,6 +31,7 @@ import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
+import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, scheduledFields, weightField } from './fields.js';
@@ -372,6 +373,17 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description: 'The call policy for each node group that these nodes call.',
       propertyNames: { pattern: GROUP_NAME },
       additionalProperties: { $ref: '#/$defs/policy' },
+    },
+    resources: {
+      ...section(resourcesFields, {
+        requests: { ...section(amountFields.requests), description: 'What is reserved for each node.' },
+        limits: { ...section(amountFields.limits), description: 'What each node may use at most.' },
+      }),
+      description: 'The CPU and memory of each node, as in Kubernetes.',
+    },
+    runtime: {
+      ...section(runtimeFields),
+      description: 'How the process of each node uses its CPU and memory.',
     },
     lifecycle: {
       ...section(fields.lifecycle),

@@ -3,16 +3,18 @@
 import type { Json } from '../kernel/json.js';
 import type { Distribution } from '../language/distributions/index.js';
 import { FIRST_VERSION } from '../model/control-plane.js';
+import type { MeasuresSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
 import type { Groups } from '../sim/declared-groups.js';
 import type { Defects } from '../sim/deployments/defects.js';
 import type { Lifecycle } from '../sim/deployments/lifecycle.js';
 import type { Placement } from '../sim/places/placement.js';
+import { measuresOfPod, type PodSpec } from '../sim/pods/resources.js';
 import type { OperationSteps } from '../sim/steps/index.js';
-import { rolesOfSteps } from '../sim/steps/measures.js';
+import { measuresOfSteps, rolesOfSteps } from '../sim/steps/measures.js';
 import type { Price } from './price.js';
 
-export interface NodeGroup {
+export interface NodeGroup extends PodSpec {
   readonly name: string;
   /** The name of a model, or the path of a custom model or a program. */
   readonly model: string;
@@ -93,6 +95,12 @@ export const stepsOf = ({ params, versions = [] }: NodeGroup): readonly Operatio
   [params, ...versions.map((each) => each.params)]
     .flatMap(Object.values<ParamSetting>)
     .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []));
+
+/** The measures that a group has in addition to those of its model. */
+export const ownMeasuresOf = (group: NodeGroup): MeasuresSpec => ({
+  ...measuresOfSteps(stepsOf(group)),
+  ...measuresOfPod(group),
+});
 
 /** Adds the roles that steps give to nodes. */
 export function withRoles(declared: Groups, nodes: readonly NodeGroup[]): Groups {

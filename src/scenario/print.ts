@@ -23,6 +23,7 @@ import { printDefects } from '../sim/deployments/defects.js';
 import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import { type Fault, printAction } from '../sim/faults/index.js';
+import { printPod } from '../sim/pods/resources.js';
 import { OTHER, printSteps } from '../sim/steps/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
@@ -176,6 +177,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
     count: unless(group.count, 1),
     placement: group.placement && printPlacement(group.placement, countOf(group.name) !== group.count),
     params: unlessEmpty(Object.fromEntries(params)),
+    ...printPod(group),
     calls: unlessEmpty(
       Object.fromEntries(
         Object.entries(group.calls)

@@ -4,7 +4,6 @@ import type { Node } from '../../language/document.js';
 import { itemsOf, join, type ParseContext, received } from '../../language/section.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Groups } from '../../sim/declared-groups.js';
-import { measuresOfSteps } from '../../sim/steps/measures.js';
 import { misuseOfBatches } from '../expectations/batches.js';
 import { misuseOfPrices } from '../expectations/cost.js';
 import {
@@ -14,7 +13,7 @@ import {
   resolveExpectation,
 } from '../expectations/index.js';
 import { misfitOf } from '../expectations/windowed.js';
-import { stepsOf } from '../node-group.js';
+import { ownMeasuresOf } from '../node-group.js';
 import type { NodeGroup } from '../scenario.js';
 import { resourcesOf } from './params.js';
 
@@ -28,10 +27,8 @@ export function readExpectations(
   section: 'expect' | 'observe' = 'expect',
 ): readonly Expectation[] {
   const groups = new Map(declared);
-  for (const node of nodes) {
-    const measures = measuresOfSteps(stepsOf(node));
-    if (measures !== undefined) groups.set(node.name, { ...declared.get(node.name)!, measures });
-  }
+  for (const node of nodes)
+    groups.set(node.name, { ...declared.get(node.name)!, measures: ownMeasuresOf(node) });
   const resources = new Map(
     nodes.flatMap(({ name, params }) => {
       const model = groups.get(name)?.model;

@@ -31,6 +31,7 @@ import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
+import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
 import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
@@ -252,6 +253,7 @@ export function readNodes(
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
+      ...readPod(context, section, path, { model, params }),
       ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),

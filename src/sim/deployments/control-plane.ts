@@ -12,6 +12,7 @@ import {
 } from '../../model/control-plane.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Address, NameQuery, Place } from '../../model/places.js';
+import { CORES } from '../pods/resources.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
 import type { Group, Node, Responses } from '../world/node.js';
@@ -183,7 +184,9 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   usage(node: NodeId, resource?: string): ResourceUsage | undefined {
-    return this.stationOf(node, resource)?.usage();
+    const station = this.stationOf(node, resource);
+    const { cpu } = this.world.nodes[node]!;
+    return station?.name === CORES && cpu ? { ...station.usage(), busy: cpu.used() } : station?.usage();
   }
 
   queueLength(group: string, resource?: string): number {

@@ -10,6 +10,7 @@ import { windowStep } from '../../analysis/metrics/windows.js';
 import type { OperationTrace, System } from '../../analysis/results/system.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
+import { CORES } from '../pods/resources.js';
 import type { ClientGroup } from '../workload/client-group.js';
 import type { Node } from '../world/node.js';
 import type { JobObserver, Observer } from '../world/observer.js';
@@ -17,7 +18,7 @@ import type { WorldView } from '../world/options.js';
 import { Batches } from './batches.js';
 import { CallSpans } from './calls.js';
 import { Gauge } from './gauge.js';
-import { Jobs } from './jobs.js';
+import { Jobs, JobsOnCpu } from './jobs.js';
 import { Journeys } from './journeys.js';
 import { Ledger } from './ledger.js';
 import { type Load, loadOf, type NodeLoad, nodeLoadsOf } from './loads.js';
@@ -83,7 +84,9 @@ export class Spans implements Observer {
     // A node that joins later is not idle before that.
     gauge?.downtimes.push({ from: 0, to: this.world.kernel.now });
     const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
-    return new Jobs(this.world.kernel, this.requests, hops, gauge);
+    const parts = [this.world.kernel, this.requests, hops, gauge] as const;
+    if (node.cpu === undefined || resource !== CORES) return new Jobs(...parts);
+    return new JobsOnCpu(node, ledger.group(node).throttling, ...parts);
   }
 
   crashed(node: Node): void {

@@ -1,5 +1,7 @@
 /** Traces the jobs at one resource of a node. Their queueing and service times become child spans of the request. */
 import type { Kernel } from '../../kernel/kernel.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Node } from '../world/node.js';
 import type { JobObserver } from '../world/observer.js';
 import type { Job } from '../world/resource/job.js';
 import type { Gauge } from './gauge.js';
@@ -12,18 +14,20 @@ interface Followed {
   busy: number;
   visit: Span | undefined;
   step: Span | undefined;
+  /** For a job on a CPU, the time for which that had been throttled when the job began. */
+  throttledBefore: Duration;
 }
 
 export class Jobs implements JobObserver {
   /** The traced jobs, indexed by each job's slot. */
-  private readonly jobs: Followed[] = [];
+  protected readonly jobs: Followed[] = [];
 
   /** @param gauge `undefined` if the resource is unlimited */
   constructor(
-    private readonly kernel: Kernel,
+    protected readonly kernel: Kernel,
     private readonly visits: Visits,
-    private readonly hops: { readonly queue: Hop; readonly work: Hop },
-    private readonly gauge: Gauge | undefined,
+    protected readonly hops: { readonly queue: Hop; readonly work: Hop },
+    protected readonly gauge: Gauge | undefined,
   ) {}
 
   waits(job: Job): void {
@@ -48,6 +52,10 @@ export class Jobs implements JobObserver {
     if (why === 'cancelled') step?.end(step.to, why);
   }
 
+  protected count(waiting: number, busy: number): void {
+    this.gauge?.shift(this.kernel.now, waiting, busy);
+  }
+
   private isPresent({ slot }: Job): boolean {
     const job = slot < this.jobs.length ? this.jobs[slot] : undefined;
     return job !== undefined && job.waiting + job.busy > 0;
@@ -55,14 +63,69 @@ export class Jobs implements JobObserver {
 
   private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
     const { now } = this.kernel;
-    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined };
+    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined, throttledBefore: 0 };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
-    this.gauge?.shift(now, waiting - job.waiting, busy - job.busy);
+    this.count(waiting - job.waiting, busy - job.busy);
     job.waiting = waiting;
     job.busy = busy;
     job.step?.end(now);
     if (waiting + busy === 0) job.visit = undefined;
     job.step = hop && job.visit && stepOf(job.visit, hop, now);
+  }
+}
+
+/**
+ * The jobs on a CPU that is limited or shared. A job in service does not always run there. When it leaves, its span is
+ * divided into the wait for a core, the time for which it was throttled, and its work. Only their sums are exact.
+ */
+export class JobsOnCpu extends Jobs {
+  private inService = 0;
+  private isStalled = false;
+
+  constructor(
+    private readonly node: Node,
+    private readonly throttling: Hop,
+    ...rest: ConstructorParameters<typeof Jobs>
+  ) {
+    super(...rest);
+  }
+
+  override began(job: Job): void {
+    super.began(job);
+    const own = this.jobs[job.slot]!;
+    own.throttledBefore = this.node.cpu!.throttledTime();
+    // A caller that gives up sees the span before it is divided.
+    if (own.step !== undefined && this.isStalled) own.step.hop = this.throttling;
+  }
+
+  override left(job: Job, why: string | undefined): void {
+    const { step, busy, throttledBefore } = this.jobs[job.slot]!;
+    const { now } = this.kernel;
+    super.left(job, why);
+    if (step === undefined || busy === 0 || why !== undefined) return;
+    const throttled = this.node.cpu!.throttledTime() - throttledBefore;
+    const worksFrom = Math.max(step.from + throttled, now - Math.ceil(job.work * this.node.slowness) - 1);
+    step.hop = this.hops.work;
+    if (worksFrom === step.from) return;
+    step.name = this.hops.queue.hop;
+    step.hop = this.hops.queue;
+    step.end(worksFrom - throttled);
+    if (throttled > 0) stepOf(step.parent!, this.throttling, step.to).end(worksFrom);
+    stepOf(step.parent!, this.hops.work, worksFrom).end(now);
+  }
+
+  stalled(isStalled: boolean): void {
+    this.isStalled = isStalled;
+    this.count(0, 0);
+  }
+
+  protected override count(waiting: number, inService: number): void {
+    const { gauge } = this;
+    if (gauge === undefined) return;
+    this.inService += inService;
+    const running = this.isStalled ? 0 : Math.min(this.inService, gauge.size);
+    const more = running - gauge.busy;
+    gauge.shift(this.kernel.now, waiting + inService - more, more);
   }
 }

@@ -117,6 +117,7 @@ function groupRecord(name: string, period: Period) {
     confirm: waitFor('a confirm', name),
     commit: waitFor('a commit or replicas', name),
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
+    throttling: { hop: `CPU throttling at ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
     waits: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),

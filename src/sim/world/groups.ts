@@ -109,6 +109,7 @@ export function addNodes(
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
+      cpu: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,

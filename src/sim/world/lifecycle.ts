@@ -45,6 +45,7 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
   setMode(node, 'up');
   node.clock.restart(now);
+  node.cpu?.restart();
   if (node.disk.restart() > 0)
     world.conditions.recordDiskEvent(node.group.name, 'a record is lost from the disk');
   if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
@@ -78,6 +79,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   world.programs?.crashed(node);
   world.callers.crash(node);
   world.stations.crash(node);
+  node.cpu?.restart();
   world.meters.crash(node.id);
   world.spans?.crashed(node);
   world.observers?.changed(node);
@@ -102,6 +104,7 @@ export function pause(world: LifecyclePort, node: Node): void {
   setMode(node, 'paused');
   node.fullSpeed = false;
   node.pausedAt = world.kernel.now;
+  node.cpu?.changed();
   world.inboxes.interrupt(node.inbox);
   node.group.monitor?.paused?.(node.id, world.kernel.now);
   world.observers?.changed(node);
@@ -114,6 +117,7 @@ export function resume(world: LifecyclePort, node: Node): void {
   node.workedAt += world.kernel.now - node.pausedAt;
   node.group.monitor?.resumed?.(node.id, world.kernel.now);
   world.observers?.changed(node);
+  node.cpu?.changed();
   world.stations.thaw(node);
   world.inboxes.go(node);
 }

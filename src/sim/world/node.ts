@@ -13,6 +13,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Context } from '../../model/context.js';
 import type { Ticket } from '../../model/job.js';
 import type { Failure, Message, NodeId, Reply, Request } from '../../model/message.js';
+import type { Meter } from '../../model/meter.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Monitor } from '../../model/monitor.js';
 import type { Draw } from '../../model/params.js';
@@ -115,6 +116,8 @@ export interface Node {
   readonly ctx: ContextWithTimers;
   readonly clock: Clock;
   readonly disk: NodeDisk;
+  /** Set if its CPU is limited or shared. */
+  cpu: NodeCpu | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -148,6 +151,47 @@ export interface Node {
   persisted: unknown;
   /** The number of sessions that the node has opened itself. A crash does not reset it. */
   readonly taken: { sessions: number };
+}
+
+/** The CPU of a node, which sets the speed of the jobs at its resource `cores`. Implemented in `sim/pods/cpu.ts`. */
+export interface NodeCpu {
+  /** The work per ns of each runnable thread, from 0 to 1. */
+  readonly speed: number;
+  readonly isThrottled: boolean;
+  readonly isTimeSliced: boolean;
+  /** The cores that the runnable threads could use, and their claim to them on a busy machine. */
+  readonly demand: number;
+  readonly weight: number;
+  readonly meter: Meter | undefined;
+  jobs: CpuJobs | undefined;
+  /** The CPU time since the run began, in core-ns. */
+  used(): number;
+  /** The time for which the node has been throttled since the run began. */
+  throttledTime(): Duration;
+  /** Sets the number of jobs in service, and returns their speed. */
+  run(jobs: number): number;
+  /** Does work that belongs to no request, on further threads. It continues in a pause, and ends with the process. */
+  spend(work: Duration, threads: number, done?: () => void): void;
+  moveTo(host: CpuHost | undefined): void;
+  /** Called by the machine when the needs of another node change this node's share. */
+  grant(cores: number): void;
+  /** The node was paused or has resumed. */
+  changed(): void;
+  /** The process has ended or started. */
+  restart(): void;
+}
+
+/** What a CPU tells the jobs that run on it. */
+export interface CpuJobs {
+  changeRate(): void;
+  stall(isThrottled: boolean): void;
+  /** Whether a job has done all of its work, and is about to leave. */
+  hasFinishedJob(): boolean;
+}
+
+export interface CpuHost {
+  /** The demand of a node has changed by this many cores. Returns the cores that the node gets. */
+  share(cpu: NodeCpu, by: number): number;
 }
 
 /** A job that a request holds. A request that the network duplicated holds one job for each copy. */

@@ -56,6 +56,8 @@ export interface JobObserver {
   /** A job begins to wait: on arrival, or because it was preempted. */
   waits(job: Job): void;
   began(job: Job): void;
+  /** The CPU of the jobs is throttled, or continues. */
+  stalled?(isStalled: boolean): void;
   /** A job is rejected by a resource that has no queue. */
   blocked(): void;
   /** Called when a job leaves. `why` is the reason if the job was not served. */

@@ -8,12 +8,12 @@ import type { EventQueue } from '../../../kernel/queue.js';
 import type { NodeId } from '../../../model/message.js';
 import { conditionsOf } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
-import { stepsOf, versionsOf } from '../../../scenario/node-group.js';
+import { ownMeasuresOf, versionsOf } from '../../../scenario/node-group.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
-import { measuresOfSteps } from '../../../sim/steps/measures.js';
+import { attachPods } from '../../../sim/pods/attach.js';
 import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
 import { partMeasures } from '../../../sim/world/part-measures.js';
@@ -72,7 +72,7 @@ export function buildWorld(
     const model = models.get(group.model);
     invariant(model !== undefined, `the scenario was validated, but model ${group.model} is unknown`);
     const [versions, bounded] = [versionsOf(group), needs.measures.get(group.name) ?? []];
-    world.addGroup({
+    const added = world.addGroup({
       name: group.name,
       count: slots.get(group.name) ?? group.count,
       placement: group.placement,
@@ -83,12 +83,13 @@ export function buildWorld(
         preparation &&
         ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
       bounded,
-      measures: { ...measuresOfSteps(stepsOf(group)), ...(versions && partMeasures(versions, bounded)) },
+      measures: { ...ownMeasuresOf(group), ...(versions && partMeasures(versions, bounded)) },
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,
       responseSize: group.price?.responseSize,
     });
+    attachPods(world, added, group);
   }
   for (const { name, members } of world.groups.values())
     if (!needsWholeLogs(scenario, name)) for (const id of members) world.nodes[id]!.disk.mayFree = true;

@@ -11,7 +11,7 @@ import type { Discipline } from '../../../kernel/discipline.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Resource } from '../../../model/model.js';
-import type { Node } from '../node.js';
+import type { Node, NodeCpu } from '../node.js';
 import { lengthOfWork, workTime } from '../slowness.js';
 import { byPriority, byWork, Entries, entryOf, reversed } from './entry.js';
 import type { Entry, Job } from './job.js';
@@ -38,6 +38,8 @@ export class SharedServers implements Servers {
     index: number,
     private readonly spec: Resource,
     private readonly discipline: Discipline,
+    /** Sets the speed of the jobs, in place of the discipline. */
+    private readonly cpu: NodeCpu | undefined,
   ) {
     this.timer = port.kernel.timer(port.event, node.id, index);
     if (discipline === 'preemptive') this.weakest = new Entries(reversed(byPriority));
@@ -130,8 +132,28 @@ export class SharedServers implements Servers {
   private change(): void {
     const { size } = this.departures;
     if (size === 0) this.attained = 0;
-    this.rate = size === 0 ? 0 : this.share(size) * this.pace(size);
+    const speed = this.cpu === undefined ? this.share(size) : this.cpu.run(size);
+    this.rate = size === 0 ? 0 : speed * this.pace(size);
     this.arm();
+  }
+
+  /** The speed of the CPU has changed. */
+  changeRate(): void {
+    const { size } = this.departures;
+    if (size === 0) return;
+    this.progress();
+    this.rate = this.cpu!.speed * this.pace(size);
+    this.arm();
+  }
+
+  hasFinishedJob(): boolean {
+    this.progress();
+    const left = (this.departures.peek()?.work ?? Infinity) - this.attained;
+    return (
+      this.node.mode !== 'paused' &&
+      this.rate > 0 &&
+      lengthOfWork(this.node, Math.max(0, left) / this.rate) === 0
+    );
   }
 
   private share(size: number): number {

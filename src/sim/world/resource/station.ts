@@ -10,8 +10,10 @@ import type { Kernel } from '../../../kernel/kernel.js';
 import { type Duration, wholeNs } from '../../../kernel/time.js';
 import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
+import type { Meter } from '../../../model/meter.js';
 import type { Resource } from '../../../model/model.js';
-import type { Node } from '../node.js';
+import { CORES } from '../../pods/resources.js';
+import type { CpuJobs, Node, NodeCpu } from '../node.js';
 import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
@@ -57,6 +59,11 @@ export class Station implements NodeResource, JobOwner {
   /** Whether the order of arrivals matters. */
   private readonly ordered: boolean;
   private order = 0;
+  private readonly cpuMeter: Meter | undefined;
+  /** Whether the CPU is throttled. The jobs in service then count as waiting. */
+  private isStalled = false;
+  /** The jobs in service that the statistics know of. They lag behind `inService` while a job comes or goes. */
+  private counted = 0;
 
   constructor(
     private readonly port: StationPort,
@@ -67,7 +74,8 @@ export class Station implements NodeResource, JobOwner {
     private readonly watch: StationWatch,
   ) {
     invariant(spec.servers >= 1 && spec.queueLimit >= 0, 'a resource has servers and a queue limit');
-    const discipline = spec.discipline ?? 'fifo';
+    const cpu = name === CORES ? node.cpu : undefined;
+    const discipline = cpu?.isTimeSliced === true ? 'processor-sharing' : (spec.discipline ?? 'fifo');
     this.kernel = port.kernel;
     this.counters = new Counters(port.kernel);
     this.count = spec.servers;
@@ -78,10 +86,27 @@ export class Station implements NodeResource, JobOwner {
     const queue = createJobQueue(discipline, () => port.stream(`resource/${node.name}/${name}`));
     this.waiting =
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
-    this.servers = createServers(port, node, index, spec, discipline);
+    this.servers = createServers(port, node, index, spec, discipline, cpu);
+    this.cpuMeter = cpu?.meter;
+    if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     watch.join(spec.servers, spec.isHeld, spec.queueLimit);
+  }
+
+  private jobsOnCpu(servers: SharedServers): CpuJobs {
+    return {
+      changeRate: () => servers.changeRate(),
+      hasFinishedJob: () => servers.hasFinishedJob(),
+      stall: (isStalled) => {
+        const sign = isStalled ? 1 : -1;
+        const busy = Math.min(this.counted, this.count);
+        this.isStalled = isStalled;
+        this.watch.shift(sign * this.counted, -sign * busy, 0);
+        this.counters.shift(0, -sign * busy);
+        this.spans?.stalled?.(isStalled);
+      },
+    };
   }
 
   // ---- called by models
@@ -370,10 +395,15 @@ export class Station implements NodeResource, JobOwner {
   private change(waiting: number, serving: number): void {
     const present = waiting + serving;
     this.present += present;
+    this.counted += serving;
+    if (this.cpuMeter !== undefined) {
+      if (present > 0) this.cpuMeter.offered();
+      else if (present < 0) this.cpuMeter.completed();
+    }
     // With more jobs in service than servers, the additional jobs do not count as busy servers.
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
-    const busy = idle ? 0 : serving;
-    this.watch.shift(waiting, busy, present);
+    const busy = idle || this.isStalled ? 0 : serving;
+    this.watch.shift(this.isStalled ? present : waiting, busy, present);
     this.counters.shift(present, busy);
   }
 
@@ -391,9 +421,10 @@ function createServers(
   index: number,
   spec: Resource,
   discipline: Discipline,
+  cpu: NodeCpu | undefined,
 ): Servers {
   const shares = ['preemptive', 'processor-sharing', 'srpt'].includes(discipline);
-  return shares || spec.pace !== undefined
-    ? new SharedServers(port, node, index, spec, discipline)
+  return shares || spec.pace !== undefined || cpu !== undefined
+    ? new SharedServers(port, node, index, spec, discipline, cpu)
     : new PlainServers(port.kernel, port.event, node);
 }

@@ -1,0 +1,104 @@
+/** Reads the keys `resources` and `runtime` of a node group. */
+import type { Node } from '../../language/document.js';
+import { printCpu, printMemory } from '../../language/pod-quantity.js';
+import { join, readFields, received, type Section } from '../../language/section.js';
+import type { AnyModel, Resource } from '../../model/model.js';
+import {
+  type Amounts,
+  amountFields,
+  CORES,
+  type PodSpec,
+  type Resources,
+  type Runtime,
+  resourcesFields,
+  runtimeFields,
+} from '../../sim/pods/resources.js';
+import type { AllFields, ScenarioContext } from '../fields.js';
+import type { NodeGroup } from '../node-group.js';
+import { reportNoEffect } from './no-effect.js';
+import { visible } from './params.js';
+
+interface Owner {
+  readonly path: string;
+  readonly model: AnyModel;
+  /** The resource at which the model uses the CPU, if it has one. */
+  readonly cores: Resource | undefined;
+}
+
+export function readPod(
+  context: ScenarioContext,
+  section: Section<AllFields['node']>,
+  path: string,
+  { model, params }: { readonly model: AnyModel; readonly params: NodeGroup['params'] },
+): PodSpec {
+  const [resources, runtime] = [section.node('resources'), section.node('runtime')];
+  if ((resources ?? runtime) === undefined) return {};
+  const owner = { path, model, cores: model.resources?.(visible(params))[CORES] };
+  return {
+    ...(resources && { resources: readResources(context, resources, owner) }),
+    ...(runtime && { runtime: readRuntime(context, runtime, owner) }),
+  };
+}
+
+const withoutCpu = ({ model }: Owner) => ({
+  needs: 'a model whose work uses cores, such as service or database',
+  hint: `the CPU time of ${model.program ? 'a program' : model.name} is not modelled; remove this setting`,
+  causes: [],
+});
+
+function readResources(context: ScenarioContext, node: Node, owner: Owner): Resources {
+  const path = join(owner.path, 'resources');
+  const hints = Object.fromEntries(
+    ['cpu', 'memory'].map((key) => [key, `put ${key} under requests or limits, as in Kubernetes`]),
+  );
+  const both = readFields(context, node, path, resourcesFields, node.offset, hints);
+  const read = (key: keyof Resources) => {
+    const given: Node = both.node(key) ?? { kind: 'map', entries: [], offset: node.offset };
+    return readFields(context, given, join(path, key), amountFields[key], given.offset);
+  };
+  const [requests, limits] = [read('requests'), read('limits')];
+  const report = (of: keyof Resources, key: keyof Amounts, expected: string, hint: string) => {
+    const at = (of === 'requests' ? requests : limits).node(key)!;
+    context.report(at, join(join(path, of), key), { expected, received: received(at), hint });
+  };
+  for (const [key, print] of [['cpu', printCpu] as const, ['memory', printMemory] as const]) {
+    const limit = limits.values[key] ?? Infinity;
+    if ((requests.values[key] ?? 0) > limit)
+      report(
+        'requests',
+        key,
+        `at most the limit of ${print(limit)}`,
+        'Kubernetes rejects a request above its limit; lower the request or raise the limit',
+      );
+  }
+  for (const [of, { values }] of [['requests', requests] as const, ['limits', limits] as const])
+    if (values.memory !== undefined && values.memory < MEMORY_MIN)
+      report(of, 'memory', 'at least 1Mi', 'a number without a unit is in bytes; write it as in 512Mi');
+  if (owner.cores === undefined)
+    reportNoEffect(context, limits.node('cpu'), `${path}.limits.cpu`, withoutCpu(owner));
+  const amounts = ({ values: { cpu, memory } }: typeof requests): Amounts => ({ cpu, memory });
+  return { requests: amounts(requests), limits: amounts(limits) };
+}
+
+const MEMORY_MIN = 1024 * 1024;
+
+function readRuntime(context: ScenarioContext, node: Node, owner: Owner): Runtime {
+  const path = join(owner.path, 'runtime');
+  const read = readFields(context, node, path, runtimeFields, node.offset);
+  const { cores } = owner;
+  const [at, given] = [join(path, 'scheduling'), read.node('scheduling')];
+  if (cores === undefined) reportNoEffect(context, given, at, withoutCpu(owner));
+  else if (cores.servers === Infinity)
+    reportNoEffect(context, given, at, {
+      needs: 'a limited number of cores',
+      hint: 'each thread has a core of its own; set cores under params',
+      causes: [`${owner.path}.params.cores`],
+    });
+  else if (read.values.scheduling === 'time-slicing' && cores.discipline !== undefined)
+    context.report(given!, at, {
+      expected: `run-to-completion, because the discipline ${cores.discipline} orders the work that waits for a core`,
+      received: 'time-slicing',
+      hint: 'with time slicing, no work waits for a core; remove one of the two settings',
+    });
+  return read.values as Runtime;
+}
