@@ -55,15 +55,14 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
 
 /** Names the step in which the slowest traced request spends most of its time. */
 function finding(traces: readonly OperationTrace[]): string {
-  const { client, operation, spans } = traces.reduce((a, b) =>
-    b.spans[0]!.duration_ms > a.spans[0]!.duration_ms ? b : a,
-  );
+  const slowest = traces.reduce((a, b) => (b.spans[0]!.duration_ms > a.spans[0]!.duration_ms ? b : a));
+  const { spans } = slowest;
   const whole = spans[0]!.duration_ms;
   const periods = spans.flatMap(({ critical }) => critical);
   const [longest] = [...groupedBy(periods, ({ part }) => part)]
     .map(([part, own]) => ({ part, time: sumOf(own, ({ duration_ms }) => duration_ms) }))
     .sort((a, b) => b.time - a.time);
-  const head = `A slow ${client}.${operation} takes ${ms(whole)}`;
+  const head = `A slow ${traceName(slowest)} takes ${ms(whole)}`;
   return longest === undefined || whole === 0
     ? head
     : `${head}, ${percent(longest.time / whole)} of it ${SPENT[longest.part]}`;
@@ -89,7 +88,7 @@ function rowsOf({ spans }: OperationTrace): readonly Row[] {
 }
 
 function panel(trace: OperationTrace, color: Spec, names: number, width: number): Spec {
-  const { client, operation, roles, start_s, spans } = trace;
+  const { roles, start_s, spans } = trace;
   const all = rowsOf(trace);
   const weight = ({ critical }: Row) => sumOf(critical, ({ duration_ms }) => duration_ms);
   const rows = atMost(all, ROWS_MAX, [all[0]!, ...all.toSorted((a, b) => weight(b) - weight(a))]);
@@ -123,7 +122,7 @@ function panel(trace: OperationTrace, color: Spec, names: number, width: number)
   return {
     title: {
       text: wrap(
-        `The ${listed(roles)}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+        `The ${listed(roles)}: ${traceName(trace)} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
         88,
       ),
       frame: 'bounds',
@@ -154,3 +153,6 @@ const nameOf = ({ kind, name, node, omitted }: SpanRow): string =>
 
 const endOf = ({ duration_ms, outcome, error }: SpanRow): string =>
   `${ms(duration_ms)}${outcome === 'ok' ? '' : `, ${short(error ?? outcome, 20)}`}`;
+
+const traceName = ({ client, operation, stage }: OperationTrace): string =>
+  `${client}.${operation}${stage === undefined ? '' : ` through to ${stage}`}`;

@@ -146,6 +146,7 @@ const span = record('A span.', {
 const trace = record('One operation, hop by hop.', {
   client: text('Client group.'),
   operation: text('Name of the operation.'),
+  stage: text('For a trace from end to end, the group at which it ends.').exactOptional(),
   roles: list(
     'Why the operation was chosen. The latency of a median or p99 trace is within 0.8 % of that percentile. Failed operations rank as slowest.',
     oneOf('A role.', ['median', 'p99', 'slowest', 'first failed']),

@@ -10,6 +10,7 @@ import type { Kernel } from '../../kernel/kernel.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { Meter } from '../../model/meter.js';
 import type { CpuHost, CpuJobs, Node, NodeCpu } from '../world/node.js';
+import { CORES } from './resources.js';
 
 export const PERIOD: Duration = 100 * MILLISECOND;
 
@@ -44,6 +45,7 @@ interface Background {
 }
 
 export class Cpu implements NodeCpu {
+  readonly resource = CORES;
   speed = 1;
   isThrottled = false;
   jobs: CpuJobs | undefined = undefined;

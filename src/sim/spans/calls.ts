@@ -63,7 +63,7 @@ export class CallSpans implements CallObserver {
   callBegan(operation: Operation): void {
     const { edge, outgoing } = operation;
     const node = this.world.nodes[edge.caller]!;
-    const above = this.replaced ?? this.visits.causeAt(node, outgoing.parent);
+    const above = this.replaced ?? this.visits.callerOf(node, outgoing.parent);
     const route = this.routeOf(edge, node);
     const call = new Span(
       'call',

@@ -128,6 +128,9 @@ export class Spans implements Observer {
     for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);
     const stages = [...this.journeys.operations.clients.values()];
     const chosen = new Map([...stages, ...clients].flatMap((client) => [...chosenOf(client)]));
+    const stageOf = new Map(
+      stages.flatMap((each) => [...chosenOf(each).keys()].map((span) => [span, { stage: each.client }])),
+    );
     const exported = sample && [...new Set([...chosen.keys(), ...sample.kept])];
     const sampling = 1 / (sample?.every ?? 1);
     const traces = exported?.map((span) => ({ ...traceOf(span, chosen.get(span) ?? [], endedAt), sampling }));
@@ -146,7 +149,10 @@ export class Spans implements Observer {
         ...stages.flatMap(pathsOf).map((path) => ({ ...path, isEndToEnd: true as const })),
         ...awaitedPaths,
       ],
-      traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
+      traces: [...chosen].map(([span, roles]) => ({
+        ...traceOf(prune(span), roles, endedAt),
+        ...stageOf.get(span),
+      })),
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };

@@ -181,6 +181,11 @@ export class Visits implements RequestObserver {
     return latest?.node === node ? latest : undefined;
   }
 
+  /** Like `causeAt`, for a call. The calls for a node's own work name it, so any other call is not part of that work. */
+  callerOf(node: Node, parent: number | undefined): Span | undefined {
+    return parent === undefined && this.latestId < 0 ? undefined : this.causeAt(node, parent);
+  }
+
   cancelled(node: Node, id: number): void {
     const visit = this.find(node, id);
     if (visit?.node === node) this.leave(this.pending.find(id)!, visit, 'cancelled');

@@ -54,7 +54,7 @@ export class Lineage implements LineageHooks {
     for (const stage of stages)
       this.tallies.set(stage.name, { stage, finished: 0, unfinished: [], descendants: new Map() });
     this.stores = new Set(stages.map(({ store }) => store));
-    world.measures.onMessage = (stage, id, time) => this.finished(stage, id, time);
+    world.measures.onMessage = this.finished.bind(this);
   }
 
   sent(from: NodeId, message: Message): void {

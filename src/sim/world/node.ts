@@ -155,6 +155,8 @@ export interface Node {
 
 /** The CPU of a node, which sets the speed of the jobs at its resource `cores`. Implemented in `sim/pods/cpu.ts`. */
 export interface NodeCpu {
+  /** The name of that resource. */
+  readonly resource: string;
   /** The work per ns of each runnable thread, from 0 to 1. */
   readonly speed: number;
   readonly isThrottled: boolean;

@@ -57,6 +57,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
     const rest = {
       bounds: [{ verdict: 'pass', metric: { value: 1 } }],
       budget: [],
+      costs: [],
       reasons: [],
       unevaluated: [],
       busiest: [],

@@ -5,7 +5,7 @@ import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { evaluated } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';
-import { models, type Settings } from '../../support/small-scenario.js';
+import { models, type Settings, textOf } from '../../support/small-scenario.js';
 
 const PIPELINE = `
 duration: 40s
@@ -51,6 +51,18 @@ test('the time runs from the request through the outbox and the log, and not to 
   const [whole, last] = evaluated(PIPELINE).evaluations.map(({ value }) => value! / MS);
   expect(last).toBeGreaterThanOrEqual(30);
   expect(whole! - last!).toBeCloseTo(100 + 1 + 200, -1);
+});
+
+test('in search-freshness, a post waits for half of the pause between polls, and the indexer hides that', () => {
+  const run = (pollEvery: string) =>
+    evaluated(textOf('messaging/search-freshness.yaml'), { 'nodes.db.params.pollEvery': pollEvery });
+  const slow = run('3s');
+  const { values } = measureOf(slow, 'indexer')!;
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  // The 60 posts of a poll then take 5 ms each at one of 4 handlers.
+  expect(mean / MS).toBeCloseTo(1500 + (60 * 5) / 4 / 2, -2.3);
+  expect(slow.verdicts).toEqual(['pass', 'fail']);
+  expect(run('500ms').verdicts).toEqual(['pass', 'pass']);
 });
 
 test('the measure is absent unless it is bounded, and does not change the run', () => {

@@ -12,7 +12,6 @@ import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Meter } from '../../../model/meter.js';
 import type { Resource } from '../../../model/model.js';
-import { CORES } from '../../pods/resources.js';
 import type { CpuJobs, Node, NodeCpu } from '../node.js';
 import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
@@ -74,7 +73,7 @@ export class Station implements NodeResource, JobOwner {
     private readonly watch: StationWatch,
   ) {
     invariant(spec.servers >= 1 && spec.queueLimit >= 0, 'a resource has servers and a queue limit');
-    const cpu = name === CORES ? node.cpu : undefined;
+    const cpu = name === node.cpu?.resource ? node.cpu : undefined;
     const discipline = cpu?.isTimeSliced === true ? 'processor-sharing' : (spec.discipline ?? 'fifo');
     this.kernel = port.kernel;
     this.counters = new Counters(port.kernel);
