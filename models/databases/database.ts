@@ -99,6 +99,13 @@ const store: Model<Database> = {
   },
   checkParams,
   measures,
+  gauges: {
+    backlog: {
+      kind: 'count',
+      read: (state) => state?.relay && state.contents.outbox.length,
+      exists: ({ outbox }) => outbox !== 'none',
+    },
+  },
   sometimes,
   rules: RULES,
   resources: (params) => ({ ...capacityResources(params), ...replayResources(params) }),

@@ -8,6 +8,7 @@ export interface ReleaseEvent {
   readonly what: 'begins' | 'bakes' | 'passes' | 'fails' | 'stalls' | 'is complete' | 'is rolled back';
   /**
    * For `bakes`, the share of the nodes that run the version. For `passes` and `fails`, the values that the gate read.
+   * For `stalls`, the number of requests if the gate has seen too few.
    */
   readonly detail: string;
   /** The first percentile in `detail`. */

@@ -28,7 +28,7 @@ const DASHBOARD_SCRAPES = 4;
 export const monitoring: Model<Monitoring> = {
   name: MONITORING,
   about:
-    'Scrapes counters and histograms as Prometheus does, and pages on thresholds and burn rates. It sees only what the nodes export.',
+    'Scrapes counters, gauges and histograms as Prometheus does, and pages on thresholds and burn rates. It sees only what the nodes export.',
   source:
     'measurements of Prometheus 2.42; Beyer et al., The Site Reliability Workbook, 2018, chapter 5 (Alerting on SLOs)',
   leavesOut:
@@ -46,7 +46,10 @@ export const monitoring: Model<Monitoring> = {
       ctx.params;
     const control = ctx.controlPlane();
     const scrapers = new Map(
-      targets!.map((group) => [group, new Scraper(control, group, bucketsOf(buckets), initialised)]),
+      Object.entries(targets!).map(([group, gauges]) => [
+        group,
+        new Scraper(control, group, gauges, bucketsOf(buckets), initialised),
+      ]),
     );
     const state: State = {
       scrapers,

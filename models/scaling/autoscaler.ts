@@ -14,9 +14,11 @@ import {
 } from '../../src/model/index.js';
 import {
   checkParams,
+  KEDA,
   measures,
   type Params,
   type Plan,
+  PRESETS,
   params,
   planOf,
   type Step,
@@ -24,20 +26,25 @@ import {
 import { nodeReadings } from './autoscaler/readings.js';
 import { type Counts, largest, type Reading, recommend } from './autoscaler/recommend.js';
 import { beginWindow, endWindow, listen, type Sample, type Window } from './autoscaler/sample.js';
-import { isOfEachNode, type Signal } from './autoscaler/signal.js';
+import { isOfEachNode, outlastsNodes, type Signal } from './autoscaler/signal.js';
 import type { Tracked } from './autoscaler/spec.js';
 import { decide, emptyMemory, type Memory } from './autoscaler/stabilise.js';
 
 interface State extends Deciding {
   /** The measurements in progress. Each element holds one window per metric. */
   readonly open: Set<readonly Window[]>;
+  /** When KEDA last found a metric active. */
+  activeAt: Instant;
 }
 
 interface Autoscaler {
   params: typeof params;
   measures: keyof typeof measures;
   state: State;
-  messages: Request | { readonly kind: 'measure'; readonly until: number };
+  messages:
+    | Request
+    | { readonly kind: 'measure'; readonly until: number }
+    | { readonly kind: 'poll'; readonly until: number };
 }
 
 type Ctx = Context<Autoscaler>;
@@ -65,7 +72,8 @@ function nextSize(
     ready: live.filter(({ phase }) => phase === 'ready').length,
   };
   const { current } = counts;
-  const rules = { ...plan, min: minAt(now, plan.min, params) };
+  // The autoscaler of Kubernetes acts between one node and the maximum. Only KEDA crosses zero.
+  const rules = { ...plan, min: Math.max(Number(plan.isKubernetes), minAt(now, plan.min, params)) };
   if (plan.isKubernetes && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
   const requestOf = ({ kind, group }: Signal) => (kind === 'cpu' ? cpuRequest(group, params, control) : 1);
@@ -101,13 +109,39 @@ function nextSize(
       : sample.value === undefined
         ? undefined
         : { kind: target.isPerNode ? 'average' : 'value', value: sample.value * scale };
-    return reading && recommend(reading, goal, counts, signal.kind === 'guests' ? 0 : params.tolerance);
+    const size = reading && recommend(reading, goal, counts, signal.kind === 'guests' ? 0 : params.tolerance);
+    // KEDA asks for no more consumers than there are partitions, because the others would be idle.
+    return size && params.like === KEDA ? Math.min(size, sample.partitions ?? size) : size;
   };
   const recommended = largest(
     plan.tracked.map((each, i) => recommendedBy(each, samples[i]!)),
     current,
   );
   return decide(memory, now, current, recommended, rules);
+}
+
+/**
+ * KEDA's own decision: it starts the first node when a metric is active, and removes all nodes when none has been active
+ * for the cooldown period. A metric without a value keeps the nodes.
+ */
+function sizeAfterPoll(
+  state: State,
+  samples: readonly Sample[],
+  params: Params,
+  control: ControlPlane,
+): number {
+  const { signals, group, min } = state.plan;
+  const now = control.now();
+  const { desired } = control.deployment(group)!;
+  const excesses = signals.flatMap((signal, i) =>
+    outlastsNodes(signal, group) ? (samples[i]!.value ?? NaN) - (params.activation?.[i]?.value ?? 0) : [],
+  );
+  const least = minAt(now, min, params);
+  if (least > 0 || excesses.some((excess) => excess > 0)) {
+    state.activeAt = now;
+    return desired || Math.max(1, least);
+  }
+  return now - state.activeAt >= params.cooldownPeriod && !excesses.some(Number.isNaN) ? 0 : desired;
 }
 
 /**
@@ -153,14 +187,15 @@ function stepped(
 export const autoscaler: Model<Autoscaler> = {
   name: 'scaling/autoscaler',
   about:
-    'Changes the size of a group by target tracking, by steps or on a schedule. It can behave like the Kubernetes autoscaler.',
+    'Changes the size of a group by target tracking, by steps or on a schedule. It can behave like the Kubernetes autoscaler or KEDA.',
   source:
-    'measurements of the HorizontalPodAutoscaler of Kubernetes 1.34.3; the manual of Amazon EC2 Auto Scaling for step and scheduled scaling',
+    'measurements of the HorizontalPodAutoscaler of Kubernetes 1.34.3; the manual of Amazon EC2 Auto Scaling for step and scheduled scaling; the manual of KEDA 2.15 (ScaledObject specification, Apache Kafka scaler), which was not measured',
   leavesOut:
-    'memory, predictive scaling, vertical scaling, failures of the metrics pipeline, the request limit of the Kubernetes controllers',
+    'memory, predictive scaling, vertical scaling, failures of the metrics pipeline, the request limit of the Kubernetes controllers; of KEDA: fallback, idleReplicaCount, scaling modifiers, ScaledJobs, and the consumer that it keeps for a partition without a committed offset',
   operations: { scale: 'sets the size of the group by hand, as kubectl scale does' },
   countMax: 1,
   params,
+  like: PRESETS,
   checkParams,
   measures,
   follows: ['group'],
@@ -177,16 +212,24 @@ export const autoscaler: Model<Autoscaler> = {
     const [first] = ctx.params.group;
     const group = ctx.params.spec?.group ?? ctx.groupName(first!);
     const plan = planOf(ctx.params, group, control.capacityOf(group));
-    const state: State = { plan, memory: emptyMemory(), steppedAt: -Infinity, open: new Set() };
+    const state: State = {
+      plan,
+      memory: emptyMemory(),
+      steppedAt: -Infinity,
+      open: new Set(),
+      activeAt: control.now(),
+    };
     for (const [i, signal] of plan.signals.entries())
       listen(control, signal, (value) => {
         for (const windows of state.open) windows[i]!.values.push(value);
       });
-    scheduleWindow(control.now() + periodOf(state, ctx), ctx);
+    scheduleWindow('measure', control.now() + periodOf(state, ctx), ctx);
+    if (ctx.params.like === KEDA) scheduleWindow('poll', control.now() + ctx.params.pollingInterval, ctx);
     return state;
   },
   on: {
     measure: (state, { until }, ctx) => measureAndDecide(state, until, ctx),
+    poll: (state, { until }, ctx) => poll(state, until, ctx),
     request(state, request, ctx) {
       const { value } = request;
       const deployment = ctx.controlPlane().deployment(state.plan.group)!;
@@ -207,31 +250,48 @@ const periodOf = ({ plan }: State, { params }: Ctx) =>
   params.decisionInterval + (plan.isKubernetes ? SYNC_TIME : 0);
 
 /** Schedules the start of the window for the decision at the time `until`. The first windows may be shorter. */
-function scheduleWindow(until: number, ctx: Ctx): void {
+function scheduleWindow(kind: 'measure' | 'poll', until: number, ctx: Ctx): void {
   const { window, delay } = ctx.params;
-  ctx.after(Math.max(0, until - delay - window - ctx.controlPlane().now()), { kind: 'measure', until });
+  ctx.after(Math.max(0, until - delay - window - ctx.controlPlane().now()), { kind, until });
 }
 
 function* measureAndDecide(state: State, until: number, ctx: Ctx): Process {
-  const { delay } = ctx.params;
-  const { signals, group } = state.plan;
   const control = ctx.controlPlane();
   // After a pause, the decisions that were missed are skipped.
-  scheduleWindow(Math.max(until, control.now()) + periodOf(state, ctx), ctx);
-  if (until - delay <= control.now()) return;
-  const windows = signals.map((signal) => beginWindow(control, signal));
-  state.open.add(windows);
-  yield* ctx.sleep(until - delay - control.now());
-  state.open.delete(windows);
-  const samples = signals.map((signal, i) => endWindow(control, signal, windows[i]!));
-  yield* ctx.sleep(delay);
+  scheduleWindow('measure', Math.max(until, control.now()) + periodOf(state, ctx), ctx);
+  const samples = yield* samplesAt(state, until, ctx);
+  if (samples === undefined) return;
   if (samples.some(({ value }) => value !== undefined))
     ctx.measure(
       'zero',
       samples.every(({ value }) => !value),
     );
-  const size = nextSize(state, samples, ctx.params, control);
-  const deployment = control.deployment(group)!;
+  resize(state, nextSize(state, samples, ctx.params, control), ctx);
+}
+
+function* poll(state: State, until: number, ctx: Ctx): Process {
+  const control = ctx.controlPlane();
+  scheduleWindow('poll', Math.max(until, control.now()) + ctx.params.pollingInterval, ctx);
+  const samples = yield* samplesAt(state, until, ctx);
+  if (samples !== undefined) resize(state, sizeAfterPoll(state, samples, ctx.params, control), ctx);
+}
+
+/** Measures each metric, and returns the samples at the time `until`. There are none if the window is already over. */
+function* samplesAt({ plan, open }: State, until: number, ctx: Ctx): Process<readonly Sample[] | undefined> {
+  const { delay } = ctx.params;
+  const control = ctx.controlPlane();
+  if (until - delay <= control.now()) return undefined;
+  const windows = plan.signals.map((signal) => beginWindow(control, signal));
+  open.add(windows);
+  yield* ctx.sleep(until - delay - control.now());
+  open.delete(windows);
+  const samples = plan.signals.map((signal, i) => endWindow(control, signal, windows[i]!));
+  yield* ctx.sleep(delay);
+  return samples;
+}
+
+function resize({ plan }: State, size: number, ctx: Ctx): void {
+  const deployment = ctx.controlPlane().deployment(plan.group)!;
   if (size === deployment.desired) return;
   ctx.count(size > deployment.desired ? 'scale-ups' : 'scale-downs');
   deployment.scale(size);

@@ -47,19 +47,31 @@ const measures = {
   blocked: duration('time for which a failing record blocked its partition'),
 };
 
-/** The values on which an autoscaler can scale. */
+/** The values that autoscalers and monitoring read. They come from the log, so they exist while any broker is up. */
 const gauges: NonNullable<Model<Consumer>['gauges']> = {
   lag: {
     kind: 'duration',
-    read: ({ lanes }, ctx) => Math.max(0, ...lanes.map(({ progress }) => progress.age(ctx.wallClock()))),
+    read: (_state, ctx) =>
+      progressOf(ctx)?.reduce((most, each) => Math.max(most, each.age(ctx.wallClock())), 0),
+    partitions: (ctx) => subscriptionOf(ctx).partitions.length,
   },
-  backlog: { kind: 'count', read: ({ lanes }) => lanes.reduce((sum, { progress }) => sum + progress.lag, 0) },
+  backlog: {
+    kind: 'count',
+    read: (_state, ctx) => progressOf(ctx)?.reduce((sum, { lag }) => sum + lag, 0),
+    partitions: (ctx) => subscriptionOf(ctx).partitions.length,
+  },
 };
+
+const progressOf = (ctx: Ctx) =>
+  ctx.params.log.some((broker) => ctx.controlPlane().isUp(broker))
+    ? subscriptionOf(ctx).partitions
+    : undefined;
 
 /** Records the work that is unfinished at the end of the run, because a stalled group would otherwise look fast. */
 function monitor(group: MonitoredGroup<Consumer>): Monitor<Consumer> {
   const states = new Map<NodeId, State>();
   return {
+    began: subscriptionOf,
     after(node, state) {
       if (state.lanes.length > 0 && !states.has(node)) states.set(node, state);
       return undefined;

@@ -153,8 +153,11 @@ export interface ControlPlane {
   usage(node: NodeId, resource?: string): ResourceUsage | undefined;
   /** The current queue length of a resource or a meter, summed over the group. The default is the first resource. */
   queueLength(group: string, resource?: string): number;
-  /** The largest value of one of the model's `gauges` among the nodes that are up, if any has one. */
-  gauge(group: string, name: string): number | undefined;
+  /**
+   * The largest value of one of the model's `gauges` among the nodes, or `undefined` if none has a value. A group without
+   * gauges has those of the queues that deliver to it, whose counts are added. `partitions` is infinite if there are none.
+   */
+  gauge(group: string, name: string): { readonly value: number; readonly partitions: number } | undefined;
   /** Listeners are removed when the node that has added them crashes. */
   onResponse(group: string, listener: ResponseListener): void;
   onMeasure(group: string, measure: string, listener: (value: number) => void): void;

@@ -84,6 +84,10 @@ export const delivers = defineTrait<{
   as(request: { readonly f: string; readonly isRead: boolean }, params: Visible): string | undefined;
 }>('delivers');
 
+/** The parameters that name the consumers of a queue. The list is empty for any other model. */
+export const consumerParamsOf = (model: Parameters<typeof delivers.of>[0]): readonly string[] =>
+  enqueues.of(model) === true ? (delivers.of(model)?.to ?? []) : [];
+
 /** The largest number of requests that a model hands to one node of a group at the same time. */
 export interface DeliveryLimit {
   /** The receiving group, or `undefined` for the model's own group. */

@@ -252,11 +252,26 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly follows?: readonly (keyof NoInfer<P> & string)[];
   /** The metrics that `ctx.measure` or the monitor records. Tables show them in this order. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
-  /** Values that `ControlPlane.gauge` reads from a node's state, such as the age of the oldest message in ns. */
+  /** Values that autoscalers and monitoring read with `ControlPlane.gauge`, such as the age of the oldest message in ns. */
   readonly gauges?: Readonly<
     Record<
       string,
-      { readonly kind: 'duration' | 'count'; read(state: T['state'], ctx: Context<T>): number | undefined }
+      {
+        readonly kind: 'duration' | 'count';
+        /**
+         * Called for each node. `state` is `undefined` unless the node is up. If the gauge of a queue is read on behalf
+         * of a group of its consumers, `consumers` lists the nodes of that group.
+         */
+        read(
+          state: T['state'] | undefined,
+          ctx: Context<T>,
+          consumers?: readonly NodeId[],
+        ): number | undefined;
+        /** The number of partitions of the work, if a partition has only one consumer at a time. */
+        partitions?(ctx: Context<T>): number;
+        /** Whether the gauge exists with these parameters. By default it always does. */
+        exists?(params: SettingsOf<P>): boolean;
+      }
     >
   >;
   /** Resources of each node, by name. */

@@ -2,7 +2,7 @@
  * A monitor sees the state of all nodes in a group. It checks invariants and records metrics that need a global view.
  */
 import type { Instant } from '../kernel/time.js';
-import type { MeasureOptions, ParamsOf } from './context.js';
+import type { Context, MeasureOptions, ParamsOf } from './context.js';
 import type { NodeId } from './message.js';
 import type { MeasuresOf, ModelTypes, RulesOf } from './names.js';
 
@@ -53,6 +53,11 @@ export interface MonitoredGroup<T extends ModelTypes> {
 export interface Monitor<T extends ModelTypes> {
   /** Set if no rule applies to this group, as with the rules of replication on a single node. */
   readonly hasNoRules?: boolean;
+  /**
+   * Called once, after the initial nodes of all groups have started. It is also called for a group without nodes, so
+   * that work which waits for the group can be measured. `ctx` belongs to the first node, which may not be running.
+   */
+  began?(ctx: Pick<Context<T>, 'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'meter' | 'measure'>): void;
   /** Called after `node` handled a message or started; returns a violation, if any. */
   after(node: NodeId, state: T['state'], now: Instant): Violation<RulesOf<T>> | undefined;
   /** Called when a node crashes. */

@@ -38,7 +38,10 @@ export interface Given {
 export interface ScopeGroup {
   readonly name: string;
   readonly kind: 'nodes' | 'clients';
-  /** The names of its resources, gauges and measures, with the kind of each gauge and measure. */
+  /**
+   * The names of its resources, gauges and measures, with the kind of each gauge and measure. The consumers of a queue
+   * have the gauges of that queue.
+   */
   readonly resources: readonly string[];
   readonly gauges: Readonly<Record<string, { readonly kind: 'duration' | 'count' }>>;
   readonly measures: Readonly<Record<string, { readonly kind: 'duration' | 'count' | 'share' }>>;

@@ -37,6 +37,8 @@ export interface Group {
   /** Returns the groups that a node group's parameters name, or `undefined` if they have errors. */
   readonly named?: () => readonly string[] | undefined;
   readonly model: AnyModel | undefined;
+  /** The gauges of a node group: those of its model, or else those of the queues that deliver to it. */
+  readonly gauges?: AnyModel['gauges'];
   /** The measures that the group's steps add. They are set before expectations are parsed. */
   readonly measures?: MeasuresSpec | undefined;
   /** The roles that the group's steps add. They are set before faults are parsed. */

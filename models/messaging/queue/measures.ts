@@ -22,21 +22,33 @@ export const measures = {
   redelivered: share('deliveries flagged as redelivered'),
 };
 
-/** The values on which an autoscaler can scale. With several subscriptions, the largest value counts. */
+/** The values that autoscalers and monitoring read. With several subscriptions, the largest value counts. */
 export const gauges: NonNullable<Model<Broker>['gauges']> = {
   lag: {
     kind: 'duration',
-    read: (state, ctx) =>
-      largestOf(state, ({ items }) => {
+    read: (state, ctx, consumers) =>
+      largestOf(state, consumers, ({ items }) => {
         const [oldest] = items.values();
         return oldest === undefined ? 0 : Math.max(0, ctx.wallClock() - oldest.message.publishedAt);
       }),
   },
-  backlog: { kind: 'count', read: (state) => largestOf(state, ({ items }) => items.size) },
+  backlog: {
+    kind: 'count',
+    read: (state, _ctx, consumers) => largestOf(state, consumers, ({ items }) => items.size),
+  },
 };
 
-const largestOf = ({ role, queue }: State, of: (subscription: Subscription) => number) =>
-  role === 'leader' ? Math.max(...queue.subscriptions.map(of)) : undefined;
+/** With `consumers`, only their subscriptions count. */
+function largestOf(
+  state: State | undefined,
+  consumers: readonly NodeId[] | undefined,
+  of: (subscription: Subscription) => number,
+): number | undefined {
+  if (state?.role !== 'leader') return undefined;
+  const { subscriptions, setup } = state.queue;
+  const own = consumers && new Set(consumers.map((node) => setup.seats.get(node)?.subscription));
+  return Math.max(...subscriptions.filter(({ index }) => own?.has(index) ?? true).map(of));
+}
 
 type Recorder = Pick<MonitoredGroup<Broker>, 'measure'>;
 

@@ -14,7 +14,7 @@ import {
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { checkWindow, durationOf, type Query, readMetric, readThreshold } from './query.js';
+import { checkWindow, durationOf, isGauge, type Query, readMetric, readThreshold } from './query.js';
 
 export const MONITORING = 'releases/monitoring';
 
@@ -34,7 +34,7 @@ export interface Alert {
 
 const CONDITION = /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w-]+))?\s*\)\s*([<>])\s*([^\s=]\S*)$/;
 const EXAMPLES =
-  'a condition such as burn-rate(api) > 14.4, errors(api) > 1%, p99(api) > 500ms or up(api) < 1';
+  'a condition such as burn-rate(api) > 14.4, errors(api) > 1%, p99(api) > 500ms, lag(worker) > 1min or up(api) < 1';
 
 function readAlert([name, given]: readonly [string, Given]): Alert {
   given.fields(['when', 'window', 'for']);
@@ -42,13 +42,15 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
   const text = when.json === undefined ? when.fail(EXAMPLES) : when.text().trim();
   const [, word = '', group = '', version = null, sign, limit = ''] =
     CONDITION.exec(text) ?? when.fail(EXAMPLES);
-  const named = readMetric(when, word, ['burn-rate', 'errors', 'rate', 'up', 'mean']);
+  const named = readMetric(when, word, group, ['burn-rate', 'errors', 'rate', 'up', 'mean']);
   const metric = named === 'burn-rate' ? 'errors' : named;
   const targets = readTargets(given.param('targets'));
   if (!targets.includes(group)) when.failChoice('a group among the targets', group, targets);
   const { versions } = when.group(group);
   if (version !== null && !versions.includes(version))
     when.failChoice(`a version of ${group}`, version, versions);
+  if (version !== null && isGauge(metric))
+    when.fail(`${word}(${group}), without a version`, 'work that waits belongs to no version');
   const buckets = given
     .param('buckets')
     .items()
@@ -64,14 +66,13 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     );
   if (metric === 'up' && window.json !== undefined)
     window.fail('no window, because up is read at the last scrape');
-  const queries = (window.items().length === 0 ? [window.with(DEFAULTS.window)] : window.items()).map(
-    (each) => {
-      const length = each.quantity('duration');
-      if (metric !== 'up')
-        checkWindow(each, length, durationOf(given, 'scrapeInterval', DEFAULTS.scrapeInterval));
-      return { metric, group, version, window: length };
-    },
-  );
+  const isInstant = metric === 'up' || (isGauge(metric) && window.items().length === 0);
+  const queries = (isInstant ? [0] : readWindows(window)).map((length) => ({
+    metric,
+    group,
+    version,
+    window: length,
+  }));
   return {
     name,
     queries,
@@ -80,6 +81,13 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     pending: pending.json === undefined ? 0 : pending.quantity('duration'),
   };
 }
+
+const readWindows = (given: Given): readonly Duration[] =>
+  (given.items().length === 0 ? [given.with(DEFAULTS.window)] : given.items()).map((each) => {
+    const length = each.quantity('duration');
+    checkWindow(each, length, durationOf(given, 'scrapeInterval', DEFAULTS.scrapeInterval));
+    return length;
+  });
 
 /** Converts a burn rate to the corresponding error ratio. */
 function readBurnRate(given: Given): number {
@@ -105,6 +113,10 @@ const readTargets = (given: Given) =>
     ? given.fail('the groups to scrape, such as [api]')
     : [...new Set(given.items().map(readTarget))];
 
+/** Maps each target to the names of its gauges. */
+const readScraped = (given: Given): Readonly<Record<string, readonly string[]>> =>
+  Object.fromEntries(readTargets(given).map((name) => [name, Object.keys(given.group(name).gauges)]));
+
 export const sloParam = (more: string) =>
   ratio(DEFAULTS.slo, `The share of requests that must succeed. ${more}`);
 
@@ -112,11 +124,11 @@ const definitions = {
   like: shared.like(['prometheus@2.42'], 'prometheus@2.42'),
   targets: structured(
     'The groups to scrape. A node counts the responses that it sends, and a client counts the outcomes that it sees',
-    readTargets,
+    readScraped,
     'group name, or a list of them',
   ),
   alerts: structured(
-    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min',
+    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min. `lag` and `backlog` are read at the last scrape, or averaged over a window if one is given',
     (given) => given.fields().map(readAlert),
     'mapping from name to alert',
   ),
@@ -142,7 +154,7 @@ export const params = withChanges(definitions, {
 export type Params = ParamsOf<typeof params>;
 
 export const checkParams = (p: Params, _groupsOf: unknown, _changesSize: boolean, end: Duration) => [
-  rule(p.targets === undefined || p.targets.length === 0, 'targets', 'the groups to scrape, such as [api]'),
+  rule(Object.keys(p.targets ?? {}).length === 0, 'targets', 'the groups to scrape, such as [api]'),
   rule(p.scrapeInterval === 0, 'scrapeInterval', 'a duration above 0'),
   rule(p.evaluationInterval === 0, 'evaluationInterval', 'a duration above 0'),
   ...(p.alerts ?? []).map(({ name, pending }) =>

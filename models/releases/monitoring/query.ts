@@ -4,31 +4,65 @@ import { type Duration, type Given, SECOND } from '../../../src/model/index.js';
 /** How long samples are kept, and therefore the longest window. */
 export const RETENTION = 72 * 3600 * SECOND;
 
-/** `errors` is a share of the responses, `rate` is per second, `up` is a number of nodes, and latencies are in ns. */
-export type Metric = 'errors' | 'rate' | 'up' | 'mean' | { readonly quantile: number };
+/** A gauge of a group, such as its `lag` or its `backlog`. It belongs to no version. */
+type Gauge = { readonly gauge: string; readonly kind: 'duration' | 'count' };
+
+/**
+ * `errors` is a share of the responses, `rate` is per second, `requests` is a number of responses, `up` is a number of
+ * nodes, and latencies are in ns.
+ */
+export type Metric = 'errors' | 'rate' | 'requests' | 'up' | 'mean' | { readonly quantile: number } | Gauge;
+
+export const isGauge = (metric: Metric): metric is Gauge => typeof metric === 'object' && 'gauge' in metric;
+
+export const isQuantile = (metric: Metric): metric is { readonly quantile: number } =>
+  typeof metric === 'object' && 'quantile' in metric;
 
 export type Query = {
   readonly metric: Metric;
   readonly group: string;
   /** `null` for all versions. */
   readonly version: string | null;
+  /** A gauge is averaged over the scrapes in the window. With 0, it is read at the last scrape. */
   readonly window: Duration;
 };
 
 const QUANTILE = /^p\d\d(\.\d+)?$/;
 
-/** Reads one of the `plain` names, or a percentile. */
-export function readMetric<Name extends string>(given: Given, name: string, plain: readonly Name[]) {
+/** The gauges of the built-in models. */
+const WAITING = ['lag', 'backlog'];
+
+/** Reads one of the `plain` names, a percentile, or a gauge of the group. */
+export function readMetric<Name extends string>(
+  given: Given,
+  name: string,
+  group: string,
+  plain: readonly Name[],
+) {
   if (QUANTILE.test(name)) return { quantile: Number(`${name.slice(1)}e-2`) };
   const known = plain.find((each) => each === name);
-  return known ?? given.failChoice('a metric that is scraped', name, [...plain, 'p50', 'p95', 'p99']);
+  if (known !== undefined) return known;
+  const { gauges } = given.group(group);
+  if (Object.hasOwn(gauges, name)) return { gauge: name, kind: gauges[name]!.kind };
+  if (WAITING.includes(name))
+    given.fail(
+      `a group that has a ${name}, which ${group} does not`,
+      'a queue, its consumers and a streaming/consumer have a lag and a backlog; a database with an outbox has a backlog',
+    );
+  return given.failChoice('a metric that is scraped', name, [
+    ...plain,
+    'p50',
+    'p95',
+    'p99',
+    ...Object.keys(gauges),
+  ]);
 }
 
 /** Reads the threshold of a metric, and fails if the metric can never exceed it. */
 export function readThreshold(given: Given, metric: Metric, buckets: readonly Duration[]): number {
-  if (metric === 'up') return given.count();
+  if (metric === 'up' || (isGauge(metric) && metric.kind === 'count')) return given.count();
   const value = given.quantity(metric === 'errors' ? 'ratio' : metric === 'rate' ? 'rate' : 'duration');
-  if (typeof metric === 'object' && value >= buckets.at(-1)!)
+  if (isQuantile(metric) && value >= buckets.at(-1)!)
     given.fail(
       'a threshold below the bound of the last bucket',
       'a percentile is never reported as higher than that bound; add larger buckets',

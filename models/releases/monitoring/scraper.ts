@@ -9,7 +9,7 @@ import {
   type NodeId,
   SECOND,
 } from '../../../src/model/index.js';
-import { type Query, RETENTION } from './query.js';
+import { isGauge, type Query, RETENTION } from './query.js';
 import { histogramQuantile, Series } from './series.js';
 
 /** Indices into the array of counters. The histogram buckets come last, and the last bucket has no upper bound. */
@@ -38,14 +38,18 @@ export class Scraper {
   private readonly stored = new Map<string, Labelled>();
   /** The versions of the nodes that responded to the last scrape. */
   private up: readonly string[] = [];
+  private readonly gauges: ReadonlyMap<string, Series>;
+  private scrapedAt: Instant = 0;
   private prunedAt: Instant = 0;
 
   constructor(
     private readonly control: ControlPlane,
     private readonly group: string,
+    gauges: readonly string[],
     private readonly bounds: readonly Duration[],
     private readonly isInitialised: boolean,
   ) {
+    this.gauges = new Map(gauges.map((name) => [name, new Series()]));
     control.onResponse(group, (node, _operation, status, latency) => {
       const counters = this.countersOf(node);
       let bucket = 0;
@@ -78,6 +82,11 @@ export class Scraper {
       for (const [version, counters] of this.exporters[node]!.counters)
         this.store(`${node} ${created.get(node)} ${version}`, version, counters, now);
     }
+    for (const [name, series] of this.gauges) {
+      const read = control.gauge(group, name);
+      if (read !== undefined) series.add(now, read.value);
+    }
+    this.scrapedAt = now;
     if (now - this.prunedAt >= PRUNING_INTERVAL) this.prune(now);
   }
 
@@ -99,6 +108,7 @@ export class Scraper {
 
   private prune(now: Instant): void {
     this.prunedAt = now;
+    for (const series of this.gauges.values()) series.dropBefore(now - RETENTION);
     for (const [labels, { series, scrapedAt }] of this.stored)
       if (scrapedAt < now - RETENTION) this.stored.delete(labels);
       else for (const each of series) each.dropBefore(now - RETENTION);
@@ -107,9 +117,16 @@ export class Scraper {
   /** Returns `undefined` if there is no data. An error series that does not exist counts as no errors. */
   query({ metric, version, window }: Omit<Query, 'group'>, now: Instant): number | undefined {
     if (metric === 'up') return this.up.filter((each) => each === (version ?? each)).length;
+    if (isGauge(metric))
+      return this.gauges.get(metric.gauge)?.meanSince(Math.min(now - window, this.scrapedAt));
     const selected = [...this.stored.values()].filter(
       (each) => each.version === (version ?? each.version) && each.scrapedAt >= now - window,
     );
+    if (metric === 'requests')
+      return selected.reduce(
+        (sum, { series }) => sum + series[BUCKETS + this.bounds.length]!.observedIncrease(now, window),
+        0,
+      );
     if (selected.every(({ series }) => series[SUCCESSES]!.increase(now, window) === undefined))
       return undefined;
     const sumOf = (counter: number) =>

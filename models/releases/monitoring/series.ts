@@ -1,4 +1,4 @@
-/** Models how Prometheus 2.42 stores and reads a counter, and how it estimates a quantile from a histogram. */
+/** Models how Prometheus 2.42 stores and reads a counter or a gauge, and how it estimates a quantile from a histogram. */
 import type { Duration, Instant } from '../../../src/model/index.js';
 
 /** The index of the first item that is not below `value`, in an ascending list. */
@@ -28,6 +28,19 @@ export class Series {
   dropBefore(time: Instant): void {
     const count = firstAtLeast(this.times, time);
     for (const list of [this.times, this.values, this.sums]) list.splice(0, count);
+  }
+
+  /** The increase between the first and the last sample in the window, without extrapolation. */
+  observedIncrease(now: Instant, window: Duration): number {
+    const { times, sums } = this;
+    const first = firstAtLeast(times, now - window);
+    return first < sums.length ? sums.at(-1)! - sums[first]! : 0;
+  }
+
+  /** The mean of the samples from the time `from` on, as with `avg_over_time`. Returns `undefined` if there are none. */
+  meanSince(from: Instant): number | undefined {
+    const values = this.values.slice(firstAtLeast(this.times, from));
+    return values.length === 0 ? undefined : values.reduce((sum, value) => sum + value) / values.length;
   }
 
   /**

@@ -61,7 +61,7 @@ function ofOneRun(release: ObservedRelease): string {
         : `${has('fails') ? 'The rollback' : 'It'} was not completed.`;
   return [
     ...(check ? [`The gate ${verb} at ${timeText(check.at)}${valuesText(check)}.`] : []),
-    ...(has('stalls') ? [`It stalled at ${at('stalls')}.`] : []),
+    ...(has('stalls') ? [`It stalled at ${at('stalls')}${valuesText(eventIn(release, 'stalls')!)}.`] : []),
     end,
     ...interpolationText(release),
   ].join(' ');
@@ -81,6 +81,7 @@ function ofRuns(all: Observed, hasGate: boolean): string {
   const passed = all.find((each) => eventIn(each, 'passes') && !eventIn(each, 'fails'));
   const shown = passed ?? all.find((each) => eventIn(each, 'fails'));
   const check = shown && eventIn(shown, passed ? 'passes' : 'fails');
+  const starved = all.find((each) => eventIn(each, 'stalls')?.detail);
   const open = all.filter(isInProgress).length;
   const interval = open > 0 ? ' so far' : ` (95 % interval: ${formatRatio(low)} to ${formatRatio(high)})`;
   return [
@@ -92,6 +93,11 @@ function ofRuns(all: Observed, hasGate: boolean): string {
       : []),
     ...(check?.detail
       ? [`With seed ${shown!.seed}, the gate ${passed ? 'passed' : 'failed'}: ${check.detail}.`]
+      : []),
+    ...(starved
+      ? [
+          `With seed ${starved.seed}, the gate saw too few requests${valuesText(eventIn(starved, 'stalls')!)}.`,
+        ]
       : []),
     ...(shown ? interpolationText(shown) : []),
   ].join(' ');

@@ -2,6 +2,7 @@
 import { formatCount } from '../../../src/analysis/toolkit.js';
 import { formatRatio } from '../../../src/model/index.js';
 import { durationNotation, greatest, type NoteWriter, type Scenario } from '../../../src/plugin.js';
+import { isGauge } from '../monitoring/query.js';
 import { nodesFor } from '../rollout/strategies.js';
 import { alertsOf, rolloutsOf } from './groups.js';
 
@@ -18,7 +19,7 @@ export const warnings: NoteWriter = (scenario) =>
 function youngService(scenario: Scenario): string[] {
   const windows = alertsOf(scenario).flatMap(({ name, queries }) =>
     queries.flatMap(({ metric, version, window }) =>
-      metric === 'up' || version !== null ? [] : { name, window },
+      metric === 'up' || isGauge(metric) || version !== null ? [] : { name, window },
     ),
   );
   const longest = greatest(windows, ({ window }) => window);

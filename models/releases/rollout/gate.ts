@@ -11,24 +11,36 @@ import {
 } from '../../../src/model/index.js';
 import type { ReleaseEvent } from '../channels.js';
 import { bucketsOf, MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
-import { checkWindow, type Metric, readMetric, readThreshold } from '../monitoring/query.js';
+import {
+  checkWindow,
+  isGauge,
+  isQuantile,
+  type Metric,
+  type Query,
+  readMetric,
+  readThreshold,
+} from '../monitoring/query.js';
 
 /** The metric must be below `factor` × baseline + `margin`. With a factor of 0, the margin is a fixed threshold. */
-export type Condition =
-  | 'no alerts'
-  | {
-      readonly name: string;
-      readonly metric: Metric;
-      readonly factor: number;
-      readonly margin: number;
-      readonly isInclusive: boolean;
-      readonly buckets: readonly Duration[];
-    };
+interface Comparison {
+  readonly name: string;
+  readonly metric: Metric;
+  /** The group that is released or, for a gauge, any group. */
+  readonly group: string;
+  readonly factor: number;
+  readonly margin: number;
+  readonly isInclusive: boolean;
+  readonly buckets: readonly Duration[];
+}
 
-const COMPARISON = /^([\w.]+)\s*(<=?)\s*(.+)$/;
+/** The gate checks the responses of the new version only when it has seen at least `requestsMin` of them. */
+export type Condition = 'no alerts' | Comparison | { readonly requestsMin: number };
+
+const MINIMUM = /^requests\s*(>=?)\s*(.+)$/;
+const COMPARISON = /^(([\w.]+)(?:\(\s*([\w-]+)\s*\))?)\s*(<=?)\s*(.+)$/;
 const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+))?$/;
 const EXAMPLES =
-  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5% or no alerts';
+  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, lag < 30s, requests >= 200 or no alerts';
 
 /**
  * The settings needed to validate the conditions. `window` is the parameter that sets the length of their query window.
@@ -40,37 +52,58 @@ export interface GateScope {
   readonly window: { readonly given: Given; readonly length: Duration };
 }
 
-export function readGate(given: Given, { group, before, window }: GateScope): readonly Condition[] {
+export function readGate(given: Given, scope: GateScope): readonly Condition[] {
   const named = given.param('monitoring');
   const expected = `a group of the model ${MONITORING}, which the gate reads`;
   const source = groupIn(named, expected);
   if (source.model !== MONITORING) named.fail(expected);
-  const { targets, alerts = [], buckets, scrapeInterval } = source.params() as MonitoringParams;
+  const monitoring = source.params() as MonitoringParams;
+  const { targets, alerts = [], scrapeInterval } = monitoring;
   return given.items().map((each): Condition => {
     const text = each.text().trim();
     if (text === 'no alerts')
       return alerts.length > 0
         ? text
         : each.fail('a condition that can fail', `${source.name} has no alerts`);
-    const [, name = '', sign, limit = ''] = COMPARISON.exec(text) ?? each.fail(EXAMPLES);
-    const metric = readMetric(each, name, ['errors', 'mean']);
-    if (!targets!.includes(group))
+    const [, sign, count] = MINIMUM.exec(text) ?? [];
+    const condition =
+      count === undefined
+        ? readComparison(each, scope, monitoring)
+        : { requestsMin: sign === '>' ? each.with(count).count() + 1 : each.with(count).count(1) };
+    const { group } = 'group' in condition ? condition : scope;
+    if (!Object.hasOwn(targets!, group))
       named.fail(`monitoring that scrapes ${group}`, `add ${group} to the targets of ${source.name}`);
-    checkWindow(window.given, window.length, scrapeInterval);
-    const [isRelative, factor = isRelative ? '1' : '0', added = isRelative ? undefined : limit] =
-      RELATIVE.exec(limit) ?? [];
-    if (!isRelative && limit.includes('baseline')) each.fail(EXAMPLES);
-    if (isRelative && before < 2 * scrapeInterval)
-      each.fail(
-        'a fixed threshold, or a later release',
-        `without stages, the baseline must run for ${formatDuration(2 * scrapeInterval)} before the release`,
-      );
-    const margin = added === undefined ? 0 : readThreshold(each.with(added), metric, bucketsOf(buckets));
-    const isInclusive = sign === '<=' || isRelative !== undefined;
-    if (!isInclusive && margin === 0) each.fail('a condition that can be true', `write ${name} <= ${limit}`);
-    if (isInclusive && metric === 'errors' && margin === 1) each.fail('a condition that can fail');
-    return { name, metric, factor: Number(factor), margin, isInclusive, buckets: bucketsOf(buckets) };
+    checkWindow(scope.window.given, scope.window.length, scrapeInterval);
+    return condition;
   });
+}
+
+function readComparison(given: Given, scope: GateScope, monitoring: MonitoringParams): Comparison {
+  const { scrapeInterval } = monitoring;
+  const [, name = '', word = '', group = scope.group, sign, limit = ''] =
+    COMPARISON.exec(given.text().trim()) ?? given.fail(EXAMPLES);
+  const metric = readMetric(given, word, group, ['errors', 'mean']);
+  if (!isGauge(metric) && name !== word)
+    given.fail(
+      `${word} without a group`,
+      'a gate reads the responses of the new version; for another group, use no alerts',
+    );
+  const [isRelative, factor = isRelative ? '1' : '0', added = isRelative ? undefined : limit] =
+    RELATIVE.exec(limit) ?? [];
+  if (!isRelative && limit.includes('baseline')) given.fail(EXAMPLES);
+  if (isRelative && isGauge(metric))
+    given.fail('a fixed threshold', `work that waits belongs to no version, so ${word} has no baseline`);
+  if (isRelative && scope.before < 2 * scrapeInterval)
+    given.fail(
+      'a fixed threshold, or a later release',
+      `without stages, the baseline must run for ${formatDuration(2 * scrapeInterval)} before the release`,
+    );
+  const buckets = bucketsOf(monitoring.buckets);
+  const margin = added === undefined ? 0 : readThreshold(given.with(added), metric, buckets);
+  const isInclusive = sign === '<=' || isRelative !== undefined;
+  if (!isInclusive && margin === 0) given.fail('a condition that can be true', `write ${name} <= ${limit}`);
+  if (isInclusive && metric === 'errors' && margin === 1) given.fail('a condition that can fail');
+  return { name, metric, group, factor: Number(factor), margin, isInclusive, buckets };
 }
 
 /** Reads the group name from a parameter of the kind `nodes`, which may be written as a list. */
@@ -92,57 +125,79 @@ export interface Check {
 export const queriesOf = (conditions: readonly Condition[], check: Check, to: Callee): Call[] =>
   conditions.flatMap((each): Call[] => {
     if (each === 'no alerts') return [{ to, request: { f: 'alerts' } }];
-    const { group, window, baselineWindow } = check;
-    return [check.version, ...(each.factor > 0 ? [check.baseline] : [])].map((version, i) => ({
-      to,
-      request: {
-        f: 'query',
-        value: { metric: each.metric, group, version, window: i === 0 ? window : baselineWindow },
-      },
-    }));
+    const { group, version, baseline, window, baselineWindow } = check;
+    const call = (value: Query): Call => ({ to, request: { f: 'query', value } });
+    if ('requestsMin' in each) return [call({ metric: 'requests', group, version, window })];
+    const { metric, factor } = each;
+    if (isGauge(metric)) return [call({ metric, group: each.group, version: null, window: 0 })];
+    return [
+      call({ metric, group, version, window }),
+      ...(factor > 0 ? [call({ metric, group, version: baseline, window: baselineWindow })] : []),
+    ];
   });
 
 export type Seen = Pick<ReleaseEvent, 'detail' | 'percentile'>;
 
+/** The verdicts, each of which overrides those after it. */
+const VERDICTS = ['fails', 'too few requests', 'no data', 'passes'] as const;
+
 export interface Decision extends Seen {
-  readonly verdict: 'passes' | 'fails' | 'no data';
+  readonly verdict: (typeof VERDICTS)[number];
 }
+
+const NO_DATA: Decision = { verdict: 'no data', detail: '' };
 
 /** Evaluates the conditions. `results` holds the results of the calls from `queriesOf`. */
 export function decide(conditions: readonly Condition[], results: readonly CallResult[]): Decision {
   const values = results.map((result) => (result.ok ? result.value : null));
-  const decisions = conditions.map((each): Decision => {
-    if (each === 'no alerts') {
-      const firing = values.shift() as string[] | null;
-      if (firing === null) return { verdict: 'no data', detail: '' };
-      return firing.length === 0
-        ? { verdict: 'passes', detail: 'no alert is firing' }
-        : { verdict: 'fails', detail: `${firing.join(', ')} firing` };
-    }
-    const { name, metric, factor, margin, isInclusive, buckets } = each;
-    const [value, baseline] = [values.shift(), factor > 0 ? values.shift() : 0];
-    if (typeof value !== 'number' || typeof baseline !== 'number') return { verdict: 'no data', detail: '' };
-    // Round both values, so that a floating-point error from extrapolation cannot decide a tie with the limit.
-    const [rounded, limit] = [value, factor * baseline + margin].map((x) => Number(x.toPrecision(12)));
-    const format = metric === 'errors' ? formatRatio : formatDuration;
-    const bucket = [
-      buckets.findLast((bound) => bound < value) ?? 0,
-      buckets.find((bound) => bound >= value) ?? value,
-    ] as const;
-    return {
-      ...(typeof metric === 'object' && { percentile: { name, ...metric, value, bucket } }),
-      verdict: rounded! < limit! || (isInclusive && rounded === limit) ? 'passes' : 'fails',
-      detail: `${name} ${format(value)}${factor > 0 ? `, baseline ${format(baseline)}` : ''}, limit ${format(limit!)}`,
-    };
+  const all = conditions.map((each): Decision => {
+    const value = values.shift();
+    if (each === 'no alerts') return ofAlerts(value as string[] | null);
+    if ('requestsMin' in each) return ofMinimum(each.requestsMin, value);
+    return ofComparison(each, value, each.factor > 0 ? values.shift() : 0);
   });
-  const having = (verdict: Decision['verdict']) => decisions.filter((each) => each.verdict === verdict);
-  const verdict = having('fails').length > 0 ? 'fails' : having('no data').length > 0 ? 'no data' : 'passes';
-  const { percentile } = having(verdict).find((each) => each.percentile) ?? {};
+  const isEarly = all.some(({ verdict }) => verdict === 'too few requests');
+  const decisions = all.filter((_, i) => !(isEarly && isOfResponses(conditions[i]!)));
+  const verdict =
+    VERDICTS.find((each) => decisions.some((decision) => decision.verdict === each)) ?? 'passes';
+  const deciding = decisions.filter((each) => each.verdict === verdict);
+  const { percentile } = deciding.find((each) => each.percentile) ?? {};
   return {
     verdict,
     ...(percentile && { percentile }),
-    detail: having(verdict)
-      .map(({ detail }) => detail)
-      .join('; '),
+    detail: deciding.map(({ detail }) => detail).join('; '),
+  };
+}
+
+const isOfResponses = (condition: Condition): boolean =>
+  condition !== 'no alerts' && 'metric' in condition && !isGauge(condition.metric);
+
+function ofAlerts(firing: readonly string[] | null): Decision {
+  if (firing === null) return NO_DATA;
+  return firing.length === 0
+    ? { verdict: 'passes', detail: 'no alert is firing' }
+    : { verdict: 'fails', detail: `${firing.join(', ')} firing` };
+}
+
+const ofMinimum = (min: number, count: unknown): Decision =>
+  typeof count === 'number'
+    ? { verdict: count < min ? 'too few requests' : 'passes', detail: `requests ${count}, minimum ${min}` }
+    : NO_DATA;
+
+function ofComparison(comparison: Comparison, value: unknown, baseline: unknown): Decision {
+  const { name, metric, factor, margin, isInclusive, buckets } = comparison;
+  if (typeof value !== 'number' || typeof baseline !== 'number') return NO_DATA;
+  // Round both values, so that a floating-point error from extrapolation cannot decide a tie with the limit.
+  const [rounded, limit] = [value, factor * baseline + margin].map((x) => Number(x.toPrecision(12)));
+  const isCount = isGauge(metric) && metric.kind === 'count';
+  const format = metric === 'errors' ? formatRatio : isCount ? String : formatDuration;
+  const bucket = [
+    buckets.findLast((bound) => bound < value) ?? 0,
+    buckets.find((bound) => bound >= value) ?? value,
+  ] as const;
+  return {
+    ...(isQuantile(metric) && { percentile: { name, ...metric, value, bucket } }),
+    verdict: rounded! < limit! || (isInclusive && rounded === limit) ? 'passes' : 'fails',
+    detail: `${name} ${format(value)}${factor > 0 ? `, baseline ${format(baseline)}` : ''}, limit ${format(limit!)}`,
   };
 }

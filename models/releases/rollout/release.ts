@@ -79,7 +79,7 @@ export function advance(state: State, release: Release, ctx: Ctx): Instant {
   const waitsSince = release.bakeBeganAt === undefined ? release.progressAt : bakeEndsAt;
   if (now >= waitsSince + progressDeadline && release.hasStalled !== true) {
     release.hasStalled = true;
-    report(state, ctx, 'stalls');
+    report(state, ctx, 'stalls', { detail: release.shortage?.detail ?? '' });
     if (like !== KUBERNETES) return abort(state, release, ctx);
   }
   if (gate.length > 0 && now >= release.checkAt && !state.isChecking) {
@@ -97,6 +97,7 @@ function isServing({ group }: State, version: string, ctx: Ctx): boolean {
 function nextStep(state: State, release: Release, ctx: Ctx): Instant {
   const now = ctx.controlPlane().now();
   Object.assign(release, { bakeBeganAt: undefined, checkAt: now + ctx.params.gateInterval, progressAt: now });
+  release.shortage = undefined;
   release.step++;
   return advance(state, release, ctx);
 }
@@ -125,7 +126,8 @@ export function* check(state: State, release: Release, ctx: Ctx): Process {
   const { version, previous: baseline, step, bakeBeganAt } = release;
   const now = ctx.controlPlane().now();
   const bakeEndsAt = (bakeBeganAt ?? Infinity) + bake;
-  const window = gateInterval < Infinity ? gateInterval : now - bakeBeganAt!;
+  const since = release.shortage?.since ?? (gateInterval < Infinity ? now - gateInterval : bakeBeganAt!);
+  const window = now - since;
   const baselineWindow = shareOf(release, ctx) < 1 ? window : window + now - release.beganAt;
   const scope = { group: state.group, version, baseline, window, baselineWindow };
   const calls = queriesOf(gate, scope, monitoring);
@@ -134,6 +136,7 @@ export function* check(state: State, release: Release, ctx: Ctx): Process {
   if (isObsolete || state.durable.release !== release) return;
   const isLast = now >= bakeEndsAt;
   release.checkAt = isLast ? now + RETRY : Math.min(now + gateInterval, bakeEndsAt);
+  release.shortage = verdict === 'too few requests' ? { since, detail: seen.detail } : undefined;
   if (verdict === 'fails') {
     report(state, ctx, verdict, seen);
     abort(state, release, ctx);

@@ -27,6 +27,8 @@ export interface Release {
   bakeBeganAt?: Instant | undefined;
   /** When the gate is next checked. */
   checkAt: Instant;
+  /** Set while the gate waits for more requests: the start of the window that it extends, and what it has seen. */
+  shortage?: { readonly since: Instant; readonly detail: string } | undefined;
   /** The highest number of available nodes so far, and the time of the last progress. */
   available: number;
   progressAt: Instant;

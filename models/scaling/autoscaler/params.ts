@@ -17,11 +17,24 @@ import {
 } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
-import { RATIO_MAX, readSignal, readTarget, type Signal, type Target, UNIT_EXAMPLES } from './signal.js';
+import {
+  outlastsNodes,
+  RATIO_MAX,
+  readAmount,
+  readSignal,
+  readTarget,
+  type Signal,
+  type Target,
+  UNIT_EXAMPLES,
+} from './signal.js';
 import { readBehavior, readSpec, SIZE_MAX, type Tracked } from './spec.js';
 import type { Behavior, Rules } from './stabilise.js';
 
 export const KUBERNETES = 'kubernetes@1.34';
+export const KEDA = 'keda@2.15';
+
+/** The defaults of a ScaledObject. KEDA queries the source of a metric when the autoscaler asks, so there is no delay. */
+export const PRESETS = { [KEDA]: { min: 0, max: 100, delay: '0s' } };
 
 /** A step applies while the metric is above or below its threshold. `by` is a number of nodes, or a share of them. */
 export interface Step {
@@ -66,18 +79,22 @@ function readCores(given: Given): number {
 }
 
 const definitions = {
-  like: shared.like(['none', KUBERNETES], 'none', 'A `spec` implies Kubernetes'),
+  like: shared.like(
+    ['none', KUBERNETES, KEDA],
+    'none',
+    'A `spec` implies Kubernetes. KEDA follows its documentation, and was not measured',
+  ),
   group: nodes(
     'The node group that this model controls. Its `count` is the initial size, but at least `min` and at most `max`',
   ),
   min: count(
     1,
-    'The smallest size. With 0, a metric of another group, such as the length of a queue, must start the first node',
+    'The smallest size. With 0, the first node must be started by `backlog`, `lag` or a metric of another group',
     { max: SIZE_MAX },
   ),
   max: count(10, 'The largest size', { min: 1, max: SIZE_MAX }),
   metric: structured(
-    'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. Machines are scaled by the number of nodes that need them',
+    'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `backlog(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. Machines are scaled by the number of nodes that need them',
     (given) => given.items().map(readSignal),
     'metric, or a list of them',
   ),
@@ -114,6 +131,16 @@ const definitions = {
     '5min',
     'The group shrinks only to the largest size that was recommended in this period',
   ),
+  pollingInterval: duration(
+    '30s',
+    'The time between two checks in which KEDA starts the first node or removes the last',
+  ),
+  cooldownPeriod: duration('5min', 'The time without an active metric after which KEDA removes all nodes'),
+  activation: structured(
+    'For each metric, the value that it must exceed to be active, and so to make KEDA start the first node. The default is 0',
+    (given) => given.items().map(readAmount),
+    'value of the metric, or a list of them',
+  ),
   behavior: structured(
     'The `behavior` of a HorizontalPodAutoscaler. As in Kubernetes, setting it selects a different algorithm, even if the value is `{}`',
     readBehavior,
@@ -138,6 +165,8 @@ export const params = withChanges(definitions, {
   cooldown: change.less('overload'),
   cpuRequest: [change.more('cost', { givesUp: 'headroom' }), change.less('overload')],
   decisionInterval: change.less('overload'),
+  pollingInterval: change.less('latency'),
+  cooldownPeriod: [change.more('latency'), change.less('cost', { givesUp: 'a fast response to load' })],
   window: change.less('overload'),
   scaleUpWindow: [
     change.less('overload'),
@@ -171,7 +200,7 @@ export function planOf(p: Params, group: string, capacity: number | undefined): 
     return { ...p.spec, isKubernetes: true, signals: p.spec.tracked.map(({ signal }) => signal) };
   const unlimited = (window: Duration) => ({ window, policies: [], select: 'Max' }) as const;
   const own: Behavior = { up: unlimited(p.scaleUpWindow), down: unlimited(p.scaleDownWindow) };
-  const isKubernetes = p.like === KUBERNETES;
+  const isKubernetes = isLikeKubernetes(p);
   const rules = { group, min: p.min, max: p.max, isKubernetes, behavior: isKubernetes ? p.behavior : own };
   if (capacity !== undefined && p.metric === undefined) {
     const signal: Signal = { text: `the nodes on ${group}`, kind: 'guests', group, unit: 'count' };
@@ -192,7 +221,9 @@ export function planOf(p: Params, group: string, capacity: number | undefined): 
 
 const SPEC_REPLACES = ['metric', 'target', 'adjustments', 'behavior'] as const;
 
-const isLikeKubernetes = (p: Params): boolean => p.like === KUBERNETES || p.spec !== undefined;
+const ACTIVATION = ['pollingInterval', 'cooldownPeriod', 'activation'] as const;
+
+const isLikeKubernetes = (p: Params): boolean => p.like !== 'none' || p.spec !== undefined;
 
 /** Refuses the parameters in `names` if `broken` holds and they differ from their defaults. */
 const notWith = (p: Params, broken: boolean, names: readonly (keyof Params)[], why: string) =>
@@ -222,8 +253,13 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     ),
     ...notWith(p, p.adjustments === undefined, ['cooldown'], 'it applies only to steps'),
     ...notWith(p, p.spec === undefined, ['metricNames'], 'it applies only to a spec'),
-    ...notWith(p, !isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES}`),
+    ...notWith(p, !isKubernetes, ['behavior'], `it applies only with like: ${KUBERNETES} or ${KEDA}`),
+    ...notWith(p, p.like !== KEDA, ACTIVATION, `it applies only with like: ${KEDA}`),
   ];
+  if (p.spec !== undefined && p.like === KEDA)
+    return [
+      rule(true, 'spec', 'no value, because a spec is not a ScaledObject; foretell import reads those'),
+    ];
   if (p.spec !== undefined)
     return [...common, ...notWith(p, true, [...SPEC_REPLACES, 'min', 'max'], 'the spec replaces it')];
   if (scaled === undefined || more.length > 0 || scaled.isOwn)
@@ -261,16 +297,18 @@ function checkTargets(p: Params, scaled: NamedGroup) {
       'schedule',
       `sizes of at most max, which is ${p.max}`,
     ),
-    rule(isKubernetes && p.min === 0, 'min', 'at least 1, because Kubernetes does not scale from zero'),
+    rule(
+      p.like === KUBERNETES && p.min === 0,
+      'min',
+      `at least 1, because Kubernetes does not scale from zero; like: ${KEDA} does`,
+    ),
     rule(
       isKubernetes && p.adjustments !== undefined,
       'adjustments',
       'a target, because Kubernetes has no step scaling',
     ),
     rule(
-      p.min === 0 &&
-        signals.length > 0 &&
-        signals.every(({ group, kind }) => group === scaled.name && kind !== 'guests'),
+      p.min === 0 && signals.length > 0 && !signals.some((signal) => outlastsNodes(signal, scaled.name)),
       'min',
       `at least 1, because a group without nodes has no ${signals[0]?.text} that could start one`,
     ),
@@ -290,6 +328,35 @@ function checkTargets(p: Params, scaled: NamedGroup) {
       'one metric, because the autoscaler scales by steps',
     ),
     rule(wrong >= 0, given, `${UNIT_EXAMPLES[unit]}, for ${text}`),
+    ...(p.like === KEDA ? checkActivation(p, signals) : []),
+  ];
+}
+
+function checkActivation(p: Params, signals: readonly Signal[]) {
+  const { activation = [], schedule = [] } = p;
+  const wrong = signals.find(({ unit }, i) => activation[i]?.value && activation[i].unit !== unit);
+  const reachesZero = [p, ...schedule].some(({ min }) => min === 0);
+  return [
+    ...ACTIVATION.map((name) =>
+      rule(
+        !reachesZero && p[name] !== DEFAULTS[name],
+        name,
+        'no value, because it applies only with min: 0',
+        'min',
+      ),
+    ),
+    rule(p.pollingInterval === 0, 'pollingInterval', 'a duration above 0'),
+    rule(
+      p.activation !== undefined && activation.length !== signals.length,
+      'activation',
+      `one value for each metric (${signals.length} in total)`,
+    ),
+    rule(
+      activation.some(({ isPerNode }) => isPerNode),
+      'activation',
+      'a value for the whole group, without per node',
+    ),
+    rule(wrong !== undefined, 'activation', `${UNIT_EXAMPLES[wrong?.unit ?? 'count']}, for ${wrong?.text}`),
   ];
 }
 
@@ -298,6 +365,8 @@ const DEFAULTS: Partial<Record<keyof Params, unknown>> = {
   min: 1,
   max: 10,
   cooldown: 60e9,
+  pollingInterval: 30e9,
+  cooldownPeriod: 300e9,
   tolerance: 0.1,
   scaleUpWindow: 0,
   scaleDownWindow: 300e9,

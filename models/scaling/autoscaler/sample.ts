@@ -24,6 +24,8 @@ export interface Sample {
   readonly from: Instant;
   readonly value: number | undefined;
   readonly byNode: ReadonlyMap<NodeId, number>;
+  /** For a gauge: the number of partitions among which the work is divided. */
+  readonly partitions?: number;
 }
 
 /** Passes the value of each event of the metric to `add`. */
@@ -61,6 +63,8 @@ export const beginWindow = (control: ControlPlane, signal: Signal): Window => ({
 
 /** Ends a measurement and returns its sample. The value of `cpu` is in cores. */
 export function endWindow(control: ControlPlane, signal: Signal, { from, totals, values }: Window): Sample {
+  if (signal.kind === 'gauge')
+    return { from, byNode: new Map(), value: undefined, ...control.gauge(signal.group, signal.part!) };
   const length = control.now() - from;
   const startedLate = new Set(
     control
@@ -87,7 +91,6 @@ function ofGroup(
 ): number | undefined {
   const { kind, group, part, statistic = 'mean' } = signal;
   if (kind === 'queue') return control.queueLength(group, part);
-  if (kind === 'gauge') return control.gauge(group, part!);
   if (kind === 'guests') return control.deployment(group)!.guests();
   if (kind === 'rate') return sumOf(ofNodes) + (events.length * SECOND) / length;
   if (kind === 'concurrency') return sumOf(ofNodes);

@@ -107,8 +107,13 @@ export const RATIO_MAX = 1000;
 
 const PER_NODE = /\s+per node$/;
 
-/** Reads `60%`, `100/s`, `200ms` or `30`, each optionally followed by `per node`. */
 export function readTarget(given: Given): Target {
+  const target = readAmount(given);
+  return target.value > 0 ? target : given.fail('a value above 0');
+}
+
+/** Reads `60%`, `100/s`, `200ms` or `30`, each optionally followed by `per node`. */
+export function readAmount(given: Given): Target {
   const text = given.text().trim();
   const amount = text.replace(PER_NODE, '');
   const unit = amount.endsWith('%')
@@ -119,7 +124,7 @@ export function readTarget(given: Given): Target {
         ? 'count'
         : 'duration';
   const value = unit === 'count' ? Number(amount) : given.with(amount).quantity(unit, RATIO_MAX);
-  return value > 0 ? { value, unit, isPerNode: amount !== text } : given.fail('a value above 0');
+  return Number.isNaN(value) ? given.fail('a number') : { value, unit, isPerNode: amount !== text };
 }
 
 export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
@@ -128,6 +133,10 @@ export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
   count: 'a number such as 10',
   duration: 'a duration such as 200ms',
 };
+
+/** Whether the metric can have a value while the scaled group has no nodes. A gauge is read where the work waits. */
+export const outlastsNodes = ({ kind, group }: Signal, scaled: string): boolean =>
+  group !== scaled || kind === 'guests' || kind === 'gauge';
 
 /**
  * Whether the metric has a value for each node of the scaled group. The autoscaler then uses the mean of these values.

@@ -26,6 +26,29 @@ export const products: readonly Product[] = [
 ${api('start: 30s')}`,
   },
   {
+    names: ['keda'],
+    model: 'scaling/autoscaler',
+    about: 'Consumers that scale from zero on their backlog.',
+    approximation: 'This product was not measured. The model follows its documentation.',
+    snippet: `keda:
+  model: scaling/autoscaler
+  params:
+    like: keda@2.15
+    group: workers
+    max: 20
+    metric: backlog(workers)
+    target: 10 per node
+jobs:
+  model: messaging/queue
+  params: { consumers: workers, prefetch: 1 }
+workers:
+  model: service
+  count: 0
+  lifecycle: { start: 10s }
+  params:
+    operations: [ compute 10ms ]`,
+  },
+  {
     names: ['asg', 'ec2-auto-scaling'],
     model: 'scaling/autoscaler',
     about: 'An auto scaling group of virtual machines, with step scaling.',

@@ -1,9 +1,12 @@
 /** What the nodes of one consumer group share: its coordinator, and its progress in each partition. */
-import { type Instant, MILLISECOND, type NodeId, type NodeView } from '../../../src/model/index.js';
+import { type Instant, MILLISECOND, type Monitor, type NodeId, type NodeView } from '../../../src/model/index.js';
 import { Group } from '../coordinator/group.js';
 import { directoryOf } from '../coordinator/operations.js';
 import { Progress } from './progress.js';
-import type { Ctx, State, Subscription } from './types.js';
+import type { Consumer, State, Subscription } from './types.js';
+
+/** The part of a context that can be used while its node is not running. */
+type Ctx = Parameters<NonNullable<Monitor<Consumer>['began']>>[0];
 
 /** The interval at which the lag is sampled and the poll timeout is checked. */
 export const TICK = 500 * MILLISECOND;
@@ -57,6 +60,8 @@ function subscribe(ctx: Ctx): Subscription {
     rebalanceTimeout: maxPollInterval,
     running,
   });
+  // A group that begins without nodes was scaled to zero before the run, so it has committed the empty partitions.
+  if (running() === 0) for (const { view } of partitions) coordinator.committed.set(view.name, 0);
   const name = ctx.groupName(ctx.self);
   // Whether a consumer without a committed offset starts at the end of the partition. The first generation does not,
   // because the log was empty when its members started.

@@ -24,7 +24,7 @@ export interface Directory {
 const directories = new WeakMap<ControlPlane, Map<string, Directory>>();
 
 /** The directory of the log to which the broker belongs. It exists once a broker has started. */
-export const directoryOf = (broker: NodeId, ctx: AnyContext): Directory =>
+export const directoryOf = (broker: NodeId, ctx: Pick<AnyContext, 'controlPlane' | 'groupName'>): Directory =>
   directories.get(ctx.controlPlane())!.get(ctx.groupName(broker))!;
 
 /** Called by each broker when it starts. */

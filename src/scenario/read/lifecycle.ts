@@ -4,6 +4,7 @@ import type { Node } from '../../language/document.js';
 import { createParseContext, join, plain, quoted, readFields, type Section } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
+import { consumerParamsOf } from '../../model/extensions.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
 import { groupsNamed } from '../called-groups.js';
@@ -34,6 +35,7 @@ export function completeGroups(
       model && readParams(silent, section.node('params'), join(path, 'params'), model, known, entry.key, 0)
     );
   };
+  addGauges(nodes, groups, (each) => paramsOf(each, groups));
   const plainGroups = new Map(groups);
   for (const each of nodes) {
     const group = groups.get(each.entry.key);
@@ -99,6 +101,31 @@ export function completeGroups(
       });
     // `readLifecycle` reports a count of 0 as an error, so do not check selectors against that count.
     else if (group.kind === 'nodes' && group.count === 0) groups.set(name, { ...group, count: undefined });
+}
+
+/** Gives each group the gauges that exist with its parameters, and the consumers of a queue those of the queue. */
+function addGauges(
+  nodes: readonly Sketched[],
+  groups: Map<string, Group>,
+  paramsOf: (group: Sketched) => ReturnType<typeof readParams> | undefined,
+): void {
+  for (const each of nodes) {
+    const group = groups.get(each.entry.key);
+    if (group?.model?.gauges === undefined) continue;
+    const params = paramsOf(each);
+    const gauges = Object.fromEntries(
+      Object.entries(group.model.gauges).filter(
+        ([, { exists }]) => !params || !exists || exists(visible(params)),
+      ),
+    );
+    groups.set(group.name, { ...group, gauges });
+    for (const name of consumerParamsOf(group.model).flatMap((param) =>
+      params ? groupsNamed(params[param]!) : [],
+    )) {
+      const consumer = groups.get(name)!;
+      if (consumer.model?.gauges === undefined) groups.set(name, { ...consumer, gauges });
+    }
+  }
 }
 
 /** Returns `undefined` for a group of fixed size, and after an error. */

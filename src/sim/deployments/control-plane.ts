@@ -19,6 +19,7 @@ import { measuresOfPart } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import { Arrivals } from './arrivals.js';
 import { type Deployed, type DeploymentPort, GroupDeployment } from './deployment.js';
+import { readGauge } from './gauges.js';
 
 export class Control implements ControlPlane, DeploymentPort {
   private readonly deployments = new Map<string, GroupDeployment>();
@@ -192,13 +193,8 @@ export class Control implements ControlPlane, DeploymentPort {
     return this.nodesOf(group).reduce((sum, node) => sum + waitingAt(node), 0);
   }
 
-  gauge(group: string, name: string): number | undefined {
-    const { nodes } = this.world;
-    const values = this.nodesOf(group).flatMap((id) => {
-      const { mode, state, ctx, group: own } = nodes[id]!;
-      return mode === 'up' ? (own.model!.gauges![name]!.read(state, ctx) ?? []) : [];
-    });
-    return values.length === 0 ? undefined : Math.max(...values);
+  gauge(group: string, name: string) {
+    return readGauge(this.world, this.world.groups.get(group)!, name);
   }
 
   /** Returns a function that tests whether the currently running node has not crashed since this call. */

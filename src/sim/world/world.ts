@@ -181,9 +181,15 @@ export class World implements WorldCore {
   }
 
   private boot(): void {
+    const first = this.booted;
+    if (first === this.nodes.length) return;
     while (this.booted < this.nodes.length) {
       const node = this.nodes[this.booted++]!;
       if (node.group.model !== undefined && node.exists) start(this, node, node.group.prepared?.(node.id));
+    }
+    for (const { members, monitor } of this.groups.values()) {
+      const node = this.nodes[members[0]!];
+      if (node !== undefined && node.id >= first) this.asNode(node, () => monitor?.began?.(node.ctx));
     }
   }
 

@@ -161,7 +161,7 @@ class Value implements Given {
       if (read === undefined) throw REPORTED;
       return read;
     };
-    const declared = { model: model?.name, gauges: model?.gauges ?? {}, measures: model?.measures ?? {} };
+    const declared = { model: model?.name, gauges: group.gauges ?? {}, measures: model?.measures ?? {} };
     return { name, kind, count, resources, versions, params, isQueue, isProgram, ...declared };
   }
 
