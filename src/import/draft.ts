@@ -45,12 +45,27 @@ export class Draft {
   readonly preface: string[] = [];
   /** The capacities that the measurements do not reveal, by path. Each has the command-line option that sets it. */
   readonly unknown = new Map<string, { readonly what: string; readonly option: string }>();
+  /** The guesses by path. See {@link guess}. */
+  readonly guesses = new Map<string, { readonly path: Path; readonly reason: string }>();
   private readonly document = new Document({});
 
   /** Sets a value, and creates any missing parent mappings. `comment` replaces the value's previous comment. */
   set(path: Path, value: Written, comment?: string): void {
     this.document.setIn(path, this.nodeOf(comment === undefined ? value : new Commented(value, comment)));
     this.unknown.delete(path.join('.'));
+    for (const [key, guess] of this.guesses)
+      if (path.every((step, i) => step === guess.path[i])) this.guesses.delete(key);
+  }
+
+  /**
+   * Records that the value at `path`, or its absence, is a guess. Call it after `set`, because setting the value again
+   * withdraws the guess. The import prints `reason`, and so does every later answer until the user replaces the value.
+   *
+   * @param reason full sentences that name their subject. Several reasons for one path are joined.
+   */
+  guess(path: Path, reason: string): void {
+    const before = this.guesses.get(path.join('.'))?.reason;
+    this.guesses.set(path.join('.'), { path, reason: before === undefined ? reason : `${before} ${reason}` });
   }
 
   /** Writes lines of comment above a mapping. */
@@ -82,10 +97,15 @@ export class Draft {
 
   text(): string {
     const document = this.document.clone();
-    if (this.unknown.size > 0) {
-      const items = [...this.unknown].map(([path, { what }]) => new Commented(path, what));
-      document.set('unknown', this.nodeOf(items));
-    }
+    const unknown = [
+      ...Array.from(this.unknown, ([path, { what }]) => new Commented(path, what)),
+      ...Array.from(this.guesses, ([setting, { path, reason }]) => ({
+        setting,
+        guess: this.get(path),
+        reason,
+      })),
+    ];
+    if (unknown.length > 0) document.set('unknown', this.nodeOf(unknown));
     visit(document, {
       Collection(_, node, path) {
         // `path` has two entries for each nesting level. The length test keeps sections and groups out of flow style.

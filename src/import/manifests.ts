@@ -22,7 +22,8 @@ interface Match {
   readonly main: Container;
   readonly group: string;
   readonly draft: Draft;
-  readonly warn: (text: string) => void;
+  /** Records a guess. `text` continues a sentence that begins with the workload's kind and name. */
+  readonly guess: (path: readonly string[], text: string) => void;
 }
 
 export function applyManifests(draft: Draft, found: Found): void {
@@ -45,7 +46,8 @@ export function applyManifests(draft: Draft, found: Found): void {
     }
     const containers = workload.spec?.template?.spec?.containers ?? [];
     const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
-    const match = { workload, containers, main, group, draft, warn };
+    const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
+    const match = { workload, containers, main, group, draft, guess };
     const autoscaler = [...autoscalers].find(({ spec }) => spec?.scaleTargetRef?.name === name);
     autoscalers.delete(autoscaler!);
     setSize(match, autoscaler);
@@ -57,6 +59,12 @@ export function applyManifests(draft: Draft, found: Found): void {
         lifecycle,
         'ready is the initial delay of the probes; the real start may take longer',
       );
+    if (main.lifecycle?.preStop !== undefined && preStopSecondsOf(main) === undefined) {
+      const text = 'has a preStop hook of unknown length, which is taken as 0 s.';
+      // Without an autoscaler, the lifecycle is only in a comment, and no answer depends on it.
+      if (isScaled) guess(['nodes', group, 'lifecycle', 'preStop'], text);
+      else warn(text);
+    }
     describeRollout(match, isScaled ? {} : { lifecycle });
   }
   for (const { metadata } of autoscalers)
@@ -75,7 +83,7 @@ function namesOf({ metadata, spec }: Workload): string[] {
 /** Reads `500m` or `2`. Returns 0 if there is no such quantity. */
 const coresOf = (cpu: string | number = 0): number => Number(String(cpu).replace(/m$/, 'e-3')) || 0;
 
-function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Autoscaler | undefined): void {
+function setSize({ workload, main, group, draft, guess }: Match, autoscaler: Autoscaler | undefined): void {
   const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
   const stated = workload.spec?.replicas ?? 1;
   const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
@@ -101,19 +109,21 @@ function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Auto
       option: `--cores ${group}=N`,
     });
   if (cores > limit)
-    warn(
+    guess(
+      path,
       `has a CPU limit of ${limit}, which is rounded up to ${cores}. Throttling is not simulated, so the real CPU capacity is ${Math.round((100 * limit) / cores)} % of the simulated one.`,
     );
 }
 
-function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }: Autoscaler): boolean {
+function addAutoscaler({ containers, group, draft, guess }: Match, { spec = {} }: Autoscaler): boolean {
   const { minReplicas, maxReplicas, targetCPUUtilizationPercentage, behavior, metrics: all = [] } = spec;
   const metrics = all.flatMap(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
     return name === 'cpu' && target !== undefined ? { type: 'Resource', resource: { name, target } } : [];
   });
   if (metrics.length < all.length)
-    warn(
+    guess(
+      ['nodes', group, 'count'],
       `is also scaled by metrics other than CPU, which are left out${metrics.length === 0 ? ', so the autoscaler is left out too' : ''}.`,
     );
   if (metrics.length === 0 && all.length > 0) return false;
@@ -122,8 +132,6 @@ function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }:
     (sum, { resources }) => sum + coresOf(resources?.requests?.cpu ?? resources?.limits?.cpu),
     0,
   );
-  if (request === 0)
-    warn('requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.');
   draft.set(['nodes', `${group}-autoscaler`], {
     model: 'scaling/autoscaler',
     params: {
@@ -138,6 +146,11 @@ function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }:
       },
     },
   });
+  if (request === 0)
+    guess(
+      ['nodes', `${group}-autoscaler`, 'params', 'cpuRequest'],
+      'requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.',
+    );
   return true;
 }
 
@@ -183,11 +196,13 @@ function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: 
   );
 }
 
-function lifecycleOf({ workload, main, warn }: Match) {
-  const hook = main.lifecycle?.preStop;
-  const sleep = hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
-  if (hook !== undefined && sleep === undefined)
-    warn('has a preStop hook of unknown length, which is taken as 0 s.');
+function preStopSecondsOf({ lifecycle }: Container) {
+  const hook = lifecycle?.preStop;
+  return hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
+}
+
+function lifecycleOf({ workload, main }: Match) {
+  const sleep = preStopSecondsOf(main);
   const delay = Math.max(
     main.readinessProbe?.initialDelaySeconds ?? 0,
     main.startupProbe?.initialDelaySeconds ?? 0,

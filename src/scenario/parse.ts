@@ -12,7 +12,6 @@ import {
   createParseContext,
   itemsOf,
   join,
-  type ParseContext,
   type PathProblem,
   plain,
   readFields,
@@ -40,6 +39,7 @@ import { variedPaths } from './read/no-effect.js';
 import { readNodes, type Sketch, sketchGroups } from './read/nodes.js';
 import { readTrafficPrices } from './read/price.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
+import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
 import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
@@ -121,6 +121,7 @@ export function parseScenario(
     readUnknown(
       context,
       root,
+      settings,
       (path, value, offset) => readWith(context, root, { path, value, offset }, options).problems,
     );
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
@@ -249,7 +250,7 @@ function readScenario(outer: ScenarioContext, written: Node, options: ParseOptio
   const expect = readExpectations(context, node('expect'), sketch.groups, nodes, measured);
   const observe = readExpectations(context, node('observe'), sketch.groups, nodes, measured, 'observe');
   const report = readReport(context, node('report'), options.charts);
-  const unknown = readUnknown(context, root);
+  const unknown = readUnknown(context, root, options.settings);
   const { question, runs, maxEvents } = values;
   if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
   if (question === undefined || maxEvents === undefined) return undefined;
@@ -259,7 +260,7 @@ function readScenario(outer: ScenarioContext, written: Node, options: ParseOptio
   const parts = {
     plugins,
     families: options.families,
-    ...(unknown.length > 0 && { unknown }),
+    ...unknown,
     ...(regions.length > 0 && { regions }),
     ...(keyClasses.length > 0 && { keyClasses }),
   };
@@ -429,32 +430,4 @@ function readClock(
       hint: 'mser-5 would discard the time that the group takes to grow as part of the warm-up',
     });
   return clients;
-}
-
-const EXAMPLE = 'nodes.api.params.cores';
-const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exact: false };
-
-/**
- * Reads `unknown`, which lists the settings whose real values are not known, such as capacities missing from traces.
- *
- * Returns the listed paths that have no value in `root`. With `check`, also reports paths that name no setting.
- */
-function readUnknown(context: ParseContext, root: Node, check?: Check): readonly string[] {
-  const list = root.kind === 'map' ? root.entries.find(({ key }) => key === 'unknown')?.value : undefined;
-  const paths = itemsOf(context, list, 'unknown', `[ ${EXAMPLE} ]`).flatMap((item, index) => {
-    const path = plain(item);
-    const at = join('unknown', index);
-    if (typeof path !== 'string' || !/^((nodes|clients)\.[^.]+|network)\.\S+$/.test(path)) {
-      const expected = `the path of a setting, such as ${EXAMPLE}`;
-      context.report(item, at, { expected, received: received(item), hint: undefined });
-      return [];
-    }
-    if (textIn(root, path) !== undefined) return [];
-    // Report only problems in the path. Problems with the placeholder value have a different offset and are ignored.
-    for (const problem of check?.(path, NO_VALUE, item.offset) ?? [])
-      if (problem.offset >= item.offset && problem.offset < item.offset + path.length)
-        context.reportAt(problem.offset, at, problem);
-    return [path];
-  });
-  return [...new Set(paths)];
 }

@@ -56,11 +56,6 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
   // Shrinking may have removed the only use of a declared operation, and the parser rejects unused declarations.
   const used = usedOperations(scenario, models);
   const declared = Object.entries(scenario.operations).filter(([f]) => used?.has(f) ?? true);
-  const groups = [
-    'network.',
-    ...scenario.nodes.map(({ name }) => `nodes.${name}.`),
-    ...scenario.clients.map(({ name }) => `clients.${name}.`),
-  ];
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
@@ -70,7 +65,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     seed: scenario.seed,
     runs: scenario.runs,
     maxEvents: unless(scenario.maxEvents, 100_000_000),
-    unknown: scenario.unknown?.filter((path) => groups.some((prefix) => path.startsWith(prefix))),
+    unknown: undefined,
     operations: unlessEmpty(Object.fromEntries(declared)),
     keyClasses: scenario.keyClasses && printKeyClasses(scenario.keyClasses),
     regions: scenario.regions && printRegions(scenario.regions),
@@ -93,7 +88,25 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     observe: unlessEmpty(scenario.observe.map(({ text }) => text)),
     report: unlessEmpty(scenario.report),
   };
-  return toYaml(tree);
+  return toYaml({ ...tree, unknown: unlessEmpty(unknownTree(scenario, tree)) });
+}
+
+/** Leaves out the settings of removed groups. A guess has the value in `tree`, because the notation may have changed. */
+function unknownTree({ nodes, clients, unknown = [], guesses = [] }: Scenario, tree: Tree) {
+  const groups = [
+    'network.',
+    ...nodes.map(({ name }) => `nodes.${name}.`),
+    ...clients.map(({ name }) => `clients.${name}.`),
+  ];
+  const exists = (path: string) => groups.some((prefix) => path.startsWith(prefix));
+  const valueAt = (path: string) =>
+    path.split('.').reduce<Tree>((value, key) => (value as Record<string, Tree> | undefined)?.[key], tree);
+  return [
+    ...unknown.filter(exists),
+    ...guesses
+      .filter(({ setting }) => exists(setting))
+      .map(({ setting, reason }) => ({ setting, guess: valueAt(setting), reason })),
+  ];
 }
 
 function toYaml(tree: Tree): string {

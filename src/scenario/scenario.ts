@@ -64,6 +64,8 @@ export interface Scenario {
   readonly observe: readonly Expectation[];
   /** The paths under `unknown` that have no value yet. Absent if there are none. */
   readonly unknown?: readonly string[];
+  /** The guesses under `unknown` whose settings still have the guessed value. Absent if there are none. */
+  readonly guesses?: readonly { readonly setting: string; readonly reason: string }[];
   /** The names of the charts to draw. If the list is empty, all applicable charts are drawn. */
   readonly report: readonly string[];
   /** Maximum number of events; a run that exceeds it is inconclusive. */

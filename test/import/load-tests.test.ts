@@ -114,7 +114,9 @@ test('manifests give a valid scenario with their settings and without their secr
   ])
     expect(text).toContain(part);
   expect(text).not.toContain('SECRET');
-  expect(found.warnings.join()).toMatch(/75 % of the simulated.*other than CPU/);
+  expect(text).toMatch(
+    /params.cores\s+guess: 2\s.*75 % of the simulated.*count\s+guess: 3\s.*other than CPU/s,
+  );
   expect(found.problems).toMatchObject([{ line: 27, reason: 'the YAML is invalid' }]);
   expect(imported(read(MANIFESTS, SUMMARY))).toContain('target: shop-api');
 });

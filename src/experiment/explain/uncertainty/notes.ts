@@ -3,12 +3,21 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { measuredInputs } from './inputs.js';
 
 /** @param varied the paths that the command sets itself */
-export function unknownNotes({ unknown = [] }: Scenario, varied: readonly string[] = []): readonly string[] {
+export function unknownNotes(
+  { unknown = [], guesses = [] }: Scenario,
+  varied: readonly string[] = [],
+): readonly string[] {
   const paths = unknown.filter((path) => !varied.includes(path));
-  if (paths.length === 0) return [];
   const [subject, it] = paths.length === 1 ? ['value is', 'it'] : ['values are', 'them'];
+  const ignored = `This answer ignores ${paths.join(', ')}, whose ${subject} unknown; set ${it} in the file or with --set`;
   return [
-    `This answer ignores ${paths.join(', ')}, whose ${subject} unknown; set ${it} in the file or with --set`,
+    ...guesses
+      .filter(({ setting }) => !varied.includes(setting))
+      .map(
+        ({ setting, reason }) =>
+          `This answer depends on a guess for ${setting}. ${reason.replace(/\.$/, '')}`,
+      ),
+    ...(paths.length === 0 ? [] : [ignored]),
   ];
 }
 

@@ -55,6 +55,13 @@ export async function importFiles(
   const report = [
     `Wrote ${file} with ${formatCount(groups.length, 'node group')}: ${listed(groups, 6)}.\n`,
     linesOf(found.warnings, 'Warning: '),
+    draft.guesses.size === 0
+      ? ''
+      : '\nThese values are guesses. Later answers say so until you replace them:\n',
+    linesOf(
+      Array.from(draft.guesses, ([setting, { reason }]) => `${setting}: ${reason}`),
+      '  ',
+    ),
     unknown.length === 0
       ? ''
       : '\nThe files do not hold these capacities, so they are unlimited. To set one, import again with:\n',

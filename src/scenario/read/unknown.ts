@@ -1,0 +1,66 @@
+/** Reads `unknown`, which lists the settings whose real values are not known, such as capacities missing from traces. */
+import type { Node } from '../../language/document.js';
+import { itemsOf, join, type ParseContext, plain, received } from '../../language/section.js';
+import type { Scenario } from '../scenario.js';
+import { nodeIn, type Setting, textIn } from '../settings.js';
+import type { Check } from './sweep.js';
+
+const EXAMPLE = 'nodes.api.params.cores';
+const PATH = /^((nodes|clients)\.[^.]+|network)\.\S+$/;
+const GUESS_KEYS = ['setting', 'guess', 'reason'];
+const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exact: false };
+
+/**
+ * Returns the listed paths that have no value in `root`, and the guesses that neither the file nor `settings` have
+ * replaced. With `check`, also reports paths that name no setting.
+ */
+export function readUnknown(
+  context: ParseContext,
+  root: Node,
+  settings: readonly Setting[] = [],
+  check?: Check,
+): Pick<Scenario, 'unknown' | 'guesses'> {
+  const paths = new Set<string>();
+  const guesses: { setting: string; reason: string }[] = [];
+  for (const [index, item] of itemsOf(
+    context,
+    nodeIn(root, 'unknown'),
+    'unknown',
+    `[ ${EXAMPLE} ]`,
+  ).entries()) {
+    const at = join('unknown', index);
+    const node = (item.kind === 'map' && nodeIn(item, 'setting')) || item;
+    const path = plain(node);
+    if (typeof path !== 'string' || !PATH.test(path)) {
+      const expected = `the path of a setting, such as ${EXAMPLE}`;
+      context.report(node, at, { expected, received: received(node), hint: undefined });
+    } else if (item.kind === 'map') {
+      const reason = reasonOf(context, item, at);
+      const isKept = isSame(nodeIn(root, path), nodeIn(item, 'guess'));
+      if (isKept && !settings.some((each) => each.path === path)) guesses.push({ setting: path, reason });
+    } else if (textIn(root, path) === undefined) {
+      paths.add(path);
+      // Report only problems in the path. Problems with the placeholder value have a different offset and are ignored.
+      for (const problem of check?.(path, NO_VALUE, item.offset) ?? [])
+        if (problem.offset >= item.offset && problem.offset < item.offset + path.length)
+          context.reportAt(problem.offset, at, problem);
+    }
+  }
+  return { ...(paths.size > 0 && { unknown: [...paths] }), ...(guesses.length > 0 && { guesses }) };
+}
+
+const isSame = (a: Node | undefined, b: Node | undefined): boolean =>
+  JSON.stringify(a && plain(a)) === JSON.stringify(b && plain(b));
+
+function reasonOf(context: ParseContext, item: Node & { kind: 'map' }, at: string): string {
+  const node = nodeIn(item, 'reason');
+  const reason = node && plain(node);
+  const other = item.entries.find(({ key }) => !GUESS_KEYS.includes(key));
+  if (typeof reason !== 'string' || other !== undefined)
+    context.report(item, at, {
+      expected: 'a guess with the keys setting, guess and reason',
+      received: other === undefined ? 'no text for reason' : `the key ${other.key}`,
+      hint: `such as { setting: ${EXAMPLE}, guess: 1, reason: The CPU limit is not known. }`,
+    });
+  return String(reason);
+}
