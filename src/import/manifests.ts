@@ -1,18 +1,27 @@
 /** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
+import { groupedBy } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
-import { type Draft, toScenarioName } from './draft.js';
+import { type Draft, toScenarioName, type Written } from './draft.js';
 import type { Found } from './found.js';
 import {
   type Autoscaler,
   autoscalersOf,
   type Container,
+  refersTo,
+  type ScaledObject,
+  scaledObjectsOf,
+  unusedObjectsOf,
   type Workload,
   workloadsOf,
 } from './manifests/read.js';
-import { addPlaceholder, hasTraces } from './placeholder.js';
+import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
+import { strategyOf } from './manifests/strategy.js';
+import { addConsumerPlaceholder, addPlaceholder, hasTraces } from './placeholder.js';
 
 const NAME_LABELS = ['app.kubernetes.io/name', 'app', 'service', 'app.kubernetes.io/component', 'k8s-app'];
+
+type Scaler = Autoscaler | ScaledObject;
 
 /** A workload with the group that it matches. */
 interface Match {
@@ -24,14 +33,19 @@ interface Match {
   readonly draft: Draft;
   /** Records a guess. `text` continues a sentence that begins with the workload's kind and name. */
   readonly guess: (path: readonly string[], text: string) => void;
+  /** Like `guess`, for something on which no answer depends. */
+  readonly warn: (text: string) => void;
 }
 
 export function applyManifests(draft: Draft, found: Found): void {
   const workloads = workloadsOf(found);
-  if (!hasTraces(found)) for (const each of workloads) addPlaceholder(draft, namesOf(each)[0]!);
+  const scalers = new Set<Scaler>([...scaledObjectsOf(found), ...autoscalersOf(found)]);
+  const scalerOf = (workload: Workload) =>
+    [...scalers].find((each) => refersTo(each, each.spec?.scaleTargetRef, workload));
+  found.warnings.push(...unusedText(found));
+  if (!hasTraces(found)) addPlaceholders(draft, found, workloads, scalerOf);
   const groups = draft.keys(['nodes']);
   const free = new Set(groups);
-  const autoscalers = new Set(autoscalersOf(found));
   const isNamed = (workload: Workload) => Number(groups.includes(namesOf(workload)[0]!));
   // Match workloads by name first, so that another workload's label cannot take their group.
   for (const workload of workloads.toSorted((a, b) => isNamed(b) - isNamed(a))) {
@@ -39,19 +53,23 @@ export function applyManifests(draft: Draft, found: Found): void {
     const warn = (text: string) => void found.warnings.push(`${workload.kind} ${name} ${text}`);
     const group = namesOf(workload).find((each) => free.delete(each));
     if (group === undefined) {
+      const taken = namesOf(workload).find((each) => groups.includes(each));
       warn(
-        `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`,
+        taken === undefined
+          ? `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`
+          : `is ignored, because another workload already matches ${taken}.`,
       );
       continue;
     }
     const containers = workload.spec?.template?.spec?.containers ?? [];
     const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
     const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
-    const match = { workload, containers, main, group, draft, guess };
-    const autoscaler = [...autoscalers].find(({ spec }) => spec?.scaleTargetRef?.name === name);
-    autoscalers.delete(autoscaler!);
-    setSize(match, autoscaler);
-    const isScaled = autoscaler !== undefined && addAutoscaler(match, autoscaler);
+    const match = { workload, containers, main, group, draft, guess, warn };
+    const scaler = scalerOf(workload);
+    scalers.delete(scaler!);
+    const isScaled = isScaledObject(scaler)
+      ? applyScaledObject(match, scaler)
+      : applyAutoscaler(match, scaler);
     const lifecycle = lifecycleOf(match);
     if (isScaled)
       draft.set(
@@ -65,13 +83,95 @@ export function applyManifests(draft: Draft, found: Found): void {
       if (isScaled) guess(['nodes', group, 'lifecycle', 'preStop'], text);
       else warn(text);
     }
-    describeRollout(match, isScaled ? {} : { lifecycle });
+    if (workload.kind !== 'StatefulSet') describeRollout(match, isScaled ? {} : { lifecycle });
+    else if (draft.get(['nodes', group, 'model']) === 'service')
+      guess(
+        ['nodes', group, 'model'],
+        'is simulated as a service without data. Its volumes and its update strategy are left out.',
+      );
   }
-  for (const { metadata } of autoscalers)
-    found.warnings.push(
-      `HorizontalPodAutoscaler ${metadata?.name} is ignored, because its target is not among the imported workloads.`,
+  for (const scaler of scalers) {
+    const isSecond = workloads.some(
+      (each) =>
+        refersTo(scaler, scaler.spec?.scaleTargetRef, each) &&
+        namesOf(each).some((name) => draft.get(['nodes', `${name}-autoscaler`])),
     );
+    found.warnings.push(
+      `${scaler.kind} ${scaler.metadata?.name} is ignored, because its target ${isSecond ? 'has another autoscaler' : 'is not among the imported workloads'}.`,
+    );
+  }
 }
+
+const isScaledObject = (scaler: Scaler | undefined): scaler is ScaledObject =>
+  scaler?.kind === 'ScaledObject';
+
+/** Names each object that the import does not use, such as a DaemonSet, a CronJob or a VerticalPodAutoscaler. */
+function unusedText(found: Found): readonly string[] {
+  const kinds = Array.from(
+    groupedBy(unusedObjectsOf(found), ({ kind }) => kind),
+    ([kind, all]) => `${kind} ${all.map(({ metadata }) => metadata?.name ?? '(unnamed)').join(', ')}`,
+  );
+  return kinds.length === 0
+    ? []
+    : [`These objects are left out, because their kinds are not imported: ${kinds.join('; ')}.`];
+}
+
+/** A workload that is scaled on a backlog becomes a consumer, unless a load test has measured it as a service. */
+function addPlaceholders(
+  draft: Draft,
+  found: Found,
+  workloads: readonly Workload[],
+  scalerOf: (workload: Workload) => Scaler | undefined,
+): void {
+  const consumers = new Map<string, number | undefined>();
+  for (const workload of workloads) {
+    const scaler = scalerOf(workload);
+    const name = namesOf(workload)[0]!;
+    const backlog = isScaledObject(scaler) && found.measurements.length === 0 && backlogOf(scaler);
+    if (backlog) consumers.set(name, backlog.isLog ? rangeOf(scaler).max : undefined);
+    else addPlaceholder(draft, name);
+  }
+  for (const [name, partitions] of consumers) addConsumerPlaceholder(draft, name, partitions);
+}
+
+/** Sets the size of the group, and returns whether it has got an autoscaler. */
+function applyAutoscaler(match: Match, autoscaler: Autoscaler | undefined): boolean {
+  setSize(match, autoscaler);
+  return autoscaler !== undefined && addAutoscaler(match, autoscaler);
+}
+
+function applyScaledObject(match: Match, object: ScaledObject): boolean {
+  const { draft, group, guess } = match;
+  const { autoscaler, params, leftOut } = convert(object, group, consumes(draft, group));
+  const usesCpu = autoscaler.spec!.metrics!.length > 0;
+  const { min, max } = rangeOf(object);
+  setSize(match, autoscaler);
+  if (usesCpu) addAutoscaler(match, autoscaler, params);
+  else if (params !== undefined)
+    draft.set(['nodes', `${group}-autoscaler`], { model: 'scaling/autoscaler', params });
+  const isScaled = usesCpu || params !== undefined;
+  const by = `is scaled from ${min} to ${max} pods by the ScaledObject ${object.metadata?.name}`;
+  const parts = listed(leftOut) || 'its metrics';
+  if (!isScaled)
+    guess(
+      ['nodes', group, 'count'],
+      `${by}, but its size is fixed here, because the import leaves out ${parts}.`,
+    );
+  else if (leftOut.length > 0)
+    guess(['nodes', group, 'count'], `${by}, of which the import leaves out ${parts}.`);
+  return isScaled;
+}
+
+/** Whether a group of the draft takes its work from a log or a queue. */
+const consumes = (draft: Draft, group: string): boolean =>
+  draft.get(['nodes', group, 'params', 'log']) !== undefined ||
+  draft
+    .keys(['nodes'])
+    .some((queue) =>
+      ['consumers', 'subscribers'].some((param) =>
+        [draft.get(['nodes', queue, 'params', param])].flat().includes(group),
+      ),
+    );
 
 function namesOf({ metadata, spec }: Workload): string[] {
   const labels = { ...metadata?.labels, ...spec?.template?.metadata?.labels };
@@ -115,7 +215,12 @@ function setSize({ workload, main, group, draft, guess }: Match, autoscaler: Aut
     );
 }
 
-function addAutoscaler({ containers, group, draft, guess }: Match, { spec = {} }: Autoscaler): boolean {
+/** `instead` holds parameters that replace the spec. */
+function addAutoscaler(
+  { containers, group, draft, guess }: Match,
+  { spec = {} }: Autoscaler,
+  instead?: Readonly<Record<string, Written>>,
+): boolean {
   const { minReplicas, maxReplicas, targetCPUUtilizationPercentage, behavior, metrics: all = [] } = spec;
   const metrics = all.flatMap(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
@@ -136,14 +241,16 @@ function addAutoscaler({ containers, group, draft, guess }: Match, { spec = {} }
     model: 'scaling/autoscaler',
     params: {
       cpuRequest: request > 0 ? `${Number((100 * request).toFixed(1))}%` : undefined,
-      spec: {
-        scaleTargetRef: { name: group },
-        minReplicas,
-        maxReplicas,
-        targetCPUUtilizationPercentage,
-        metrics: metrics.length > 0 ? metrics : undefined,
-        behavior,
-      },
+      ...(instead ?? {
+        spec: {
+          scaleTargetRef: { name: group },
+          minReplicas,
+          maxReplicas,
+          targetCPUUtilizationPercentage,
+          metrics: metrics.length > 0 ? metrics : undefined,
+          behavior,
+        },
+      }),
     },
   });
   if (request === 0)
@@ -160,7 +267,8 @@ const seconds = (value: number | undefined): string | undefined => (value ? `${v
  * Writes the rollout settings as a comment, so that a default run has no rollout. `needed` holds further keys that the
  * group needs for a rollout.
  */
-function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: Match, needed: object): void {
+function describeRollout({ workload, main, group, draft, warn }: Match, needed: object): void {
+  const { kind, spec = {} } = workload;
   const { strategy, minReadySeconds, progressDeadlineSeconds, template } = spec;
   const settings = [
     strategy?.type,
@@ -170,14 +278,16 @@ function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: 
     main.lifecycle?.preStop,
     main.readinessProbe,
   ];
-  if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return;
-  const { maxSurge, maxUnavailable } = strategy?.rollingUpdate ?? {};
+  if (kind === 'Deployment' && settings.every((each) => each === undefined)) return;
+  const { params: own, leftOut } = strategyOf(workload, Number(draft.get(['nodes', group, 'count'])));
+  if (leftOut.length > 0) warn(`has a strategy of which the import leaves out ${listed(leftOut)}.`);
+  if (spec.workloadRef !== undefined && template === undefined)
+    warn(`takes its pods from ${spec.workloadRef.name}, which is not among the manifests.`);
   const params = {
-    like: 'kubernetes@1.34',
     group,
     version: 'v2',
     at: '30s',
-    ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
+    ...own,
     minReady: seconds(minReadySeconds),
     progressDeadline: seconds(progressDeadlineSeconds),
   };

@@ -57,7 +57,13 @@ export interface Monitor<T extends ModelTypes> {
    * Called once, after the initial nodes of all groups have started. It is also called for a group without nodes, so
    * that work which waits for the group can be measured. `ctx` belongs to the first node, which may not be running.
    */
-  began?(ctx: Pick<Context<T>, 'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'meter' | 'measure'>): void;
+  began?(
+    ctx: Pick<
+      // biome-ignore lint/suspicious/noExplicitAny: models that differ in their parameters may share a monitor
+      Context<any>,
+      'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'meter' | 'measure'
+    >,
+  ): void;
   /** Called after `node` handled a message or started; returns a violation, if any. */
   after(node: NodeId, state: T['state'], now: Instant): Violation<RulesOf<T>> | undefined;
   /** Called when a node crashes. */

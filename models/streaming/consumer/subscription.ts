@@ -1,12 +1,21 @@
 /** What the nodes of one consumer group share: its coordinator, and its progress in each partition. */
-import { type Instant, MILLISECOND, type Monitor, type NodeId, type NodeView } from '../../../src/model/index.js';
+import {
+  type Context,
+  type Instant,
+  MILLISECOND,
+  type NodeId,
+  type NodeView,
+} from '../../../src/model/index.js';
 import { Group } from '../coordinator/group.js';
 import { directoryOf } from '../coordinator/operations.js';
 import { Progress } from './progress.js';
 import type { Consumer, State, Subscription } from './types.js';
 
 /** The part of a context that can be used while its node is not running. */
-type Ctx = Parameters<NonNullable<Monitor<Consumer>['began']>>[0];
+type Ctx = Pick<
+  Context<Consumer>,
+  'self' | 'members' | 'params' | 'groupName' | 'controlPlane' | 'meter' | 'measure'
+>;
 
 /** The interval at which the lag is sampled and the poll timeout is checked. */
 export const TICK = 500 * MILLISECOND;

@@ -1,4 +1,4 @@
-/** Reads Kubernetes objects from YAML and JSON. Only workloads and autoscalers are kept. */
+/** Reads Kubernetes objects from YAML and JSON. Of objects that the import does not use, only the names are kept. */
 import { parseDocument } from 'yaml';
 import * as z from 'zod';
 import type { Json } from '../../kernel/json.js';
@@ -12,6 +12,16 @@ const cpu = some({ cpu: quantity });
 const probe = some({ initialDelaySeconds: z.number() });
 const metric = some({ name: z.string(), target: z.custom<Json>() });
 
+const metadata = some({
+  name: z.string(),
+  namespace: z.string(),
+  labels,
+  ownerReferences: z.array(some({ kind: z.string(), name: z.string() })),
+});
+const reference = some({ kind: z.string(), name: z.string() });
+/** A setting of which only the presence matters. Its value may hold a secret. */
+const present = z.unknown().transform(() => true);
+
 const container = some({
   name: z.string(),
   resources: some({ limits: cpu, requests: cpu }),
@@ -22,16 +32,40 @@ const container = some({
   }),
 });
 
+const canaryStep = some({
+  setWeight: z.number(),
+  pause: some({ duration: quantity }),
+  analysis: present,
+  experiment: present,
+  setCanaryScale: present,
+});
+
 const workload = some({
   kind: z.string(),
-  metadata: some({ name: z.string(), labels }),
+  metadata,
   spec: some({
     replicas: quantity,
+    workloadRef: reference,
     minReadySeconds: z.number(),
     progressDeadlineSeconds: z.number(),
     strategy: some({
       type: z.string(),
       rollingUpdate: some({ maxSurge: quantity, maxUnavailable: quantity }),
+      canary: some({
+        maxSurge: quantity,
+        maxUnavailable: quantity,
+        steps: z.array(canaryStep),
+        analysis: present,
+        trafficRouting: present,
+      }),
+      blueGreen: some({
+        scaleDownDelaySeconds: z.number(),
+        autoPromotionEnabled: z.boolean(),
+        autoPromotionSeconds: present,
+        previewReplicaCount: present,
+        prePromotionAnalysis: present,
+        postPromotionAnalysis: present,
+      }),
     }),
     template: some({
       metadata: some({ labels }),
@@ -42,9 +76,9 @@ const workload = some({
 
 const autoscaler = some({
   kind: z.string(),
-  metadata: some({ name: z.string() }),
+  metadata,
   spec: some({
-    scaleTargetRef: some({ name: z.string() }),
+    scaleTargetRef: reference,
     minReplicas: z.number(),
     maxReplicas: z.number(),
     targetCPUUtilizationPercentage: z.number(),
@@ -53,27 +87,136 @@ const autoscaler = some({
   }),
 });
 
+/** Only short numbers and words are kept of a trigger's settings, because the others may hold credentials. */
+const triggerSettings = z
+  .record(z.string(), z.unknown())
+  .transform((all) =>
+    Object.fromEntries(
+      Object.entries(all).flatMap(([key, value]) =>
+        /^[\w.]{1,24}$/.test(String(value)) ? [[key, String(value)] as const] : [],
+      ),
+    ),
+  );
+
+const trigger = some({ type: z.string(), metricType: z.string(), metadata: triggerSettings });
+
+const scaledObject = some({
+  kind: z.string(),
+  metadata: metadata.extend({
+    annotations: some({
+      'autoscaling.keda.sh/paused': quantity.or(z.boolean()),
+      'autoscaling.keda.sh/paused-replicas': present,
+    }).optional(),
+  }),
+  spec: some({
+    scaleTargetRef: reference,
+    minReplicaCount: z.number(),
+    maxReplicaCount: z.number(),
+    pollingInterval: z.number(),
+    cooldownPeriod: z.number(),
+    initialCooldownPeriod: z.number(),
+    idleReplicaCount: present,
+    fallback: present,
+    advanced: some({
+      horizontalPodAutoscalerConfig: some({ behavior: z.custom<Json>() }),
+      scalingModifiers: present,
+    }),
+    triggers: z.array(trigger),
+  }),
+});
+
+const other = some({ kind: z.string(), metadata: metadata.omit({ labels: true }) });
+
 export type Container = z.infer<typeof container>;
 export type Workload = z.infer<typeof workload>;
 export type Autoscaler = z.infer<typeof autoscaler>;
+export type ScaledObject = z.infer<typeof scaledObject>;
+export type Trigger = z.infer<typeof trigger>;
+export type KubernetesObject = z.infer<typeof other>;
 
-const WORKLOADS = ['Deployment', 'StatefulSet'];
-const AUTOSCALERS = ['HorizontalPodAutoscaler'];
+const SCHEMAS = new Map<string | undefined, z.ZodType>([
+  ['Deployment', workload],
+  ['StatefulSet', workload],
+  ['Rollout', workload],
+  ['HorizontalPodAutoscaler', autoscaler],
+  ['ScaledObject', scaledObject],
+]);
 
-const ofKinds = ({ manifests }: Found, kinds: readonly string[]): unknown[] =>
-  manifests.map(({ object }) => object).filter((object) => kinds.includes((object as { kind: string }).kind));
+/** The kinds that neither run pods nor affect their number or their traffic. Any other kind is imported or named. */
+const IRRELEVANT = [
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'ClusterTriggerAuthentication',
+  'ConfigMap',
+  'CustomResourceDefinition',
+  'Kustomization',
+  'Namespace',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'Role',
+  'RoleBinding',
+  'Secret',
+  'ServiceAccount',
+  'TriggerAuthentication',
+];
 
-export const workloadsOf = (found: Found) => ofKinds(found, WORKLOADS) as Workload[];
-export const autoscalersOf = (found: Found) => ofKinds(found, AUTOSCALERS) as Autoscaler[];
+/** Leaves out the objects that another one has created, such as the pods of a Deployment, because it stands for them. */
+function objectsOf({ manifests }: Found, schema: z.ZodType | undefined): unknown[] {
+  const all = manifests.map(({ object }) => object as KubernetesObject);
+  const names = new Set(all.map(({ kind, metadata }) => `${kind}/${metadata?.name}`));
+  return all.filter(
+    ({ kind, metadata }) =>
+      SCHEMAS.get(kind) === schema &&
+      !metadata?.ownerReferences?.some((owner) => names.has(`${owner.kind}/${owner.name}`)),
+  );
+}
 
-function keep(object: unknown, file: string, found: Found, line?: number): void {
-  const { kind = '', items } = (object ?? {}) as { kind?: string; items?: unknown };
+/** Whether a reference in `from` names `object`. A namespace that is not stated matches any. */
+export function refersTo(
+  from: KubernetesObject,
+  to: z.infer<typeof reference> | undefined,
+  object: KubernetesObject,
+): boolean {
+  const [own, theirs] = [from.metadata?.namespace, object.metadata?.namespace];
+  return (
+    to !== undefined &&
+    to.name === object.metadata?.name &&
+    (to.kind ?? object.kind) === object.kind &&
+    (own ?? theirs) === (theirs ?? own)
+  );
+}
+
+/** A Rollout with a `workloadRef` takes the pod template of that Deployment, and replaces it. */
+export function workloadsOf(found: Found): Workload[] {
+  const all = objectsOf(found, workload) as Workload[];
+  const sourceOf = (rollout: Workload) =>
+    all.find((each) => each !== rollout && refersTo(rollout, rollout.spec?.workloadRef, each));
+  const replaced = new Set(all.map(sourceOf));
+  return all.flatMap((each) => {
+    const template = sourceOf(each)?.spec?.template;
+    return replaced.has(each) ? [] : template ? { ...each, spec: { ...each.spec, template } } : each;
+  });
+}
+
+export const autoscalersOf = (found: Found) => objectsOf(found, autoscaler) as Autoscaler[];
+export const scaledObjectsOf = (found: Found) => objectsOf(found, scaledObject) as ScaledObject[];
+export const unusedObjectsOf = (found: Found) => objectsOf(found, undefined) as KubernetesObject[];
+
+/** The items of a list such as a DeploymentList have no kind of their own, and get `listed`. */
+function keep(object: unknown, file: string, found: Found, line?: number, listed?: string): void {
+  const { kind = listed, apiVersion, items } = (object ?? {}) as Record<string, unknown>;
   const inner = Array.isArray(object) ? object : items;
-  if (Array.isArray(inner)) for (const each of inner) keep(each, file, found, line);
-  else if ([...WORKLOADS, ...AUTOSCALERS].includes(kind)) {
+  // Knative also has a kind Service, which runs pods.
+  const isRelevant = (name: string) =>
+    name === 'Service' ? (apiVersion ?? 'v1') !== 'v1' : !IRRELEVANT.includes(name);
+  if (Array.isArray(inner))
+    for (const each of inner) keep(each, file, found, line, /^(.+)List$/.exec(String(kind))?.[1]);
+  else if (typeof kind === 'string' && isRelevant(kind)) {
     // Kubernetes treats null as an absent value.
-    const stated: unknown = JSON.parse(JSON.stringify(object, (_, value) => value ?? undefined));
-    const read = (WORKLOADS.includes(kind) ? workload : autoscaler).safeParse(stated);
+    const stated: unknown = JSON.parse(
+      JSON.stringify({ ...(object as object), kind }, (_, value) => value ?? undefined),
+    );
+    const read = (SCHEMAS.get(kind) ?? other).safeParse(stated);
     if (read.success) found.manifests.push({ file, object: read.data as Json });
     else {
       const issue = read.error.issues[0]!;
