@@ -46,6 +46,7 @@ const MORE: Readonly<Record<string, number>> = {
   'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
   'queueing/variability.yaml': 2,
+  'releases/quiet-canary.yaml': 20,
   'releases/small-canary.yaml': 10,
   'replication/quorum-price.yaml': 2,
   'replication/quorum-visibility.yaml': 3,

@@ -1,0 +1,150 @@
+/** Every workload and autoscaler in a manifest is imported or named. */
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { Draft } from '../../src/import/draft.js';
+import { applyManifests } from '../../src/import/manifests.js';
+import { parsed } from '../support/evaluated.js';
+import { foundIn, imported } from './imported.js';
+
+const objectOf = (kind: string, name: string, spec: object = {}, metadata: object = {}) => ({
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, ...metadata },
+  spec,
+});
+const template = { spec: { containers: [{ resources: { limits: { cpu: 2 } } }] } };
+const WORKER = objectOf('Deployment', 'worker', { template });
+const scaledBy = (triggers: readonly object[], spec: object = {}) =>
+  objectOf('ScaledObject', 'scaler', { scaleTargetRef: { name: 'worker' }, triggers, ...spec });
+const KAFKA = {
+  type: 'kafka',
+  metadata: { lagThreshold: '50', activationLagThreshold: '3', sasl: 'SECRET' },
+};
+const CPU = { type: 'cpu', metricType: 'Utilization', metadata: { value: '60' } };
+
+function read(...objects: readonly object[]) {
+  const { tree, text, found } = imported(JSON.stringify(objects));
+  expect(text).not.toContain('SECRET');
+  const guesses = new Map<string, string>(
+    (tree.unknown ?? []).map(({ setting, reason }: Record<string, string>) => [setting, reason]),
+  );
+  return { nodes: tree.nodes, text, guesses, warnings: found.warnings.join('\n') };
+}
+
+test('a ScaledObject on the CPU is a HorizontalPodAutoscaler', () => {
+  const { nodes, guesses } = read(WORKER, scaledBy([CPU], { minReplicaCount: 4, maxReplicaCount: 20 }));
+  expect(nodes.worker.count).toBe(4);
+  expect(nodes['worker-autoscaler'].params.spec).toMatchObject({
+    minReplicas: 4,
+    maxReplicas: 20,
+    metrics: [{ resource: { target: { averageUtilization: 60 } } }],
+  });
+  expect(guesses.size).toBe(0);
+});
+
+test('a ScaledObject on a Kafka topic scales a consumer from zero, and its partitions are a guess', () => {
+  const scaler = scaledBy([KAFKA, CPU], { maxReplicaCount: 8, pollingInterval: 5, cooldownPeriod: 60 });
+  const { nodes, guesses } = read({ ...WORKER, spec: { template, replicas: 0 } }, scaler);
+  expect(nodes.worker).toMatchObject({ model: 'streaming/consumer', count: 0 });
+  expect(nodes['worker-autoscaler'].params).toMatchObject({
+    like: 'keda@2.15',
+    min: 0,
+    max: 8,
+    metric: ['backlog(worker)', 'cpu(worker)'],
+    target: ['50 per node', '60%'],
+    activation: [3, 0],
+    pollingInterval: '5s',
+    cooldownPeriod: '60s',
+  });
+  expect([...guesses.keys()]).toEqual(['nodes.worker-log.params.partitions']);
+});
+
+test('triggers and settings that are left out are recorded as a guess of the size', () => {
+  const rabbit = { type: 'rabbitmq', metadata: { mode: 'QueueLength', value: '30' } };
+  const some = read(
+    WORKER,
+    scaledBy([rabbit, { type: 'cron' }], { minReplicaCount: 2, fallback: { replicas: 6 } }),
+  );
+  expect(some.nodes['worker-autoscaler'].params).toMatchObject({ min: 2, max: 100, target: '30 per node' });
+  expect(some.guesses.get('nodes.worker.count')).toMatch(/cron trigger and fallback/);
+  const none = read(WORKER, scaledBy([{ type: 'prometheus', metadata: { query: 'SECRET' } }]));
+  expect(Object.keys(none.nodes)).toEqual(['worker']);
+  expect(none.guesses.get('nodes.worker.count')).toMatch(/0 to 100 pods.*fixed.*prometheus trigger/);
+});
+
+test.each([
+  [{ model: 'streaming/consumer', params: { log: 'events' } }, 'backlog(worker)'],
+  [{ model: 'service' }, undefined],
+])('a traced group %o is scaled on %s', (worker, metric) => {
+  const [found, draft] = [foundIn(JSON.stringify([WORKER, scaledBy([KAFKA])])), new Draft()];
+  found.spans.count = 1;
+  draft.set(['nodes', 'worker'], worker);
+  applyManifests(draft, found);
+  expect(draft.get(['nodes', 'worker-autoscaler', 'params', 'metric'])).toBe(metric);
+  expect(draft.guesses.has('nodes.worker.count')).toBe(metric === undefined);
+});
+
+const pause = (duration?: string) => ({ pause: { duration } });
+
+test.each([
+  [
+    { canary: { steps: [{ setWeight: 10 }, pause('600s')] } },
+    { strategy: 'canary', stages: ['10%'], bake: '600s' },
+    /^$/,
+  ],
+  [
+    {
+      canary: {
+        steps: [{ setWeight: 5 }, pause('1m'), { analysis: {} }, { setWeight: 25 }, pause('1h30m'), pause()],
+      },
+    },
+    { stages: ['10%', '30%'], bake: '5400s' },
+    /analysis, the promotion by hand and the different lengths/,
+  ],
+  [{ canary: { maxSurge: 2, trafficRouting: {} } }, { maxSurge: 2 }, /trafficRouting/],
+  [{ blueGreen: { autoPromotionEnabled: false } }, { strategy: 'blue-green', bake: '30s' }, /by hand/],
+])('the strategy of a Rollout gives a valid release (case %#)', (strategy, params, leftOut) => {
+  const { nodes, text, warnings } = read(objectOf('Rollout', 'api', { replicas: 10, template, strategy }));
+  expect(nodes.api.count).toBe(10);
+  const rollout = parse(/# api-rollout: (.*)/.exec(text)![1]!);
+  expect(rollout.params).toMatchObject(params);
+  expect(warnings).toMatch(leftOut);
+  const released = { duration: '1min', nodes: { api: { ...nodes.api, versions: { v2: {} } }, rollout } };
+  expect(parsed(JSON.stringify(released))).not.toHaveProperty('problems');
+});
+
+test('a Rollout with a workloadRef replaces its Deployment', () => {
+  const workloadRef = { kind: 'Deployment', name: 'worker' };
+  const { nodes, warnings } = read(WORKER, objectOf('Rollout', 'worker', { replicas: 5, workloadRef }));
+  expect(nodes).toMatchObject({ worker: { count: 5, params: { cores: 2 } } });
+  expect(warnings).toBe('');
+});
+
+test('objects that are left out are named, unless their owner stands for them or they run nothing', () => {
+  const kinds = ['DaemonSet', 'Job', 'CronJob', 'Pod', 'VerticalPodAutoscaler', 'ScaledJob', 'OwnResource'];
+  const owned = { ownerReferences: [{ kind: 'Deployment', name: 'worker' }] };
+  const hpaOf = (name: string, namespace: string) =>
+    objectOf(
+      'HorizontalPodAutoscaler',
+      name,
+      { scaleTargetRef: { name: 'worker' }, maxReplicas: 3 },
+      { namespace },
+    );
+  const { nodes, warnings, guesses } = read(
+    objectOf('Deployment', 'worker', { template }, { namespace: 'a' }),
+    { apiVersion: 'v1', kind: 'List', items: kinds.map((kind) => objectOf(kind, 'x')) },
+    { apiVersion: 'v1', kind: 'StatefulSetList', items: [{ metadata: { name: 'store' } }] },
+    { ...objectOf('Service', 'knative'), apiVersion: 'serving.knative.dev/v1' },
+    hpaOf('elsewhere', 'b'),
+    hpaOf('first', 'a'),
+    hpaOf('second', 'a'),
+    objectOf('ReplicaSet', 'SECRET', {}, owned),
+    objectOf('Service', 'SECRET'),
+    objectOf('Secret', 'SECRET'),
+  );
+  for (const name of [...kinds.map((kind) => `${kind} x`), 'Service knative'])
+    expect(warnings).toContain(name);
+  expect(warnings).toMatch(/elsewhere is ignored.* not among.*\n.*second is ignored.* another autoscaler/);
+  expect(Object.keys(nodes)).toEqual(['worker', 'store', 'worker-autoscaler']);
+  expect(guesses.has('nodes.store.model')).toBe(true);
+});
