@@ -48,7 +48,7 @@ export const monitoring: Model<Monitoring> = {
     const scrapers = new Map(
       Object.entries(targets!).map(([group, gauges]) => [
         group,
-        new Scraper(control, group, gauges, bucketsOf(buckets), initialised),
+        new Scraper(control, group, bucketsOf(buckets), initialised, gauges),
       ]),
     );
     const state: State = {

@@ -41,6 +41,8 @@ export function addConsumerPlaceholder(draft: Draft, name: string, partitions: n
     keys: 'uniform(10000)',
     history: false,
   });
+  draft.guess(['nodes', name, 'params', 'operations'], 'The files hold no traces, so the work is a placeholder.');
+  draft.guess(['clients', `${name}-producers`, 'arrivals'], 'The files hold no rate.');
 }
 
 /** Adds a service unless it exists. The first service also gets clients. */

@@ -45,9 +45,9 @@ export class Scraper {
   constructor(
     private readonly control: ControlPlane,
     private readonly group: string,
-    gauges: readonly string[],
     private readonly bounds: readonly Duration[],
     private readonly isInitialised: boolean,
+    gauges: readonly string[] = [],
   ) {
     this.gauges = new Map(gauges.map((name) => [name, new Series()]));
     control.onResponse(group, (node, _operation, status, latency) => {

@@ -56,7 +56,7 @@ test.each([
   expect(released(file).alerts).toEqual([]);
 });
 
-const gated = (nodes: typeof LOG | typeof QUEUE, gate: string, v2: object = {}) =>
+const gated = (nodes: typeof LOG | typeof QUEUE, gate: string | readonly string[], v2: object = {}) =>
   fileOf(nodes, {
     api: { ...nodes.api, versions: { v2 } },
     prom: monitoringOf({ targets: ['api', 'source'] }),
@@ -73,6 +73,12 @@ test.each([
   const slow = { params: { operations: 'wait 5s' } };
   expect(released(gated(nodes, gate, slow)).measured('rolled-back')).toBe(1);
   expect(released(gated(nodes, gate)).events.at(-1)!.what).toBe('is complete');
+});
+
+test('the records of a consumer count towards the minimum of a gate', () => {
+  const gate = ['errors < 1%', 'requests >= 50'];
+  const last = (v2: object) => released(gated(LOG, gate, v2)).events.find(({ what }) => /passes|fails/.test(what))!.what;
+  expect([last({}), last({ errors: '20%' })]).toEqual(['passes', 'fails']);
 });
 
 /** The canary gets one request per second. Its bake time lasts from 11 s to 71 s, and it is first scraped at 15 s. */
