@@ -59,6 +59,7 @@ export class Cpu implements NodeCpu {
   /** The cores in use. */
   private rate = 0;
   private at: Instant = 0;
+  private wakesAt: Instant = Infinity;
   private usedBefore = 0;
   private throttledBefore: Duration = 0;
   private readonly quota: number;
@@ -138,11 +139,11 @@ export class Cpu implements NodeCpu {
   }
 
   onTimer(): void {
-    const { kernel, timer } = this.port;
+    this.wakesAt = Infinity;
     this.advance();
     // A job that ends just as the quota does must not wait for the next period.
     if (this.jobs?.hasFinishedJob() === true) {
-      kernel.setTimer(timer, kernel.now);
+      this.wakeBy(this.at);
       return;
     }
     const finished = this.background.filter(({ left }) => left < NO_WORK);
@@ -202,13 +203,20 @@ export class Cpu implements NodeCpu {
   }
 
   private use(cores: number): void {
-    const { kernel, timer, meter } = this.port;
+    const { meter } = this.port;
     this.rate = cores;
     this.speed = this.threads > 0 ? cores / this.threads : 1;
     if (cores > 0) this.isUnreported = true;
     meter?.inUse(cores);
     meter?.queued(this.isThrottled ? this.threads : 0);
-    kernel.setTimer(timer, this.nextChange());
+    this.wakeBy(this.nextChange());
+  }
+
+  /** Most jobs end long before the quota does, so a timer that rings too early is cheaper than moving it for each job. */
+  private wakeBy(time: Instant): void {
+    if (time >= this.wakesAt) return;
+    this.wakesAt = time;
+    this.port.kernel.setTimer(this.port.timer, time);
   }
 
   /** When the quota runs out or returns, or background work ends. */

@@ -189,6 +189,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       storedValue: () => null,
       connect: () => {},
       announcePrimary() {},
+      begin: absent,
+      end: absent,
       track: () => {},
       sleep: absent,
       call: absent,

@@ -123,7 +123,8 @@ describe('a limit of 200m', () => {
       ]),
     ]);
     expect(record.measures.find(({ key }) => key === 'throttled')!.values).toEqual([1, 1, 0, 0]);
-    expect(record.events).toBeLessThanOrEqual(3 * 2 + 2 * 2);
+    // A job has its arrival, its end, and one look at the quota. A throttled period has two events.
+    expect(record.events).toBeLessThanOrEqual(3 * 3 + 2 * 2);
   });
 });
 
