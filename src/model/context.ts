@@ -280,7 +280,7 @@ export interface Context<T extends ModelTypes> {
   call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult>;
   /**
    * In a process: forwards a request as {@link forward} does, but returns the result instead of responding with it. Use
-   * it in proxies. If the server crashes during the call, the connection is reset and the result is `unknown` immediately.
+   * it in proxies. The result's `broken` states whether the connection was refused, was reset or timed out.
    */
   relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed>;
   /** In a process: makes several calls concurrently, waits for all of them, and returns the results in call order. */

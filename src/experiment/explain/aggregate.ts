@@ -49,6 +49,7 @@ import { createTails } from '../evaluate/statistics/tails.js';
 import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
+import { unmeasuredWarnings } from '../evaluate/unmeasured.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { LostRun } from '../run/job.js';
 import { burstOf } from '../run/load.js';
@@ -198,7 +199,10 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const metrics = expectations.flatMap(({ metric }) => metric ?? []);
   const ofMeasures = tableRows(statistics.measured(), runs.length);
   const costs = costRows(scenario, runs);
-  const warnings = inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario);
+  const warnings = [
+    ...(isAborted ? [] : unmeasuredWarnings(scenario, merged)),
+    ...(inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario)),
+  ];
   const ofFamilies = families.notes([...ofMeasures, ...rows]);
   const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
   const notes = [

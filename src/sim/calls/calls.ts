@@ -7,7 +7,7 @@
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Message, NodeId, Reply, RequestSpec } from '../../model/message.js';
+import type { Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { Attempt, type Edge, Operation, remove, underWay } from './edge.js';
 import { type Engine, noReply, REFUSED, type Step, TIMEOUT } from './engine.js';
@@ -126,15 +126,21 @@ export class Calls implements Engine {
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
 
+  /** Records that a request has reached its callee, or that the callee has responded to it. */
+  setAtCallee({ from, id }: Request, isAtCallee: boolean): void {
+    const attempt = this.attemptOf(from, id);
+    if (attempt !== undefined) attempt.isAtCallee = isAtCallee;
+  }
+
   /**
-   * Sends connection resets after a callee has crashed. Only proxied requests and callers with `retry: on(…)` get one.
+   * Sends a connection reset for each request that a killed process held, as its operating system does. A request that
+   * is still on its way will be refused instead, and a response that is on its way still arrives.
    */
   reset(from: NodeId): void {
     if (this.waiting.size === 0) return;
     const reply = { kind: 'reply', from, ...RESET };
-    for (const { operation, to, id } of this.waiting.all())
-      if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
-        this.port.send(from, operation.edge.caller, { ...reply, id } as Reply);
+    for (const { operation, to, id, isAtCallee } of this.waiting.all())
+      if (to === from && isAtCallee) this.port.send(from, operation.edge.caller, { ...reply, id } as Reply);
   }
 
   get underWay(): number {
@@ -188,6 +194,7 @@ export class Calls implements Engine {
     const { edge, policy, outgoing, until } = operation;
     attempt.id = this.nextId++;
     attempt.to = to;
+    attempt.isAtCallee = false;
     operation.lastTarget = to;
     this.waiting.add(attempt);
     this.timeouts.add(attempt);

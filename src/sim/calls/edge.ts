@@ -249,8 +249,6 @@ export class Operation {
   paid = 0;
   /** The session tokens that failed attempts returned. */
   tokens: Tokens | undefined = undefined;
-  /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
-  relayed = false;
   /** The member called last; -1 if none. */
   lastTarget: NodeId = -1;
   /** The member that received the first request. It is -1 until the operation is retried or hedged. */
@@ -286,6 +284,8 @@ export class Attempt {
   hops = 0;
   /** Whether the callee has started work on this attempt. If so, no other attempt of the operation is in progress. */
   begun = false;
+  /** Whether the callee has received the request and has not responded yet. */
+  isAtCallee = false;
   over = false;
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown = undefined;

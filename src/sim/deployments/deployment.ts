@@ -11,7 +11,15 @@ import type { NodeId } from '../../model/message.js';
 import { REFUSED } from '../calls/engine.js';
 import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
-import { crash, failRequests, slowDown, speedUp, start, stopFailing } from '../world/lifecycle.js';
+import {
+  crash,
+  failRequests,
+  loseMachine,
+  slowDown,
+  speedUp,
+  start,
+  stopFailing,
+} from '../world/lifecycle.js';
 import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
@@ -302,6 +310,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   crashed(node: Node): void {
     const pod = this.pods.get(node.id);
     this.versions.end(node);
+    for (const guest of pod?.guests ?? []) loseMachine(this.world, this.nodeOf(guest));
     if (pod === undefined || pod.phase === 'terminating') return;
     pod.epoch++;
     const host = this.machines?.deployment.isWatched && pod.host && this.nodeOf(pod.host);

@@ -17,9 +17,10 @@ export interface Crash extends OnNodes {
 
 export const crash = hitsNodes<Crash>({
   name: 'crash',
-  about: 'Nodes crash, and restart when the fault ends.',
+  about:
+    'The processes of nodes are killed, and restart when the fault ends. Requests in progress get a connection reset, and new requests are refused. For a silent loss, such as a power failure, use `outage`.',
   example: 'crash: random(db)',
-  hits: 'Nodes that crash, and restart when the fault ends.',
+  hits: 'Nodes whose process is killed, and restarts when the fault ends. Requests in progress get a connection reset, and new ones are refused.',
   fields: () => ({
     disk: field({
       is: 'name',

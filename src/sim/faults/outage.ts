@@ -15,9 +15,9 @@ export interface Outage extends OnNodes {
 export const outage = hitsNodes<Outage>({
   name: 'outage',
   about:
-    'Nodes crash and are unreachable, as when a zone or a region is lost. Unlike after `crash`, their callers get no response at all. The nodes restart when the fault ends.',
+    'Nodes crash and are unreachable, as when a machine, a zone or a region loses power. Unlike after `crash`, their callers get no response at all. The nodes restart when the fault ends.',
   example: 'outage: zone(us-a)',
-  hits: 'Nodes that crash and are unreachable, and restart when the fault ends.',
+  hits: 'Nodes that crash and are unreachable, as in a power failure, and restart when the fault ends. Callers must time out.',
   fields: () => ({ downMax: downMaxField }),
   read: ({ downMax }, nodes) => ({ kind: 'outage', nodes, ...(typeof downMax === 'number' && { downMax }) }),
   print: ({ downMax }) => ({ downMax }),

@@ -253,6 +253,7 @@ export class Callers {
     where?: Pick<Reply, 'to' | 'routing' | 'failure' | 'meta' | 'code'>,
   ): void {
     const { id, duplicated } = request;
+    this.calls.setAtCallee(request, false);
     let tokens: Tokens | undefined;
     if (this.seen.size > 0) {
       tokens = this.seen.get(id);
@@ -293,6 +294,7 @@ export class Callers {
     node.requests++;
     node.group.responses?.received(node.id, request);
     const { left } = request;
+    this.calls.setAtCallee(request, true);
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
   }
@@ -325,6 +327,7 @@ export class Callers {
   /** Rejects a request without running a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, request: Request, error: string, failure: Failure): void {
     const { id, from, duplicated } = request;
+    this.calls.setAtCallee(request, false);
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
       node.group.responses?.responded(node.id, request, 'fail');
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
@@ -389,11 +392,10 @@ export class Callers {
   crash(node: Node): void {
     this.pooled.delete(node);
     for (const server of this.pooled.values()) for (const edge of node.edges.values()) server.close(edge);
-    this.calls.reset(node.id);
-    if (node.edges.size === 0) return;
-    this.calls.crash(node.edges.values());
+    if (node.edges.size > 0) this.calls.crash(node.edges.values());
     node.edges.clear();
     node.lastEdge = undefined;
+    this.calls.reset(node.id);
   }
 }
 

@@ -99,6 +99,7 @@ export function addNodes(
       site,
       mode: hasModel ? 'down' : 'up',
       outages: 0,
+      silence: undefined,
       exists: true,
       isListed: true,
       version: FIRST_VERSION,

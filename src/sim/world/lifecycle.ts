@@ -22,6 +22,7 @@ interface LifecyclePort
       WorldCore,
       | 'kernel'
       | 'nodes'
+      | 'network'
       | 'inboxes'
       | 'stations'
       | 'meters'
@@ -44,6 +45,8 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   const { now } = world.kernel;
   invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
   setMode(node, 'up');
+  if (node.silence !== undefined) world.network.lift(node.silence);
+  node.silence = undefined;
   node.clock.restart(now);
   if (node.disk.restart() > 0)
     world.conditions.recordDiskEvent(node.group.name, 'a record is lost from the disk');
@@ -94,6 +97,17 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.group.responses?.crashed(node.id);
   node.group.changes?.crashed(node);
   return lost;
+}
+
+/**
+ * Cuts a node off until it next starts, because the machine under it is lost. No operating system is left to reset its
+ * connections or to refuse new ones, so callers must time out.
+ */
+export function loseMachine({ network }: LifecyclePort, node: Node): void {
+  if (node.silence !== undefined) return;
+  const { id } = node;
+  node.silence = { action: 'drop', blocks: (from, to) => from === id || to === id, affected: 0, held: [] };
+  network.rules.push(node.silence);
 }
 
 /** Pauses a node, as SIGSTOP does: it handles nothing, and its resources stop serving jobs. */

@@ -23,6 +23,7 @@ import type { Promotion } from '../calls/primary.js';
 import type { Site } from '../places/regions.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
+import type { Rule } from './network.js';
 import type { NodeTimers } from './node-timers.js';
 import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
@@ -99,6 +100,8 @@ export interface Node {
   mode: Mode;
   /** The number of active `outage` faults that include it. */
   outages: number;
+  /** The rule that drops its messages after the machine under it was lost. */
+  silence: Rule | undefined;
   /** False while no instance runs on the node, in a group that changes size. */
   exists: boolean;
   /** Whether callers send requests to the node. This flag follows the node's readiness after a delay. */

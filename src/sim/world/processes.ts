@@ -257,7 +257,6 @@ export class Processes implements NodeProcesses {
     const operation = callers.call(edge, call, request, request, (response) =>
       this.resume(running, relayedOf(response)),
     );
-    operation.relayed = true;
     running.held?.operations.push(operation);
   }
 

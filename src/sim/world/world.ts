@@ -245,6 +245,8 @@ export class World implements WorldCore {
   private intercept(node: Node, from: NodeId, message: Message): void {
     if (this.programs?.receive(message) === true) return;
     this.spans?.requests.held(node, message);
+    // The operating system accepts a request even while the process is paused.
+    if (message.kind === 'request') this.callers.calls.setAtCallee(message as Request, true);
     if (message.kind === HANDSHAKE) this.callers.receive(node, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);

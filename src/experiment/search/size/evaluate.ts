@@ -32,6 +32,7 @@ import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
 import { roundUp } from '../../evaluate/steadiness.js';
 import { RUNS_FOR_SPREAD } from '../../evaluate/stopping.js';
+import { unmeasuredWarnings } from '../../evaluate/unmeasured.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
@@ -169,7 +170,7 @@ function evaluationOf(
     ),
     metrics: merged,
     ...busiest(scenario, merged, isGrowing),
-    warnings: warningsIn(families.notes()),
+    warnings: [...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)), ...warningsIn(families.notes())],
     longer,
     longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };

@@ -102,9 +102,9 @@ test('a proxy forwards Retry-After, but not connection errors', () => {
   expect(through('proxy', 'post', 'crash: api').ms).toBe(4);
 });
 
-test('a crash resets a request in progress; without a library the caller waits for its timeout', () => {
+test('a crash resets a request in progress, with or without a library', () => {
   const end = (like: string) =>
     replay(`like: ${like}, attempts: 1`, times(1, 'silence'), { faults: '{ at: 50ms, crash: api }' })[0];
   for (const { name } of PROGRAMS) expect(end(name)).toMatchObject({ end: 'connection reset', endedAt: 50 });
-  expect(end('none')).toMatchObject({ end: 'timeout', endedAt: 1000 });
+  expect(end('none')).toMatchObject({ end: 'connection reset', endedAt: 50 });
 });
