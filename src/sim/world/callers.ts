@@ -392,10 +392,10 @@ export class Callers {
   crash(node: Node): void {
     this.pooled.delete(node);
     for (const server of this.pooled.values()) for (const edge of node.edges.values()) server.close(edge);
-    if (node.edges.size > 0) this.calls.crash(node.edges.values());
+    if (node.edges.size === 0) return;
+    this.calls.crash(node.edges.values());
     node.edges.clear();
     node.lastEdge = undefined;
-    this.calls.reset(node.id);
   }
 }
 

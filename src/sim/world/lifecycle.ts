@@ -83,6 +83,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   world.stations.crash(node);
   world.meters.crash(node.id);
   world.spans?.crashed(node);
+  // The spans of the requests have ended by now, so that traces do not take a reset for the node's response.
+  world.callers.calls.reset(node.id);
   world.observers?.changed(node);
   world.inboxes.clear(node.inbox);
   node.frozen.length = 0;

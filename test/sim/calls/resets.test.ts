@@ -56,8 +56,9 @@ describe('a killed process', () => {
   });
 
   test('resets its requests when its version crashes', () => {
-    const api = { ...API, versions: { v1: { crashAfter: '1200ms' } } };
-    expect(ending([], { api })).toEqual(['info', 1210]);
+    const api = { ...API, versions: { v2: { crashAfter: '1s' } } };
+    const params = { group: 'api', version: 'v2', at: '100ms', strategy: 'config', propagation: '100ms' };
+    expect(ending([], { api, deploy: { model: 'releases/rollout', params } })).toEqual(['info', 1210]);
   });
 });
 

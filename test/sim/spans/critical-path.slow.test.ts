@@ -99,7 +99,9 @@ test('a crash loses the work in progress and refuses the rest; a pause holds req
     { error: 'connection refused', count: 2 },
     { error: 'crashed', count: 1 },
   ]);
-  expect(hopsOf(crashed, 'failed')['no response a → b']).toBeCloseTo(59 / 3);
+  expect(hopsOf(crashed, 'failed')).not.toHaveProperty(['no response a → b']);
+  const silent = followed(nodes, {}, { faults: [{ at: '1022ms', for: '1ms', outage: 'b' }] });
+  expect(hopsOf(silent, 'failed')['no response a → b']).toBeCloseTo(59);
   expect(crashed.traces.find(({ roles }) => roles.includes('first failed'))!.start_s).toBe(1);
   const paused = followed(nodes, {}, { faults: [{ at: '990ms', for: '32ms', pause: 'b' }] });
   expect(hopsOf(paused, 'slowest')).toMatchObject({ 'pause or delay of b': 20, 'work at b': 50 });
