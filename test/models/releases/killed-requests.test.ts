@@ -34,7 +34,7 @@ function run(settings: Settings, bounds: readonly string[]) {
   return point.result([]);
 }
 
-const failedIn = ({ expectations }: ReturnType<typeof run>) => expectations.at(-1)!;
+const failedIn = ({ expectations }: ReturnType<typeof run>) => expectations!.at(-1)!;
 
 test.each(['5s', '0s'])('a release counts the requests of the pods that it kills (warm-up %s)', (warmUp) => {
   const result = run({ warmUp }, ['max(deploy.failed-requests) < 1']);
@@ -66,5 +66,5 @@ test('no bound on such a group passes', () => {
   ];
   const { expectations } = run(SPARED, bounds);
   expect(expectations).toHaveLength(bounds.length);
-  expect(expectations.filter(({ verdict }) => verdict === 'pass')).toEqual([]);
+  expect(expectations!.filter(({ verdict }) => verdict === 'pass')).toEqual([]);
 });

@@ -92,14 +92,14 @@ test('a default hunt generates crashes that reset requests, and crashes that are
   const app = { target: 'api', arrivals: 'constant(10/s)', timeout: '1s', attempts: 1, history: true };
   const { scenario } = evaluated(JSON.stringify({ duration: '5s', nodes: { api: API }, clients: { app } }));
   const cases = casesOf(scenario, { workload: false });
-  const errors: string[] = [];
+  const errors: unknown[] = [];
   for (let seed = 1; seed <= 200; seed++) {
     const generated = generateScenario(cases, models, String(seed));
     const { record } = simulate(generated, models, { seed: String(seed) });
     const { from } = record.faults.find(({ kind, affected }) => kind === 'crash' && affected > 0) ?? {};
     // The last request that the node is likely to hold at the crash.
     const held = record.clients[0]!.operations.findLast(({ invokedAt }) => invokedAt < from! - 100 * MS);
-    if (held?.outcome === 'info') errors.push(held.error!);
+    if (held?.outcome === 'info') errors.push(held.error);
   }
   expect(new Set(errors)).toEqual(new Set(['connection reset', 'timeout']));
 });
