@@ -23,7 +23,7 @@ export interface Percentile {
   readonly bucket: readonly [number, number];
 }
 
-/** Counts the finished and the failed operations of all clients in a period. */
+/** Counts the finished and the failed work in a period: operations of clients, deliveries, records and scheduled jobs. */
 export interface Outcomes {
   readonly ended: number;
   readonly failed: number;

@@ -145,8 +145,11 @@ export interface ControlPlane {
   versionOf(node: NodeId): string;
   /** A number that grows whenever the process of the node ends. */
   incarnationOf(node: NodeId): number;
-  /** The numbers of client operations that have ended and that have failed since the first call of this method. */
-  outcomes(): { readonly ended: number; readonly failed: number };
+  /**
+   * How much work has ended and has failed since the first call of this method: the operations of clients, and the
+   * deliveries, records and scheduled jobs, for which no client waits.
+   */
+  outcomes(): Record<'clients' | 'unawaited', { readonly ended: number; readonly failed: number }>;
   /** The number of requests that the node has received or begun itself since the run began. */
   requests(node: NodeId): number;
   /** `undefined` if the node has never run. Without `resource`, its first resource is used. */

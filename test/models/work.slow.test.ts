@@ -24,7 +24,13 @@ interface Kind {
 const STEPS = { operations: ['compute 10ms'], cores: 1 };
 const SERVICE = { model: 'service', params: STEPS };
 const FROM_LOG = { others: { log: { model: 'streaming/log', params: { partitions: 4 } } }, target: 'log' };
-const RESIZING = ['errors of a version', 'slowdown of a version', 'gate', 'autoscaler'];
+const RESIZING = [
+  'errors of a version',
+  'failures of a release',
+  'slowdown of a version',
+  'gate',
+  'autoscaler',
+];
 
 const KINDS: Readonly<Record<string, Kind>> = {
   request: { work: SERVICE, target: 'work' },
@@ -133,6 +139,14 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
       work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
       nodes: { deploy: rollout() },
       expect: ['errors(work.v2) > 99%'],
+    }),
+    shows: passes,
+  },
+  'failures of a release': {
+    addition: (isOn) => ({
+      work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
+      nodes: { deploy: rollout() },
+      expect: ['max(deploy.failed-requests) > 400'],
     }),
     shows: passes,
   },

@@ -156,26 +156,37 @@ const isHealthy = ({ group }: State, version: string, ctx: Ctx): boolean =>
  * an event that did not occur is infinite, or undecided if the event could still occur in a longer run.
  */
 export function measure(release: Release, ctx: Ctx, isLast: boolean): void {
-  const { beganAt, abortedAt, withdrawnAt, endedAt, before, hasStalled = false } = release;
+  const { beganAt, abortedAt, withdrawnAt, endedAt, hasStalled = false } = release;
   const { gate, like, slo } = ctx.params;
   const control = ctx.controlPlane();
-  const [now, all] = [control.now(), control.outcomes()];
+  const [now, byKind] = [control.now(), control.outcomes()];
+  const [all, before] = [totalOf(byKind), totalOf(release.before)];
   const after = ({ ended, failed }: Outcomes) => ({ ended: all.ended - ended, failed: all.failed - failed });
   const since = after(before);
   const time = (key: keyof typeof measures, from: Instant, to: Instant | undefined, isUndecided: boolean) =>
     ctx.measure(key, (to ?? (isUndecided ? now : Infinity)) - from, { isUndecided });
   const isAborted = abortedAt !== undefined;
   const isInProgress = isLast && !isAborted && endedAt === undefined;
-  const afterwards = after(release.atEnd ?? all);
+  const afterwards = after(totalOf(release.atEnd ?? byKind));
   ctx.emit(releaseTotals, { before, since, afterwards, isLast, isInProgress, isAborted });
   const canAbort = gate !== undefined || like !== KUBERNETES;
   ctx.measure('rolled-back', isAborted, { isUndecided: isInProgress && canAbort });
   ctx.measure('stalled', hasStalled, { isUndecided: isInProgress && !hasStalled });
   if (all.ended > 0) {
     ctx.measure('failed-requests', since.failed);
-    ctx.measure('budget-spent', since.failed / (((1 - slo) * all.ended * BUDGET_PERIOD) / now));
+    // Each kind of work has its own budget, so that many messages cannot hide the failures of few requests.
+    const spent = (['clients', 'unawaited'] as const).map((kind) => {
+      const { ended, failed } = byKind[kind];
+      return (failed - release.before[kind].failed) / (((1 - slo) * ended * BUDGET_PERIOD) / now) || 0;
+    });
+    ctx.measure('budget-spent', Math.max(...spent));
   }
   if (isAborted || gate !== undefined) time('time-to-detect', beganAt, abortedAt, isInProgress);
   if (isAborted) time('time-to-roll-back', abortedAt, withdrawnAt, isLast && withdrawnAt === undefined);
   time('duration', beganAt, isAborted ? undefined : endedAt, isInProgress);
 }
+
+const totalOf = ({ clients, unawaited }: Release['before']): Outcomes => ({
+  ended: clients.ended + unawaited.ended,
+  failed: clients.failed + unawaited.failed,
+});

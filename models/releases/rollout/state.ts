@@ -1,6 +1,7 @@
 /** The state of a rollout controller. It is durable, as the status of a Deployment is. */
 import {
   type Context,
+  type ControlPlane,
   count,
   type DesiredChanged,
   duration,
@@ -10,7 +11,6 @@ import {
   type Request,
   share,
 } from '../../../src/model/index.js';
-import type { Outcomes } from '../channels.js';
 import type { params } from './params.js';
 import type { Limits, ReplicaSet } from './replica-sets.js';
 
@@ -19,9 +19,9 @@ export interface Release {
   /** The last version whose release was completed. */
   readonly previous: string;
   readonly beganAt: Instant;
-  /** The cumulative client outcomes at the start of the release (`before`) and at `endedAt` (`atEnd`). */
-  readonly before: Outcomes;
-  atEnd?: Outcomes;
+  /** The cumulative outcomes at the start of the release (`before`) and at `endedAt` (`atEnd`). */
+  readonly before: ReturnType<ControlPlane['outcomes']>;
+  atEnd?: ReturnType<ControlPlane['outcomes']>;
   /** The index of the current stage in `stages`. After the last stage, the version goes to all nodes. */
   step: number;
   bakeBeganAt?: Instant | undefined;

@@ -26,7 +26,7 @@ export class Control implements ControlPlane, DeploymentPort {
   private readonly deployments = new Map<string, GroupDeployment>();
   private readonly listeners = new Map<string, ResponseListeners>();
   private event: number | undefined;
-  private totals: ReturnType<ControlPlane['outcomes']> | undefined;
+  private totals: ReturnType<ControlPlane['outcomes']>['clients'] | undefined;
 
   constructor(readonly world: World) {}
 
@@ -165,15 +165,20 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   outcomes() {
-    if (this.totals !== undefined) return { ...this.totals };
+    const { work } = this.world;
+    this.totals ??= this.countClients();
+    work.unawaited ??= { ended: 0, failed: 0 };
+    return { clients: { ...this.totals }, unawaited: { ...work.unawaited } };
+  }
+
+  private countClients() {
     const totals = { ended: 0, failed: 0 };
-    this.totals = totals;
     for (const name of [...this.world.groups.keys()].filter((each) => this.isClients(each)))
       this.listenersOf(name).add((_node, _operation, status) => {
         totals.ended++;
         if (!isSuccess(status)) totals.failed++;
       });
-    return { ...totals };
+    return totals;
   }
 
   requests(node: NodeId): number {

@@ -5,6 +5,8 @@
  * invocations of a function are of the first kind. Records of a log and scheduled jobs are of the second. Defects,
  * faults, monitoring, autoscalers, prices and traces learn of work only here, so they treat all kinds alike.
  */
+import { isSuccess } from '../../model/control-plane.js';
+import { enqueues } from '../../model/extensions.js';
 import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
@@ -12,6 +14,8 @@ import type { FailBy, Node } from './node.js';
 type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
 
 export class Work {
+  /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
+  unawaited: { ended: number; failed: number } | undefined = undefined;
   /** The work whose result a fault replaces by a reset, with that fault's error. */
   private readonly reset = new WeakMap<Request, string>();
 
@@ -45,6 +49,7 @@ export class Work {
       error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
     const status = result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status;
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
+    this.countUnawaited(status, request.items ?? 1);
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.ended(request.id);
@@ -53,9 +58,17 @@ export class Work {
 
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, status: Reply['status']): void {
-    const { responses } = node.group;
+    const { responses, model } = node.group;
+    if (this.unawaited !== undefined && isDelivery(request) && enqueues.of(model) !== true)
+      this.countUnawaited(status, 1);
     if (responses !== undefined && request.kind === 'request')
       responses.responded(node.id, request, status, 1);
+  }
+
+  private countUnawaited(status: Reply['status'], count: number): void {
+    if (this.unawaited === undefined || status === 'redirect') return;
+    this.unawaited.ended += count;
+    if (!isSuccess(status)) this.unawaited.failed += count;
   }
 
   private began(node: Node, request: Request, count: number): void {
@@ -66,6 +79,9 @@ export class Work {
     node.group.responses?.received(node.id, request);
   }
 }
+
+const isDelivery = ({ parent, meta }: Request): boolean =>
+  parent === undefined && meta?.operationSeed !== undefined;
 
 /** The fault or defect that fails the work that has just arrived, if any. */
 export function failureOf({ failing }: Node, isOwn = false): FailBy | undefined {
