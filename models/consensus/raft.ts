@@ -32,7 +32,7 @@ import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
-import { leaderDemand } from '../kit/store-demand.js';
+import { heartbeats, leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
 
@@ -63,6 +63,7 @@ const store: Model<Raft> = {
   demand: {
     request: ({ reads }, load) =>
       leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: READS[reads] }),
+    perSecond: ({ heartbeat }) => heartbeats(heartbeat),
   },
   init: (_durable, ctx) => start(ctx),
   after: syncLog,

@@ -26,7 +26,15 @@ import { majorityOf } from '../kit/majority.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
 import { callOneOf } from '../kit/routing-demand.js';
-import { acksOf, connected, executed, replicated, transacted } from '../kit/store-demand.js';
+import {
+  acksOf,
+  connected,
+  executed,
+  heartbeats,
+  replicated,
+  STREAMED_RESPONSES,
+  transacted,
+} from '../kit/store-demand.js';
 import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
 import { OPERATIONS } from '../kit/transactions/requests.js';
 import { broker } from '../messaging/api.js';
@@ -35,7 +43,7 @@ import { checkParams, measures, params, sometimes } from './database/params.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
 import { onAdmitted, onRequest, onServed, publishes } from './database/requests.js';
 import { start } from './database/start.js';
-import { bytes, StreamingLog, streamingHandlers } from './database/streaming.js';
+import { bytes, heartbeatOf, StreamingLog, streamingHandlers } from './database/streaming.js';
 import type { Database, State } from './database/types.js';
 
 const WITH_OUTBOX = { outbox: ['poll', 'cdc'] } as const;
@@ -55,16 +63,24 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
     return [p.failover === 'automatic' && demand.needs(1), connected(load, executed(load))];
   const acks = acksOf(p, load);
   const elects = p.failover === 'automatic' && nodes > 2;
-  // One relay cycle consists of a pause and one round of calls, and publishes up to `maxBatch` messages.
-  const relayed = demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
-    per: 'group',
-    during: callOneOf(p.upstream, load, { operation: 'publish' }),
-  });
   return demand.on('primary', [
     demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
-    connected(load, transacted(load, replicated(load, acks))),
-    !load.isRead && p.outbox !== 'none' && demand.later(relayed),
+    connected(load, transacted(load, replicated(load, acks, STREAMED_RESPONSES))),
+    !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load)),
   ]);
+}
+
+/**
+ * A message holds one place in a full batch of the relay. The batch takes a pause, and then one round of parallel calls
+ * for each wave of distinct keys.
+ */
+function relayed(p: MeansOf<typeof params>, load: Load): Demand {
+  const waves = load.keys.distinctRuns(p.maxBatch);
+  return demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
+    per: 'group',
+    during: callOneOf(p.upstream, load, { operation: 'publish', burst: p.maxBatch / waves }),
+    rounds: waves,
+  });
 }
 
 const store: Model<Database> = {
@@ -118,7 +134,11 @@ const store: Model<Database> = {
         ),
     }),
   ],
-  demand: { request: databaseDemand },
+  demand: {
+    request: databaseDemand,
+    // The resource `replay` is idle without replicas or writes.
+    perSecond: (p) => [heartbeats(heartbeatOf(p.failoverAfter)), demand.use('replay', 1, 0)],
+  },
   init: start,
   after(state, ctx) {
     state.log.flush();

@@ -15,7 +15,8 @@ type Store = MeansOf<typeof capacityParams> & {
 
 const storeOf = (load: Load) => load.params as unknown as Store;
 
-/** The size of a replication message with one entry: 64 bytes for the header and 64 for the entry. */
+/** The sizes of a replication message without an entry, such as a heartbeat, and with one entry. */
+const HEADER_BYTES = 64;
 const APPEND_BYTES = 128;
 
 /** The number of followers that a write waits for, with leader-follower replication. */
@@ -46,16 +47,26 @@ export function written(load: Load, share = 1): Demand {
 
 export const replayed = (load: Load): Demand => demand.use('replay', 1, storeOf(load).applyTime ?? 0);
 
-/** Makes an entry of a log durable at the leader and, meanwhile, at `acks` followers. */
-export const committed = (load: Load, acks: number): Demand => [
-  load.nodes > 1 && demand.replicate(APPEND_BYTES),
+/** Makes an entry of a log durable at the leader and, meanwhile, at `acks` followers. Each follower sends `responses`. */
+export const committed = (load: Load, acks: number, responses = 1): Demand => [
+  demand.replicate(APPEND_BYTES, responses * HEADER_BYTES),
   demand.wait(load.syncTime + (acks > 0 && load.nodes > 1 ? load.roundTrip() : 0)),
 ];
 
+/** A follower of `replication/leader-follower` confirms an entry when it arrives, and again when it is on disk. */
+export const STREAMED_RESPONSES = 2;
+
+/** The heartbeats of one second, which the leader sends at this interval. Each follower sends `responses` to each. */
+export const heartbeats = (interval: number, responses = 1): Demand =>
+  demand.on(
+    'primary',
+    demand.times(SECOND / interval, demand.replicate(HEADER_BYTES, responses * HEADER_BYTES)),
+  );
+
 /** Commits a write at the leader. Each follower then writes and applies it. */
-export const replicated = (load: Load, acks: number): Demand => [
+export const replicated = (load: Load, acks: number, responses = 1): Demand => [
   written(load),
-  committed(load, acks),
+  committed(load, acks, responses),
   load.nodes > 1 && demand.later(demand.on('every replica', [written(load), replayed(load)])),
 ];
 
@@ -66,17 +77,20 @@ interface Led {
    * How reads are served: by `any` node, by the `leader` alone, after a round trip to a `quorum`, or through the `log`.
    */
   readonly reads: 'any' | 'leader' | 'quorum' | 'log';
+  /** The messages with which a follower confirms an entry; default 1. */
+  readonly responses?: number;
 }
 
 /** A request to a key-value store whose nodes elect a leader by majority. */
-export function leaderDemand(load: Load, { acks, reads }: Led): Demand {
+export function leaderDemand(load: Load, { acks, reads, responses }: Led): Demand {
   if (load.isRead && reads === 'any') return connected(load, executed(load));
   const agreed = load.isRead
     ? [
         reads === 'log' && committed(load, acks),
-        reads === 'quorum' && acks > 0 && demand.wait(load.roundTrip()),
+        reads === 'quorum' &&
+          acks > 0 && [demand.replicate(HEADER_BYTES, HEADER_BYTES), demand.wait(load.roundTrip())],
       ]
-    : replicated(load, acks);
+    : replicated(load, acks, responses);
   return demand.on('primary', [
     demand.needs(majorityOf(load.nodes)),
     connected(load, [executed(load), agreed]),
@@ -93,7 +107,10 @@ export function transacted(load: Load, commit: Demand, locksRows = true): Demand
   const isTransaction = load.operation === TXN;
   const statements = isTransaction
     ? [
-        demand.ignores('the length of transactions (each counts as one read and one write of a row)'),
+        demand.ignores('the length of transactions (each counts as one read and one write of a row)', {
+          resources: ['cores', 'connections', 'row locks'],
+          prices: ['execution'],
+        }),
         executed(load, 'read', true),
         executed(load, 'write'),
         demand.wait(2 * (storeOf(load).roundTrip ?? 0)),
@@ -119,13 +136,17 @@ function diskRead(engine: EngineSettings): Demand {
   return [onDisk(engine, [lookup]), demand.wait(lookup.operations * engine.disk.latency)];
 }
 
-/** `writes` and `reads` are the records per second at one node. Only an update in place makes the request wait. */
+/** `writes` and `reads` are the records per second at one node. The request waits for the log, and for an update in place. */
 function diskWrite(engine: EngineSettings, writes: number, reads: number): Demand {
-  const { logBytes, transfers, isInPlace } = meanOf(engine, writes, reads);
-  const work = onDisk(engine, [{ operations: logBytes / OPERATION_MAX, bytes: logBytes }, ...transfers]);
+  const { logBytes, transfers, isInPlace, compactionRate } = meanOf(engine, writes, reads);
   return [
     demand.store(0, { perItem: engine.recordSize }),
-    isInPlace ? work : demand.later(work),
+    onDisk(engine, [{ operations: logBytes / OPERATION_MAX, bytes: logBytes }]),
+    isInPlace ? onDisk(engine, transfers) : demand.later(onDisk(engine, transfers)),
+    compactionRate !== undefined &&
+      demand.later(
+        demand.use('compaction', 1, 0, { perItem: (SECOND * engine.recordSize) / compactionRate }),
+      ),
     demand.wait(engine.disk.latency),
     engine.disk.burstCredits > 0 && demand.ignores('burst credits'),
   ];

@@ -6,7 +6,7 @@
  * detection, fencing and the repair of logs are cited in their files in `kit/leader-follower/`.
  */
 
-import { demand, type Model, SECOND } from '../../src/model/index.js';
+import { type Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
@@ -23,9 +23,7 @@ import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-
 import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
-import { acksOf, leaderDemand } from '../kit/store-demand.js';
-
-const HEARTBEAT_BYTES = 64;
+import { acksOf, heartbeats, leaderDemand, STREAMED_RESPONSES } from '../kit/store-demand.js';
 
 const store: Model<LeaderFollower> = {
   name: 'replication/leader-follower',
@@ -62,9 +60,9 @@ const store: Model<LeaderFollower> = {
       leaderDemand(load, {
         acks: acksOf(p, load),
         reads: p.reads === 'leader' ? 'leader' : 'any',
+        responses: STREAMED_RESPONSES,
       }),
-    perSecond: ({ heartbeat }) =>
-      demand.on('primary', demand.times(SECOND / heartbeat, demand.replicate(HEARTBEAT_BYTES))),
+    perSecond: ({ heartbeat }) => heartbeats(heartbeat),
   },
   init(durable, ctx) {
     const state = start(durable, ctx);

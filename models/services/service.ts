@@ -51,10 +51,13 @@ export const service: Model<Service> = {
   resources: serviceResources,
   demand: {
     request: (p, { operation }) => serviceDemand(p, operation),
-    perSecond: (p) =>
+    perSecond: (p) => [
+      // The cores are idle if no step computes.
+      demand.use('cores', p.cores, 0),
       Object.entries(p.schedule ?? {}).map(([operation, period]) =>
-        demand.on('every', demand.times(SECOND / period, serviceDemand(p, operation))),
+        demand.on('every', demand.times(SECOND / period, demand.job(serviceDemand(p, operation)))),
       ),
+    ],
   },
   init(_durable, ctx) {
     startSchedule(ctx);

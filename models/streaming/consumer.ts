@@ -34,7 +34,7 @@ import {
 import { held, pendingFrom, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import type { Consumer, Ctx, Lane, State } from './consumer/types.js';
 import { handle, proceed, resume } from './consumer/work.js';
-import { consumerDemand } from './demand.js';
+import { consumerBackground, consumerDemand } from './demand.js';
 
 const ignore = () => {};
 
@@ -112,7 +112,7 @@ export const consumer: Model<Consumer> = {
   measures,
   gauges,
   monitor,
-  demand: { request: consumerDemand },
+  demand: { request: consumerDemand, perSecond: consumerBackground },
   init: (_durable, ctx) => initialState(ctx),
   on: {
     subscribe: (state, _message, ctx) => subscribe(state, ctx),

@@ -1,20 +1,20 @@
 /** The demands of a record: at the brokers of a log, and at the consumer groups that fetch it. */
-import { type Demand, demand, type Load, type MeansOf, SECOND } from '../../src/model/index.js';
+import { type Demand, demand, exp, type Load, type MeansOf, SECOND } from '../../src/model/index.js';
 import { UNTIMED } from '../kit/routing-demand.js';
 import { serviceDemand } from '../kit/service.js';
 import { assign } from './assignors.js';
 import type { params as consumerParams } from './consumer/params.js';
+import { replicasOf } from './log/cluster.js';
 import { type params as logParams, topicsOf } from './log/params.js';
+import { HEADER_BYTES, isPublish } from './log/sizes.js';
 import { partitionOf } from './partitioner.js';
 
 type Log = MeansOf<typeof logParams>;
+type Consumer = MeansOf<typeof consumerParams>;
 
 /** An operation publishes to the topic of its name, or else to the first topic. */
 const topicOf = (log: Log, operation: string) =>
   topicsOf(log).find(({ name }) => name === operation) ?? topicsOf(log)[0]!;
-
-/** The brokers count as evenly loaded while the busiest partition has at most this multiple of the mean rate. */
-const EVEN_MAX = 1.05;
 
 /** The share of the records that the partitioner gives to each partition. */
 const spreadOf = ({ partitioner }: Log, partitions: number, { keys }: Load) =>
@@ -25,48 +25,123 @@ const spreadOf = ({ partitioner }: Log, partitions: number, { keys }: Load) =>
 
 const largest = (shares: readonly number[]) => shares.reduce((a, b) => Math.max(a, b));
 
+/** The mean number of records in a batch of a topic, and the records that arrive in a partition during `linger`. */
+function batchOf(p: Log, partitions: number, rate: number) {
+  const arriving = (rate / partitions) * (p.linger / SECOND);
+  const most = Math.max(1, Math.floor(p.batchSize / p.recordSize));
+  return { arriving, most, batch: Math.min(most, 1 + arriving) };
+}
+
 export function logDemand(p: Log, load: Load): Demand {
-  const { name, partitions } = topicOf(p, load.operation);
+  // The record that a fetch returns accounts for the work and the bytes.
+  if (!isPublish(load.operation))
+    return demand.ignores('the time for which fetches wait for records', { prices: ['execution'] });
+  const topic = topicOf(p, load.operation);
+  const { name, partitions } = topic;
   const replicas = Math.min(p.replicas, load.nodes);
   const readers = load.pulledBy.filter((group) => {
     const { subscribe = [topicsOf(p)[0]!.name] } = load.group(group).params as { subscribe?: string[] };
     return subscribe.includes(name);
   });
-  const arriving = (load.rate(load.operation) / partitions) * (p.linger / SECOND);
-  const batch = Math.max(1, Math.min(Math.floor(p.batchSize / p.recordSize), 1 + arriving));
+  const { arriving, most, batch } = batchOf(p, partitions, load.rate(load.operation));
+  const { shares, isRough } = spreadOf(p, partitions, load);
+  const first = topicsOf(p)
+    .slice(
+      0,
+      topicsOf(p).findIndex((each) => each.name === name),
+    )
+    .reduce((sum, each) => sum + each.partitions, 0);
+  const onBrokers = (each: Demand, fetches: number) =>
+    demand.partitioned((nodes) => busiestBroker(shares, first, nodes, p.replicas, fetches), each);
   const time = p.batchCost / batch + (p.recordSize * SECOND) / p.throughput;
-  // With few partitions, some brokers hold none of them.
-  const brokers = partitions * replicas;
-  const handled =
-    brokers < load.nodes
-      ? demand.use('throughput', brokers, time, { per: 'group' })
-      : demand.on('any', demand.use('throughput', 1, time));
+  const handled = onBrokers(demand.use('throughput', 1, time), readers.length);
+  const isSynced = p.flushInterval === 0;
   const allPartitions = topicsOf(p).reduce((sum, topic) => sum + topic.partitions, 0);
   const retention = { time: p.retention, bytes: allPartitions * replicas * p.retentionSize };
   const isAll = p.requiredAcks === 'all';
-  const isUneven = largest(spreadOf(p, partitions, load).shares) * partitions > EVEN_MAX;
+  const copies = (replicas - 1) / Math.max(1, load.nodes - 1);
+  // The first record of a batch waits for the whole of `linger`, and the others for half of it.
+  const lingered =
+    arriving > 0 ? (p.linger * (1 + (batch - 1) / 2) * (batch - 1)) / batch / arriving : p.linger;
   return [
-    isUneven && load.nodes > 1 && demand.ignores('the uneven spread of keys over nodes'),
+    isRough &&
+      load.nodes > 1 &&
+      demand.ignores('the uneven spread of keys over nodes', { resources: ['throughput'] }),
     demand.needs(isAll ? p.minInsyncReplicas : 1, replicas),
     demand.store(replicas * p.recordSize, { retention }),
-    replicas > 1 && demand.on('any', demand.replicate((p.recordSize * (replicas - 1)) / (load.nodes - 1))),
-    // The first record of a batch waits for the whole of `linger`, and the others for half of it.
-    demand.wait(
-      arriving > 0 ? (p.linger * (1 + (batch - 1) / 2) * (batch - 1)) / batch / arriving : p.linger,
+    demand.on(
+      'any',
+      demand.times(copies, demand.replicate(p.recordSize + HEADER_BYTES / batch, HEADER_BYTES / batch)),
     ),
+    // A burst opens its batches itself.
+    demand.wait(load.burst > 0 && load.burst / partitions < most ? p.linger : lingered),
     handled,
     isAll && replicas > 1 && demand.wait(load.roundTrip()),
+    isAll && isSynced && demand.wait(load.syncTime),
+    demand.answer({ requestBytes: p.recordSize }),
     demand.later([
       demand.times(replicas - 1 + readers.length, handled),
+      isSynced && onBrokers(demand.times(replicas / batch, demand.use('disk', 1, load.syncTime)), 0),
       readers.map((group) =>
-        demand.call(group, { operation: name, to: 'any', policy: UNTIMED, bytes: p.recordSize }),
+        demand.on(
+          'any',
+          demand.call(group, { operation: name, to: 'any', policy: UNTIMED, bytes: p.recordSize }),
+        ),
       ),
     ]),
   ];
 }
 
+/** Each broker sends heartbeats to the others, and flushes its logs. */
+export const logBackground = (p: Log, load: Load): Demand => [
+  demand.times((load.nodes * SECOND) / p.heartbeat, demand.replicate(HEADER_BYTES)),
+  p.flushInterval > 0 &&
+    demand.times((load.nodes * SECOND) / p.flushInterval, demand.use('disk', 1, load.syncTime)),
+];
+
+/**
+ * The share of the busiest broker in the work for a topic whose partitions are numbered from `first`. Each replica
+ * stores a record, and the leader also serves the `fetches`.
+ */
+function busiestBroker(
+  shares: readonly number[],
+  first: number,
+  nodes: number,
+  replicas: number,
+  fetches: number,
+): number {
+  const loads = new Map<number, number>();
+  for (const [partition, share] of shares.entries())
+    for (const [i, broker] of replicasOf(first + partition, nodes, replicas).entries())
+      loads.set(broker, (loads.get(broker) ?? 0) + share * (i === 0 ? 1 + fetches : 1));
+  return largest([...loads.values()]) / (Math.min(replicas, nodes) + fetches);
+}
+
+/** The requests of a consumer group to its log: a fetch and a commit for each batch, idle fetches and heartbeats. */
+export function consumerBackground(p: Consumer, load: Load): Demand {
+  const log = load.group(p.log[0]!).params as Log;
+  const send = (operation: string, perSecond: number) =>
+    demand.times(perSecond, demand.call(p.log[0]!, { operation, to: 'any', policy: UNTIMED }));
+  const topics = (p.subscribe ?? [topicsOf(log)[0]!.name]).map((name) => {
+    const { partitions } = topicOf(log, name);
+    const records = load.rate(name);
+    const batches = records / batchOf(log, partitions, records).batch;
+    // With Poisson arrivals, this share of the fetches ends with a batch, and the others time out.
+    const filled = 1 - exp(((-batches / partitions) * p.fetchMaxWait) / SECOND);
+    return [
+      send('fetch', filled > 0 ? batches / filled : (partitions * SECOND) / p.fetchMaxWait),
+      p.commitBy !== 'timer' && send('commit-offsets', p.commitBy === 'record' ? records : batches),
+    ];
+  });
+  return [
+    topics,
+    p.commitBy === 'timer' && send('commit-offsets', (load.nodes * SECOND) / p.autoCommitInterval),
+    send('heartbeat', (load.nodes * SECOND) / p.heartbeat),
+  ];
+}
+
 /** The demand of a record at a consumer group. A consumer owns whole partitions, and processes each of them serially. */
-export function consumerDemand(p: MeansOf<typeof consumerParams>, load: Load): Demand {
+export function consumerDemand(p: Consumer, load: Load): Demand {
   const log = load.group(p.log[0]!).params as Log;
   const { name, partitions } = topicOf(log, load.operation);
   if (name !== load.operation) return serviceDemand(p, load.operation);
@@ -79,11 +154,16 @@ export function consumerDemand(p: MeansOf<typeof consumerParams>, load: Load): D
   const share = Math.min(1, largest(shares));
   const resource = partitions === 1 ? `partition ${name}/0` : `busiest partition of ${name}`;
   return [
-    isRough && demand.ignores('the uneven spread of keys over partitions'),
+    isRough &&
+      demand.ignores('the uneven spread of keys over partitions', {
+        resources: [resource, 'handlers', 'threads', 'cores'],
+      }),
     demand.oneOf([
       [share, demand.use(resource, 1, 0, { per: 'group', during: work })],
       [1 - share, work],
     ]),
+    // The fetch accounts for the messages that carry the record.
+    demand.answer({ bytes: 0 }),
   ];
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../../src/model/index.js';
 import { broker } from '../messaging/api.js';
 import { coordinate, isGroupOperation, openDirectory, sampleGroups } from './coordinator/operations.js';
-import { logDemand } from './demand.js';
+import { logBackground, logDemand } from './demand.js';
 import { clusterOf } from './log/cluster.js';
 import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
 import { onDiverged, onRecords, onStore } from './log/follower.js';
@@ -23,6 +23,7 @@ import { COMMANDS, checkParams, type Params, params, topicsOf } from './log/para
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
 import { learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
+import { bytes, payloadBytes } from './log/sizes.js';
 import { flush } from './log/storage.js';
 import type { Log, State } from './log/types.js';
 
@@ -93,7 +94,9 @@ export const log: Model<Log> = {
     };
     return router;
   },
-  demand: { request: logDemand },
+  demand: { request: logDemand, perSecond: logBackground },
+  bytes,
+  payloadBytes,
   init(_durable, ctx) {
     openDirectory(clusterOf(ctx).partitions.values(), ctx);
     return start(ctx);

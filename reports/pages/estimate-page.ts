@@ -82,6 +82,7 @@ export function estimateText(
     '',
     ...(missing.length === 0 ? [] : wrap(`No data for ${missing.join(', ')}.`, width)),
     ...wrap(`Ignored: ${result.ignored.join(', ')}.`, width),
+    ...omittedLines(result, width),
     'To measure the capacity under the SLO, use foretell limit.',
   ].join('\n')}\n`;
 }
@@ -104,6 +105,22 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
       ? 'Other work saturates it even without that load.'
       : `It saturates at ${load > 0 ? rate(load * saturatesAt) : `${plain(saturatesAt)} times the load`}.`;
   return `${subject}: ${state}. ${full}${caveat}`;
+}
+
+/** Unlike the other lists, this one is never truncated. */
+function omittedLines({ omitted }: EstimateResult, width: number): readonly string[] {
+  if (omitted.length === 0) return [];
+  const nameOf = ({ kind, name }: (typeof omitted)[number]) =>
+    kind === 'cost' ? `cost of ${name}` : (name ?? 'all resources');
+  const lines = [...groupedBy(omitted, ({ reason }) => reason)].flatMap(([reason, items]) => {
+    const groups = [...groupedBy(items, ({ group }) => group)].map(
+      ([group, own]) => `${group} (${own.map(nameOf).join(', ')})`,
+    );
+    return wrap(`${groups.join(', ')}: ignores ${reason}`, width - 4).map(
+      (part, i) => `${i === 0 ? '  ' : '    '}${part}`,
+    );
+  });
+  return ['Not estimated within 10 %:', ...lines];
 }
 
 function aligned(lines: readonly Line[], width: number): readonly string[] {

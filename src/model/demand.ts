@@ -24,17 +24,30 @@ export type DemandNode =
   | { readonly kind: 'one of'; readonly ways: readonly Way[] }
   | { readonly kind: 'together'; readonly branches: readonly Demand[]; readonly need: number | undefined }
   | { readonly kind: 'later'; readonly each: Demand }
+  | { readonly kind: 'job'; readonly each: Demand }
   | { readonly kind: 'on'; readonly nodes: Nodes; readonly each: Demand }
   | { readonly kind: 'partitioned'; readonly busiest: Busiest; readonly each: Demand }
   | { readonly kind: 'batch'; readonly size: number; readonly wait: number; readonly each: Demand }
   | { readonly kind: 'if'; readonly last: 'missing' | 'failed'; readonly each: Demand }
   | ({ readonly kind: 'answer' } & Answer)
   | { readonly kind: 'end'; readonly fails?: true }
-  | { readonly kind: 'replicate'; readonly bytes: number }
+  | { readonly kind: 'replicate'; readonly bytes: number; readonly responseBytes: number }
   | ({ readonly kind: 'store'; readonly bytes: number } & Stored)
   | ({ readonly kind: 'cache' } & Cached)
   | { readonly kind: 'needs'; readonly nodes: number; readonly of: number | undefined }
-  | { readonly kind: 'ignores'; readonly what: string };
+  | { readonly kind: 'ignores'; readonly what: string; readonly affects: Affected | undefined };
+
+/**
+ * The results that something ignored can change: some resources and prices of one group, by default the current one, or
+ * `all` results of this group and of the groups that it calls. `transfer` stands for all prices of data.
+ */
+export type Affected =
+  | 'all'
+  | {
+      readonly group?: string;
+      readonly resources?: readonly string[];
+      readonly prices?: readonly ('request' | 'execution' | 'transfer')[];
+    };
 
 /** Whose capacity it is: each node has its own (the default), the group shares it, or each key has its own. */
 type Scope = 'node' | 'group' | 'key' | 'key at node';
@@ -47,6 +60,8 @@ interface Use {
   readonly perItem?: number;
   /** Work during which the server stays occupied, as a thread does during a call. */
   readonly during?: Demand;
+  /** The server stays occupied for this many times the time of `during`, while other requests take their turns; default 1. */
+  readonly rounds?: number;
   readonly per?: Scope;
   /** The group that owns the resource, if it is another group, as with a lock. `per` then defaults to `group`. */
   readonly group?: string;
@@ -72,13 +87,17 @@ interface Called {
   readonly policy?: Partial<Policy>;
   /** The size of the request; default 256. */
   readonly bytes?: number;
+  /** Set if the call is one of this many that the caller sends at once. Its time is then that of the slowest of them. */
+  readonly burst?: number;
 }
 
 interface Answer {
   /** The probability that the result is null, which `if missing` tests. */
   readonly missing?: number;
-  /** The size of the response; default 256. The scenario's `responseSize` overrides it. */
+  /** The size of the response; default 256. The scenario's `responseSize` overrides any size but 0, which means that there is no response. */
   readonly bytes?: number;
+  /** The data in the request that is answered, which is added to its size; see `Model.payloadBytes`. */
+  readonly requestBytes?: number;
 }
 
 interface Stored {
@@ -132,6 +151,8 @@ export const demand = {
   together: (branches: readonly Demand[], need?: number): Demand => ({ kind: 'together', branches, need }),
   /** Work that the request causes but neither waits for nor depends on, as behind a queue. */
   later: (each: Demand): Demand => ({ kind: 'later', each }),
+  /** Work that a node starts by itself, and that is billed as a request, such as a scheduled run. */
+  job: (each: Demand): Demand => ({ kind: 'job', each }),
   /** Moves work to other nodes of the same group. By default, it runs on the node that received the request. */
   on: (nodes: Nodes, each: Demand): Demand => ({ kind: 'on', nodes, each }),
   /** Divides the work unevenly among the nodes, as when each node owns whole partitions. */
@@ -149,8 +170,11 @@ export const demand = {
   end: { kind: 'end' } as Demand,
   /** Ends the request with an error. */
   fail: { kind: 'end', fails: true } as Demand,
-  /** Sends bytes to each other node of the group, and takes no time. */
-  replicate: (bytes: number): Demand => ({ kind: 'replicate', bytes }),
+  /**
+   * Sends bytes to each other node of the group, which sends `responseBytes` back. It takes no time. Unless a model is
+   * `scalable`, the cost of its transfer counts as unknown until `perSecond` describes its heartbeats in this way.
+   */
+  replicate: (bytes: number, responseBytes = 0): Demand => ({ kind: 'replicate', bytes, responseBytes }),
   /** Adds bytes to the stored data. Inside `on('every', …)`, each node stores them. */
   store: (bytes: number, more: Stored = {}): Demand => ({ kind: 'store', bytes, ...more }),
   /** Reports a look-up in a cache. It has no effect on the load. */
@@ -160,8 +184,8 @@ export const demand = {
    * call needs any one node, and a call to the primary or by key needs that particular node.
    */
   needs: (nodes: number, of?: number): Demand => ({ kind: 'needs', nodes, of }),
-  /** Names something that the estimate leaves out, as a noun phrase such as `compaction`. The output lists it. */
-  ignores: (what: string): Demand => ({ kind: 'ignores', what }),
+  /** Names something that the estimate leaves out, as a noun phrase such as `compaction`. The output lists it with the results that it `affects`. */
+  ignores: (what: string, affects?: Affected): Demand => ({ kind: 'ignores', what, affects }),
 };
 
 /** The parameters as a demand sees them: delays are means in ns, and node groups are names. */
@@ -207,6 +231,8 @@ export interface Load extends Sized {
   /** `read` or `write` if the scenario declares the operation as such. Otherwise the operation itself. */
   readonly kind: string;
   readonly isRead: boolean;
+  /** The `burst` of the call that brought the request, or 0. */
+  readonly burst: number;
   /** Requests per second at the whole group, of the listed operations or kinds, or of all. It is 0 in the first pass. */
   rate(...operations: readonly string[]): number;
   /** Like `rate`, but a batch counts once for each of its items. */
@@ -237,8 +263,12 @@ export interface Load extends Sized {
       parts: number,
       hash?: { readonly name: string; partOf(key: number): number },
     ): { readonly shares: readonly number[]; readonly isRough: boolean };
+    /** The mean number of runs into which `length` consecutive requests fall, if a repeated key begins a new run. */
+    distinctRuns(length: number): number;
+    /** Whether each client has a key that no other client uses. */
+    readonly areOwn: boolean;
   };
-  /** The mean round trip to a group, by default between two nodes of this group. */
+  /** The mean round trip to a group, by default between two nodes of this group. In a burst, the slowest one. */
   roundTrip(group?: string): number;
   /** The mean time of a sync of this group's disk. */
   readonly syncTime: number;

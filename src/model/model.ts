@@ -9,7 +9,7 @@ import type { Json } from '../kernel/json.js';
 import type { Context, ParamsOf, SettingsOf } from './context.js';
 import type { ModelDemand } from './demand.js';
 import type { TraitValue } from './extensions.js';
-import type { Message, NodeId, Received, Request, RequestSpec } from './message.js';
+import type { Message, NodeId, Received, Reply, Request, RequestSpec } from './message.js';
 import type { Monitor, MonitoredGroup } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { AppliesWhen, MeasureSpec, ParamProblem, ParamsSpec } from './params.js';
@@ -290,7 +290,9 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly before?: (state: T['state'], ctx: Context<T>) => void;
   readonly after?: (state: T['state'], ctx: Context<T>) => void;
   /** Size of a message in bytes, for links with limited bandwidth; default 256. */
-  readonly bytes?: (message: MessagesOf<T>) => number;
+  readonly bytes?: (message: MessagesOf<T>, params: ParamsOf<T['params']>) => number;
+  /** The bytes of data in a request to this model, or in its response. They are added to the size of the message. */
+  readonly payloadBytes?: (message: Request | Reply, params: ParamsOf<T['params']>) => number;
   /** Node selectors that faults can use, such as `leader` in `leader(db)`. */
   readonly selectors?: Readonly<
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>

@@ -18,7 +18,7 @@ import { majorityOf } from '../../kit/majority.js';
 import { measureElections } from '../../kit/raft/monitor/measures.js';
 import { measures } from '../../kit/raft/types.js';
 import { withReplay } from '../../kit/replayed-log.js';
-import { leaderDemand } from '../../kit/store-demand.js';
+import { heartbeats, leaderDemand } from '../../kit/store-demand.js';
 import { withMessageCount } from '../message-count.js';
 import { applyDecided, type Command, isWrite, type Replica } from './replica.js';
 
@@ -46,7 +46,10 @@ export function replicatedStore<T extends Monitored>(
     selectors: leaderSelectors(term),
     contents: ({ machine }: Replica) => entriesOf(machine),
     monitor,
-    demand: { request: (_, load) => leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: 'log' }) },
+    demand: {
+      request: (_, load) => leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: 'log' }),
+      perSecond: (_, { params }) => heartbeats(params.heartbeat as number, 0),
+    },
     ...protocol,
   } as Model<T>;
   const replicated = withReplay(store, {

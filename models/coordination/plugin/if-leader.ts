@@ -18,6 +18,8 @@ import { readService, runGuarded } from './guarded.js';
 import { LEADERSHIP_MEASURES, leadership } from './leadership.js';
 import { stand } from './stand.js';
 
+const ELECTIONS = 'the campaigns and lease renewals of an election';
+
 interface IfLeader {
   readonly kind: 'if leader';
   readonly service: string;
@@ -45,11 +47,14 @@ export const ifLeader: StepKeyword<IfLeader> & Guard = {
   contains: ({ steps }) => ({ how: 'at once', ways: [steps] }),
   print: ({ service, steps }, inner) => ({ args: `(${service})`, inside: inner(steps) }),
   // A schedule starts its operation on every node, whereas a request reaches only one of them.
-  demand: ({ steps }, { operation, params, nodes, of }) =>
+  demand: ({ service, steps }, { operation, params, nodes, of }) => [
+    demand.ignores(ELECTIONS, { prices: ['transfer'] }),
+    demand.ignores(ELECTIONS, { group: service, prices: ['request', 'execution', 'transfer'] }),
     demand.times(
       Object.hasOwn(params.schedule ?? {}, operation) ? 1 : 1 / nodes,
       demand.on('primary', of(steps)),
     ),
+  ],
   compile({ service, steps }, node) {
     const [candidate, body] = [stand(node, service), node.apart(steps)];
     return (execution) => execution.run(lead(candidate(), body, execution, node.paramsOf(service) as Params));

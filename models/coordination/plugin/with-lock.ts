@@ -70,6 +70,10 @@ export const withLock: StepKeyword<WithLock> & Guard = {
   }),
   // A lock passes to the next holder in one round trip: the release travels to the service, and the grant back.
   demand: ({ service, name, steps }, at) => [
+    demand.ignores('the time for which a lock service holds a request for a taken lock', {
+      group: service,
+      prices: ['execution'],
+    }),
     demand.use('lock', 1, 0, {
       group: service,
       per: name === undefined ? 'key' : 'group',

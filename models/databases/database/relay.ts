@@ -7,7 +7,7 @@ import type { Json, Process } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
 import { delivering } from '../../messaging/api.js';
 import type { Row } from './contents.js';
-import type { Ctx, State } from './types.js';
+import type { Ctx, Relay, State } from './types.js';
 
 /** The metered resource `outbox`. It is fully utilised when the relay continuously publishes full batches. */
 const OUTBOX = { name: 'outbox', capacity: 1 };
@@ -17,7 +17,12 @@ export function startRelay(state: State, ctx: Ctx): void {
   const { contents } = state;
   if (outbox === 'none') return;
   if (contents.outbox.length > 0) ctx.sometimes('a new primary finds messages in the outbox');
-  state.relay = { attempted: contents.version, saved: contents.published, capturing: false };
+  state.relay = {
+    attempted: contents.version,
+    saved: contents.published,
+    capturing: false,
+    full: { rows: 0, keys: new Set() },
+  };
   if (outbox === 'poll') ctx.setTimer({ kind: 'poll' }, pollEvery);
   else ctx.setTimer({ kind: 'checkpoint' }, checkpointEvery);
   reportOutbox(state, 0, ctx);
@@ -70,9 +75,11 @@ function* publishBatch(state: State, ctx: Ctx): Process<boolean> {
   const { contents } = state;
   const relay = state.relay!;
   const { upstream, maxBatch, backoff, outbox, pollEvery } = ctx.params;
-  const began = ctx.monotonicClock() - (outbox === 'poll' ? pollEvery : 0);
+  const began = ctx.monotonicClock();
   let rows = contents.outbox.slice(0, maxBatch);
   const { length } = rows;
+  const repeats = repeatsIn(rows, { rows: 0, keys: new Set() }, maxBatch);
+  const repeatsIfFull = length === maxBatch ? repeats : repeatsIn(rows, relay.full, maxBatch);
   while (rows.length > 0) {
     const wave = withDistinctKeys(rows);
     const calls = wave.map(({ id, key, change }) => {
@@ -90,8 +97,25 @@ function* publishBatch(state: State, ctx: Ctx): Process<boolean> {
   const meter = ctx.meter(OUTBOX);
   meter.completed(length);
   meter.queued(contents.outbox.length);
-  meter.held(((ctx.monotonicClock() - began) * length) / maxBatch, 0);
+  // A small batch has fewer waves per row than a full one. Charge what its rows would take of a full batch.
+  const wave = (ctx.monotonicClock() - began) / (1 + repeats);
+  meter.held(((wave + (outbox === 'poll' ? pollEvery : 0)) * length) / maxBatch + repeatsIfFull * wave, 0);
   return true;
+}
+
+/** Adds rows to a batch, and counts the waves that begin because a key repeats. A full batch is followed by an empty one. */
+function repeatsIn(rows: readonly Row[], batch: Relay['full'], maxBatch: number): number {
+  let repeats = 0;
+  for (const row of rows) {
+    const key = keyInData(row.key);
+    if (batch.rows++ % maxBatch === 0) batch.keys.clear();
+    if (batch.keys.has(key)) {
+      repeats++;
+      batch.keys.clear();
+    }
+    batch.keys.add(key);
+  }
+  return repeats;
 }
 
 /**

@@ -24,6 +24,8 @@ import { applyCommand, type Command, type Contents } from './contents.js';
 import type { Params } from './params.js';
 import { type Handover, maintain, newTenure, onHandover, type Tenure } from './recovery.js';
 
+const REQUEST_BYTES = 256;
+
 export type StreamingMessage = Exclude<ProtocolMessage, Request> | Replayed | Handover;
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of the database depend on this file
@@ -140,14 +142,19 @@ export function streamingHandlers<S>(logOf: (state: S) => Pick<StreamingLog, 're
   >;
 }
 
-export const bytes = (message: Message): number => protocolBytes(message as ProtocolMessage);
+/** The only requests that a database sends are those of its relay, which are as large as those of any caller. */
+export const bytes = (message: Message): number =>
+  message.kind === 'request' ? REQUEST_BYTES : protocolBytes(message as ProtocolMessage);
+
+export const heartbeatOf = (failoverAfter: number): number =>
+  Math.min(100 * MILLISECOND, Math.round(failoverAfter / 5));
 
 /** Chooses the protocol's timers so that a failover takes `failoverAfter`, plus the time of a restore. */
 function protocolParams(
   { replication, acks, applyTime, failover, failoverAfter, restoreTime, promotable }: Params,
   nodes: number,
 ): ProtocolParams & Pick<Params, 'applyTime' | 'promotable'> {
-  const heartbeat = Math.min(100 * MILLISECOND, Math.round(failoverAfter / 5));
+  const heartbeat = heartbeatOf(failoverAfter);
   const electionWait = Math.min(500 * MILLISECOND, Math.round(failoverAfter / 10));
   const total = failoverAfter + (failover === 'restore' ? restoreTime : 0);
   // An election starts after half of `electionWait` on average, and then waits that long for the failed node.

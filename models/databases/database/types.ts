@@ -1,5 +1,6 @@
 /** The state and messages of `database`. */
 
+import type { Json } from '../../../src/model/index.js';
 import type { Context, NodeId, Request } from '../../../src/model/index.js';
 import type { Admitted, Served } from '../../kit/capacity.js';
 import type { Fences } from '../../kit/fencing.js';
@@ -26,6 +27,8 @@ export interface Relay {
   /** The last position that was written to the log. */
   saved: number;
   capturing: boolean;
+  /** The last rows as a full batch would group them: their number, and the keys of the current wave. */
+  readonly full: { rows: number; readonly keys: Set<Json> };
 }
 
 export interface State {

@@ -65,12 +65,12 @@ export interface EngineKind<Settings> {
   readonly keys: readonly string[];
   /** Reads those keys from the mapping `engine`, and returns plain data. */
   read(given: Given, common: CommonSettings): Settings;
-  /** The mean I/O of a write and of a lookup, for a node with these records written and read per second. */
+  /** The mean I/O of a write and of a lookup, for a node with these records written and read per second. `compactionRate` is the bytes of records per second that compaction sustains, if the engine compacts. */
   mean(
     settings: CommonSettings & Settings,
     writes: number,
     reads: number,
-  ): WriteCost & { readonly lookup: Transfer; readonly isInPlace: boolean };
+  ): WriteCost & { readonly lookup: Transfer; readonly isInPlace: boolean; readonly compactionRate?: number };
   /** Creates the engine in its steady state. */
   start(settings: CommonSettings & Settings, host: Host): Engine;
 }

@@ -34,7 +34,9 @@ export class Cluster {
     );
     for (const topic of topicsOf(params)) {
       const partitions = Array.from({ length: topic.partitions }, (_, i) => {
-        const replicas = replicasOf(this.partitions.size + i, members, params.replicas);
+        const replicas = replicasOf(this.partitions.size + i, members.length, params.replicas).map(
+          (at) => members[at]!,
+        );
         return new Partition(`${topic.name}/${i}`, topic.name, replicas, params);
       });
       this.topics.set(topic.name, partitions);
@@ -105,13 +107,12 @@ export class Cluster {
   }
 }
 
-/** Spreads the leaders evenly, and varies the followers so that several brokers take over from a failed one. */
-function replicasOf(index: number, members: readonly NodeId[], replicas: number): NodeId[] {
-  const { length } = members;
+/** The positions of a partition's replicas among `length` brokers, with the leader first. It spreads the leaders evenly, and varies the followers so that several brokers take over from a failed one. */
+export function replicasOf(index: number, length: number, replicas: number): number[] {
   const shift = Math.floor(index / length);
   return Array.from(
     { length: Math.min(replicas, length) },
-    (_, i) => members[(index + (i === 0 ? 0 : 1 + ((shift + i - 1) % (length - 1)))) % length]!,
+    (_, i) => (index + (i === 0 ? 0 : 1 + ((shift + i - 1) % (length - 1)))) % length,
   );
 }
 

@@ -144,6 +144,15 @@ export const estimateResult = record('Output of foretell estimate.', {
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
   availability: list('One entry for each client group.', availability),
   ignored: texts('What the estimate leaves out.'),
+  omitted: list(
+    'The resources and the items of the bill that are missing, or that may be off by more than 10 %.',
+    record('A resource or an item.', {
+      group: text('The name of the group.'),
+      kind: oneOf('Whether it is a resource or an item of the bill.', ['resource', 'cost']),
+      name: text('The name of the resource or item. Null stands for all resources of the group.').nullable(),
+      reason: text('What the estimate ignores.'),
+    }),
+  ),
 });
 
 export type EstimateResult = TypeOf<typeof estimateResult>;

@@ -31,7 +31,7 @@ export const ifConcurrency: StepKeyword<IfConcurrency> = {
   },
   contains: ({ steps }) => ({ how: 'one of', ways: [steps, []] }),
   print: ({ limit, steps }, inner) => ({ args: String(limit), inside: inner(steps) }),
-  demand: () => demand.ignores('the steps under if concurrency above'),
+  demand: () => demand.ignores('the steps under if concurrency above', 'all'),
   compile({ limit, steps }, node) {
     const go = node.inOrder(steps);
     return (execution) => {

@@ -53,7 +53,7 @@ export const ifNo = keyword(
   'Runs these steps if the last call returned a negative response, such as sold out or locked by another client. Without this step, the operation ends with that response.',
   'if no: [ respond no ]',
   (last) => !last.ok && last.status === 'no',
-  () => demand.ignores('the steps under if no'),
+  () => demand.ignores('the steps under if no', 'all'),
 );
 
 export const ifMissing = keyword(

@@ -63,7 +63,7 @@ export interface NetworkPort {
   readonly deliver: number;
   readonly topology?: Topology | undefined;
   readonly stream: (node: NodeId, purpose: string) => Stream;
-  readonly bytes: (from: NodeId, message: Message) => number;
+  readonly bytes: (from: NodeId, to: NodeId, message: Message) => number;
   /** Opens the meter of a link with a limited bandwidth. */
   readonly meter: (from: NodeId, to: NodeId) => LinkMeter;
   /** Ends the run because a maximum was exceeded. */
@@ -316,7 +316,8 @@ export class Network {
       const state =
         this.limited.get(pair) ?? put(this.limited, pair, { freeAt: 0, meter: this.port.meter(from, to) });
       at =
-        Math.max(at, state.freeAt) + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
+        Math.max(at, state.freeAt) +
+        Math.round((this.port.bytes(from, to, message) / link.bandwidth) * SECOND);
       state.freeAt = at;
       state.meter.scheduled(at);
     }

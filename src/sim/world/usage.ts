@@ -74,7 +74,7 @@ export const usageObserver = (
         if (meter === undefined || node.mode === 'down') return;
         if (meter.hasExecution && (kind === 'reply' || kind === 'request')) finish(meter, message);
         if (!meter.hasTransfer || from === to || !isMeasured()) return;
-        const bytes = bytesOf(world, node, message);
+        const bytes = bytesOf(world, node, nodes[to]!, message);
         meter.usage.bytes += bytes;
         const here = node.site;
         const there = nodes[to]!.site;

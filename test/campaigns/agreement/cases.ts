@@ -1,7 +1,8 @@
 /** The systems whose estimate is compared with runs: healthy, at a steady and moderate load, and with every kind of price. */
+
+import { parse as parseYaml } from 'yaml';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import { parse as parseYaml } from 'yaml';
 import { estimated } from '../../generator/estimated.js';
 import { systemOf } from '../../generator/systems.js';
 import { parsed } from '../../support/evaluated.js';
@@ -17,6 +18,8 @@ export interface Case {
 const MODERATE = 0.5;
 /** A run is shortened to about this many measured requests, counted at all groups. */
 const REQUESTS_MAX = 30_000;
+/** A run lasts at least this many times as long as its longest work, so that the work in progress at its ends is a small part. */
+const SPANS_MIN = 20;
 /** Few designs pay for usage, so every group gets these prices. Otherwise few lines of the cost would be tested. */
 const PRICES = { request: '$0.20/million', execution: '$0.0000167/s', transfer: '$0.09/GB' };
 
@@ -28,7 +31,11 @@ export const designs = (): readonly Case[] =>
       const text = textOf(file);
       const [axis] = read(text, {}).sweep;
       if (axis === undefined) return { title: file, text, settings: {} };
-      return axis.values.map((value) => ({ title: `${file}: ${value}`, text, settings: { [axis.path]: value } }));
+      return axis.values.map((value) => ({
+        title: `${file}: ${value}`,
+        text,
+        settings: { [axis.path]: value },
+      }));
     });
 
 export function generated(number: number): Case {
@@ -55,9 +62,15 @@ export function moderate(design: Case): Case {
   };
   const headroom = estimated(text, atLoad(1)).resources.map(({ saturatesAt }) => saturatesAt || Infinity);
   const settings = atLoad(Math.min(1, MODERATE * Math.min(...headroom)));
-  const rate = sumOf(estimated(text, settings).groups, (group) => sumOf(group.operations, (each) => each.rate));
-  const measured = Math.ceil(Math.min((scenario.duration - scenario.warmUp) / SECOND, REQUESTS_MAX / rate));
-  const warmUp = Math.min(scenario.warmUp / SECOND, measured);
+  const { groups, resources, clients: loaded } = estimated(text, settings);
+  const rate = sumOf(groups, (group) => sumOf(group.operations, (each) => each.rate));
+  const longest = Math.max(
+    ...loaded.map(({ latency_s }) => latency_s),
+    ...resources.map(({ unit, each }) => (unit === 'servers' ? each : 0)),
+  );
+  const stated = (scenario.duration - scenario.warmUp) / SECOND;
+  const measured = Math.ceil(Math.max(SPANS_MIN * longest, Math.min(stated, REQUESTS_MAX / rate)));
+  const warmUp = Math.max(Math.ceil(2 * longest), Math.min(scenario.warmUp / SECOND, measured));
   const shorter = { duration: `${warmUp + measured}s`, warmUp: `${warmUp}s` };
   return priced({ ...design, settings: { ...settings, ...shorter } });
 }

@@ -46,13 +46,13 @@ export interface Comparison {
 const TOLERANCE = 0.1;
 const FLOOR = { resource: 0.01, cost: 1 };
 const RUNS_MIN = 3;
-const RUNS_MAX = 10;
+const RUNS_MAX = 20;
 
 export function readingsOf(scenario: Scenario, seed: number): readonly Reading[] {
   const { record } = simulate(scenario, models, { seed: String(seed), histories: 'needed', isShown: false });
   const metrics = metricsOfRun(scenario, record);
   const resources = resourcesIn(metrics).flatMap((resource, i): Reading[] => {
-    const { group, name, time, busy, busiest, spare = 0 } = resource;
+    const { group, name, time, busy, busiest } = resource;
     const utilisation = utilisationOf(resource);
     if (utilisation === undefined) return [];
     const isStation = i < metrics.stations.size;
@@ -76,7 +76,8 @@ export function compare(
     runs.push(run(runs.length + 1));
     if (runs.length < RUNS_MIN) continue;
     const all = comparisonsOf(estimate, scenario, runs);
-    if (runs.length === RUNS_MAX || all.every((each) => each.isDecided || each.outcome === 'ignored')) return all;
+    if (runs.length === RUNS_MAX || all.every((each) => each.isDecided || each.outcome === 'ignored'))
+      return all;
   }
 }
 
@@ -85,7 +86,10 @@ function comparisonsOf(estimate: EstimateResult, scenario: Scenario, runs: reado
   const unused = estimate.resources.map(
     ({ group, resource }): Reading => ({ kind: 'resource', group, name: resource, value: 0 }),
   );
-  const items = groupedBy([...runs.flat(), ...unused], (each) => `${each.kind} ${each.group} ${rowOf(each.name)}`);
+  const items = groupedBy(
+    [...runs.flat(), ...unused],
+    (each) => `${each.kind} ${each.group} ${rowOf(each.name)}`,
+  );
   return [...items.values()].map((readings): Comparison => {
     const { kind, group } = readings[0]!;
     const name = rowOf(readings[0]!.name);
@@ -107,9 +111,11 @@ function comparisonsOf(estimate: EstimateResult, scenario: Scenario, runs: reado
     const high = Math.max(most / (1 - TOLERANCE), most + TOLERANCE * FLOOR[kind]);
     const interval = meanInterval(values)!;
     const isWithin = low <= measured && measured <= high;
-    const isDecided = interval.high < low || interval.low > high || (low <= interval.low && interval.high <= high);
-    const isIgnored = (estimate.omitted ?? []).some(
-      (each) => each.group === group && each.kind === kind && (each.name === null || rowOf(each.name) === name),
+    const isDecided =
+      interval.high < low || interval.low > high || (low <= interval.low && interval.high <= high);
+    const isIgnored = estimate.omitted.some(
+      (each) =>
+        each.group === group && each.kind === kind && (each.name === null || rowOf(each.name) === name),
     );
     const isAbsent = estimated === undefined && measured > 0;
     const outcome = isIgnored ? 'ignored' : isAbsent ? 'absent' : isWithin ? 'agrees' : 'disagrees';

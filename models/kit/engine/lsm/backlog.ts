@@ -22,8 +22,17 @@ export function lowestCostOf(settings: Settings): Cost {
   return costs.get(settings)!.get(-1)!;
 }
 
+/** The bytes of records per second that compaction sustains if nothing else uses the disk. */
+export function sustainableRateOf(settings: Settings): number {
+  const { read, written } = lowestCostOf(settings);
+  // The log and the flush write each byte once.
+  return Math.min(
+    bandwidthOf(settings) / (read + written + 2),
+    (settings.rateLimit || Infinity) / (written + 1),
+  );
+}
+
 export class Backlog {
-  /** The bytes of records per second that compaction sustains if nothing else uses the disk. */
   readonly sustainable: number;
   /** The total bytes that flushes and compactions will eventually write for the records so far. */
   charged = 0;
@@ -48,11 +57,7 @@ export class Backlog {
     const { read, written } = lowestCostOf(settings);
     this.costs = costs.get(settings)!;
     this.lowestCost = read + written;
-    // The log and the flush write each byte once.
-    this.sustainable = Math.min(
-      bandwidthOf(settings) / (read + written + 2),
-      (settings.rateLimit || Infinity) / (written + 1),
-    );
+    this.sustainable = sustainableRateOf(settings);
   }
 
   add(bytes: number): void {

@@ -7,7 +7,7 @@ import { type Instant, SECOND } from '../../../../src/model/index.js';
 import { KIB } from '../settings.js';
 import type { Amplification, Engine, EngineKind, Host, WriteCost } from '../types.js';
 import { OPERATION_MAX, type Pace, type Running } from '../volume.js';
-import { Backlog, lowestCostOf } from './backlog.js';
+import { Backlog, lowestCostOf, sustainableRateOf } from './backlog.js';
 import { diskReads, falsePositiveRate, oddsOf, type RunOdds } from './lookups.js';
 import { KEYS, type LsmSettings, readSettings, type Settings } from './settings.js';
 import { needsSlowdown, treeOf } from './steady.js';
@@ -28,7 +28,12 @@ export const lsm: EngineKind<LsmSettings> = {
     const { read, written } = lowestCostOf(settings);
     const misses = Math.max(0, 1 - settings.cache / settings.stored);
     const lookup = { operations: misses, bytes: misses * Math.max(BLOCK_SIZE, settings.recordSize) };
-    return { ...writeCostOf(settings, read + written), lookup, isInPlace: false };
+    return {
+      ...writeCostOf(settings, read + written),
+      lookup,
+      isInPlace: false,
+      compactionRate: sustainableRateOf(settings),
+    };
   },
   start: (settings, host) => new Lsm(settings, host),
 };

@@ -12,6 +12,7 @@ import type { Fault } from '../../../sim/faults/index.js';
 import { groupOf } from './group-totals.js';
 import { fewestNodes, type Member } from './groups.js';
 import { covers, touches } from './network.js';
+import { omissionsOf } from './omissions.js';
 import { type Loaded, resourcesOf } from './resources.js';
 import { isClosed, type Started, settle, startSources } from './sources.js';
 import { System } from './system.js';
@@ -34,7 +35,7 @@ export function estimate(
   let isStable = settle(system, sources, 1);
   const loop = isStable ? undefined : endlessLoopIn(system);
   if (loop !== undefined) {
-    const empty = { resources: [], clients: [], groups: [], availability: [], ignored: [] };
+    const empty = { resources: [], clients: [], groups: [], availability: [], ignored: [], omitted: [] };
     return { scenario: scenario.name, loop, load: 0, assumed, currency: null, ...empty };
   }
   let loaded = resourcesOf(system.visits, system.isRoot);
@@ -60,11 +61,16 @@ export function estimate(
         a.factor - b.factor ||
         b.each.utilisation - a.each.utilisation,
     )
-    .map(({ each: { causedBy, nodesFor, isHeld, waitsFor, ...shown }, factor }) => ({
-      ...shown,
-      saturatesAt: factor < Infinity ? factor : null,
-      nodesNeeded: nodesFor(assumed.utilisation, 'peak'),
-    }));
+    .map(
+      ({
+        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
+        factor,
+      }) => ({
+        ...shown,
+        saturatesAt: factor < Infinity ? factor : null,
+        nodesNeeded: nodesFor(assumed.utilisation, 'peak'),
+      }),
+    );
   const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
     group === undefined ? [] : { group, parts },
   );
@@ -91,6 +97,10 @@ export function estimate(
       ...availabilityOf(parts, system, scenario, assumed),
     })),
     ignored: ignoredIn(scenario, system, groups),
+    // This comes last, because it evaluates the system again.
+    omitted: omissionsOf(scenario, system, { loaded, groups, assumed }, () =>
+      settle(system, sources, slowed),
+    ),
   };
 }
 
@@ -147,7 +157,7 @@ function ignoredIn(
     if (isResized) system.ignore('the time to scale out', name);
   }
   for (const { name, keys, arrivals, transactions, script, driver, maxOperations } of clients) {
-    if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name);
+    if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name, 'all');
     else if (maxOperations < Infinity) system.ignore('maxOperations', name);
     if (['shifting', 'scan', 'trace'].includes(keys.kind))
       system.ignore('the order and popularity of keys', name);

@@ -26,7 +26,7 @@ export function groupOf(
   const own = visits.filter((visit) => visit.group === member && visit.ratio > 0 && !isRoot(visit));
   const rateOf = (visit: Visit, at: 'peak' | 'mean') =>
     visit.source[at] * visit.ratio * totalOf(visit.spread, nodes);
-  const bytes = (kind: Summed, at: 'peak' | 'mean') =>
+  const total = (kind: Summed, at: 'peak' | 'mean') =>
     sumOf(
       visits,
       ({ source, ratio, tally }) =>
@@ -42,18 +42,20 @@ export function groupOf(
       ? nodes
       : Math.min(nodes, Math.max(nodesMin, ...(needs.length > 0 ? needs : [stated!.count])));
   const usage = {
-    requests: sumOf(own, (visit) => rateOf(visit, 'mean')),
-    execution: sumOf(own, (visit) => rateOf(visit, 'mean') * visit.outcome.time),
-    bytes: bytes('sent', 'mean'),
-    betweenZones: bytes('betweenZones', 'mean'),
-    betweenRegions: bytes('betweenRegions', 'mean'),
+    requests: sumOf(own, (visit) => rateOf(visit, 'mean')) + total('jobs', 'mean'),
+    execution: sumOf(own, (visit) => rateOf(visit, 'mean') * visit.outcome.time) + total('jobTime', 'mean'),
+    bytes: total('sent', 'mean'),
+    betweenZones: total('betweenZones', 'mean'),
+    betweenRegions: total('betweenRegions', 'mean'),
   };
   const isStore = (typeof model!.kind === 'function' ? model!.kind(stated!.params) : model!.kind) === 'store';
+  const declared = total('stored', 'mean');
+  const isWrite = ({ operation, tally }: Visit) =>
+    declared > 0 ? tally.sums.some(({ what }) => what === 'stored') : !kinds.isRead(operation);
   // A store writes one record for each item of a batch.
   const writes = sumOf(own, (visit) =>
-    kinds.isRead(visit.operation) ? 0 : rateOf(visit, 'mean') * (isStore ? visit.items : 1),
+    isWrite(visit) ? rateOf(visit, 'mean') * (isStore ? visit.items : 1) : 0,
   );
-  const declared = bytes('stored', 'mean');
   const stored = declared > 0 || !isStore ? declared : writes * recordSize;
   const retention = own.find(({ tally }) => tally.retention)?.tally.retention;
   const retained = retention && Math.min((stored * retention.time) / SECOND, retention.bytes);
@@ -67,7 +69,7 @@ export function groupOf(
       .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
       .filter(({ rate }) => rate > 0)
       .sort((a, b) => b.rate - a.rate),
-    sentPerSecond: bytes('sent', 'peak'),
+    sentPerSecond: total('sent', 'peak'),
     responseSize: stated!.price?.responseSize ?? null,
     storage:
       stored === 0
@@ -114,7 +116,7 @@ function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult[
   });
 }
 
-const PRICES = {
+export const PRICES = {
   nodes: 'node',
   cores: 'core',
   requests: 'request',

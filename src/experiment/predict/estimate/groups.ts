@@ -95,7 +95,7 @@ function demandOfSteps(listed: OperationSteps | undefined, load: Load): Demand {
       const keyword = keywordOf(step);
       if (keyword.demand !== undefined) return keyword.demand(step, { ...load, listedAs, nth, of });
       const { how, ways } = insideOf(step);
-      return [demand.ignores(`the step ${step.kind}`), how === 'in turn' && ways.map(of)];
+      return [demand.ignores(`the step ${step.kind}`, 'all'), how === 'in turn' && ways.map(of)];
     });
   return of(listed.steps);
 }

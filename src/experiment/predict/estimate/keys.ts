@@ -2,11 +2,14 @@
 import { che } from '../../../analysis/stats/theory/che.js';
 import { countHolding, put, sumOf } from '../../../kernel/collect.js';
 import { pow } from '../../../kernel/math.js';
+import { createStreams } from '../../../kernel/random.js';
 import { classifier, type KeyClass } from '../../../language/keys/classes.js';
 import { type Keys, keyBands } from '../../../language/keys/index.js';
 import type { KeyOverlap, Load } from '../../../model/demand.js';
 
 type SpreadOver = Load['keys']['spreadOver'];
+/** Equally popular keys. `share` is the share of the requests for one of them. */
+type Range = { readonly from: number; readonly size: number; readonly share: number };
 
 /** Shares of key classes are counted over this many consecutive keys of each band. */
 const SAMPLE_MAX = 1000;
@@ -15,6 +18,8 @@ const BAND_GROWTH = 1.1;
 const HASHED_SHARE_MIN = 1e-5;
 /** An even spread counts as rough if the relative standard deviation of a part's share exceeds this. */
 const DEVIATION_MAX = 0.025;
+/** Runs of distinct keys are counted in this many requests, which gives an error of about 1 %. */
+const DRAWS = 50_000;
 
 /** Keys whose popularity is unknown count as equally popular. `clients` is the number of clients. */
 export function popularityOf(keys: Keys, clients: number, declared: readonly KeyClass[] = []): Load['keys'] {
@@ -51,7 +56,38 @@ export function popularityOf(keys: Keys, clients: number, declared: readonly Key
     const partOf = areNumbersKnown || keys.kind === 'scan' ? hash?.partOf : undefined;
     return spreads.get(name) ?? put(spreads, name, sharesOf(requested, parts, partOf));
   };
-  return { count, bands, classes, hitRatio, spreadOver };
+  const runs = new Map<number, number>();
+  const distinctRuns = (length: number) =>
+    keys.kind === 'scan'
+      ? Math.ceil(length / count)
+      : (runs.get(length) ?? put(runs, length, distinctRunsOf(requested, length)));
+  return { count, bands, classes, hitRatio, spreadOver, distinctRuns, areOwn: keys.kind === 'own' };
+}
+
+/**
+ * Counts the runs in a fixed sample. The formula of the birthday problem would give too few, because a run that begins
+ * with a repeated key tends to begin with a popular one.
+ */
+function distinctRunsOf(ranges: readonly Range[], length: number): number {
+  const uniform = createStreams('estimate').named('keys');
+  let total = 0;
+  const ends = ranges.map(({ size, share }) => (total += size * share));
+  const samples = Math.ceil(DRAWS / length);
+  let runs = samples;
+  for (let sample = 0; sample < samples; sample++) {
+    const run = new Set<number>();
+    for (let left = length; left > 0; left--) {
+      const drawn = uniform() * total;
+      const { from, size } = ranges[countHolding(ends.length - 1, (i) => ends[i]! <= drawn)]!;
+      const key = from + Math.floor(uniform() * size);
+      if (run.has(key)) {
+        runs++;
+        run.clear();
+      }
+      run.add(key);
+    }
+  }
+  return runs / samples;
 }
 
 /** Splits the requested keys of `own` wherever their popularity changes, in `own` or in one of the other streams. */
@@ -74,7 +110,7 @@ export function overlapOf(
 }
 
 function sharesOf(
-  ranges: readonly { readonly from: number; readonly size: number; readonly share: number }[],
+  ranges: readonly Range[],
   parts: number,
   partOf: ((key: number) => number) | undefined,
 ): ReturnType<SpreadOver> {

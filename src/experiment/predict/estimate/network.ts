@@ -1,17 +1,21 @@
 /** The mean latency and the bandwidth between two groups. */
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
-import { mean } from '../../../language/distributions/index.js';
+import { log } from '../../../kernel/math.js';
+import { mean, variance } from '../../../language/distributions/index.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Prefer } from '../../../model/policy.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { placesOfNodes } from '../../../sim/places/placement.js';
 import { distanceBetween, type Site, topologyOf } from '../../../sim/places/regions.js';
 import type { Member } from './groups.js';
+import type { Spread } from './spread.js';
 
 /** The messages from one group to another. */
 export interface Path {
   /** One way, in ns. */
   readonly latency: number;
+  /** Half of the slowest of this many round trips, in ns. */
+  slowest(count: number): number;
   /** Bytes per second from one node to one other node. */
   readonly bandwidth: number;
   /** The shares of the messages that cross zones within a region, and that cross regions. */
@@ -19,8 +23,20 @@ export interface Path {
   readonly betweenRegions: number;
 }
 
+/** The nodes at one end of a path. The primary is the first node, as it is until a failover. */
+export type End = 'all' | 'primary' | 'replicas';
+
+export const endOf = ({ any, primary, replica, 'every replica': every }: Spread): End =>
+  any > 0 || (primary > 0 && replica + every > 0) ? 'all' : primary > 0 ? 'primary' : 'replicas';
+
 /** A rule for single nodes limits the bandwidth of their whole group, but does not change its latency. */
-export function pathBetween({ network, regions }: Scenario, from: Member, to: Member, prefer?: Prefer): Path {
+export function pathBetween(
+  { network, regions }: Scenario,
+  from: Member,
+  to: Member,
+  prefer?: Prefer,
+  ends: readonly [End, End] = ['all', 'all'],
+): Path {
   const rulesFor = (matches: (selector: Selector, group: Member) => boolean) =>
     network.links.find(
       (rule) =>
@@ -28,16 +44,19 @@ export function pathBetween({ network, regions }: Scenario, from: Member, to: Me
         (rule.both && matches(rule.from, to) && matches(rule.to, from)),
     ) ?? network;
   const topology = regions && topologyOf(regions, network.latency, network.zoneLatency);
-  const sitesOf = ({ placement, nodes }: Member) => {
-    const places = placement && regions ? placesOfNodes(placement, regions, nodes) : [''];
+  const sitesOf = ({ placement, nodes }: Member, end: End) => {
+    const all = placement && regions ? placesOfNodes(placement, regions, nodes) : [''];
+    const places =
+      end === 'all' || all.length === 1 ? all : end === 'primary' ? all.slice(0, 1) : all.slice(1);
     return [...groupedBy(places, (place) => place)].map(([place, { length }]) => ({
       site: topology?.sites.get(place),
       count: length,
     }));
   };
-  const [senders, receivers] = [sitesOf(from), sitesOf(to)];
+  const [senders, receivers] = [sitesOf(from, ends[0]), sitesOf(to, ends[1])];
+  const excludesSelf = from === to && ends.every((end) => end === 'all');
   const pairs = senders.flatMap(({ site: a, count }) => {
-    const others = receivers.map((b) => ({ ...b, count: b.count - (from === to && b.site === a ? 1 : 0) }));
+    const others = receivers.map((b) => ({ ...b, count: b.count - (excludesSelf && b.site === a ? 1 : 0) }));
     const near = (kind: 'zone' | 'region') =>
       others.filter(({ site }) => a?.[kind] && site?.[kind] === a[kind]);
     const choices =
@@ -57,10 +76,18 @@ export function pathBetween({ network, regions }: Scenario, from: Member, to: Me
   });
   const shareOf = (holds: (a: Site, b: Site) => unknown) =>
     sumOf(pairs, ({ a, b, share }) => (a && b && to.model && holds(a, b) ? share : 0));
+  const { latency } = rulesFor(covers);
+  const farthest = Math.max(
+    0,
+    ...pairs.map(({ a, b, share }) => (share > 0 ? distanceBetween(topology, a, b) : 0)),
+  );
   return {
-    latency:
-      mean(rulesFor(covers).latency) +
-      sumOf(pairs, ({ a, b, share }) => share * distanceBetween(topology, a, b)),
+    latency: mean(latency) + sumOf(pairs, ({ a, b, share }) => share * distanceBetween(topology, a, b)),
+    // The largest of n values lies about √(2 ln n) standard deviations above their mean. The cap is for heavy tails.
+    slowest: (count) =>
+      mean(latency) +
+      farthest +
+      Math.min(Math.sqrt(log(count) * variance(latency)), (count - 1) * mean(latency)),
     bandwidth: rulesFor(touches).bandwidth,
     betweenZones: shareOf((a, b) => a.region === b.region && a.zone && b.zone && a.zone !== b.zone),
     betweenRegions: shareOf((a, b) => a.region !== b.region),

@@ -3,7 +3,7 @@ import type { EstimatedResource } from '../../../analysis/results/estimate.js';
 import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { MOST_NODES } from '../../../language/selectors/selector.js';
 import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
-import { type Awaited, resourceKeyOf, type Source, type Visit } from './visit.js';
+import { type Awaited, resourceKeyOf, type Source, type Usage, type Visit } from './visit.js';
 
 /** Absorbs rounding errors in comparisons. */
 const SLACK = 1 + 1e-9;
@@ -12,8 +12,12 @@ const SIZES_TRIED = 64;
 
 export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded'> {
   readonly isHeld: boolean;
+  /** The capacity of one node, or of what the group or a key shares. */
+  readonly serversPerQueue: number;
   /** Whether the requests that hold this resource wait for the resource `other`. */
   waitsFor(other: Loaded): boolean;
+  /** Whether they wait for a request to this group. */
+  waitsForGroup(group: string): boolean;
   /** The part of the utilisation that these sources cause. */
   causedBy(isCounted: (source: Source) => boolean): number;
   /** The smallest group whose utilisation is at most the target, or `null` if more nodes do not achieve it. */
@@ -21,8 +25,7 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
 }
 
 export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
-  const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
-  const loaded = [...groupedBy(all, resourceKeyOf).values()].map((uses): Loaded => {
+  const loaded = usesByResource(visits, isRoot).map((uses): Loaded => {
     const { group, resource, capacity, unit, per, growsWith } = uses[0]!;
     const { nodes } = group;
     const isShared = per === 'group' || per === 'key';
@@ -66,8 +69,10 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
       used: used * scale,
       capacity: capacity * scale,
       utilisation: used / capacity,
+      serversPerQueue: capacity,
       isHeld: uses.some(({ isHeld }) => isHeld),
       waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
+      waitsForGroup: (name) => hasVisitTo(awaited, name),
       causedBy: (isCounted) =>
         at(
           work((source) => (isCounted(source) ? source.peak : 0)),
@@ -92,8 +97,27 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
   return loaded.filter(({ used, capacity }) => used > 0 && capacity > 0);
 }
 
+function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => boolean) {
+  const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
+  // Background work that takes no time only declares that the resource may be idle.
+  const used = all.filter(({ visit, each }) => each > 0 || !isRoot(visit));
+  return [...groupedBy(used, resourceKeyOf).values()].map(ofBusiestKey);
+}
+
+/** The busiest keys of all sources are assumed to be the same key, except that no source shares a client's own key. */
+function ofBusiestKey<T extends Usage & { readonly visit: Visit }>(uses: readonly T[]): readonly T[] {
+  if (!uses[0]!.per.startsWith('key')) return uses;
+  const workOf = (part: readonly T[]) =>
+    sumOf(part, ({ visit, times, each }) => visit.source.peak * visit.ratio * times * each);
+  const parts = groupedBy(uses, ({ visit: { source } }) => source.keys.areOwn && source.from.name);
+  return [...parts.values()].reduce((a, b) => (workOf(b) > workOf(a) ? b : a));
+}
+
+export const hasVisitTo = (awaited: ReadonlySet<Awaited[number]>, group: string): boolean =>
+  [...awaited].some((each) => typeof each === 'object' && 'group' in each && each.group.name === group);
+
 /** All resources and requests that a piece of work waits for, directly or through its calls. */
-function reached(awaited: Awaited): ReadonlySet<Awaited[number]> {
+export function reached(awaited: Awaited): ReadonlySet<Awaited[number]> {
   const all = new Set(awaited);
   for (const each of all)
     if (typeof each !== 'string')

@@ -106,7 +106,8 @@ export function settle(system: System, sources: readonly Started[], slowed: numb
 function ratesOf(clients: ClientGroup, { warmUp, duration }: Scenario, peakAt: number) {
   const { arrivals } = clients;
   if (arrivals.kind === 'trace') {
-    const rate = (arrivals.at.length * SECOND) / duration;
+    const measured = arrivals.at.filter((at) => at >= warmUp && at < duration);
+    const rate = (measured.length * SECOND) / (duration - warmUp);
     return { peak: rate, mean: rate };
   }
   const at = (instant: number) => (isActive(clients, instant) ? (rateOf(arrivals, instant) ?? 0) : 0);

@@ -7,7 +7,14 @@
 import { groupedBy, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
-import { type Demand, type DemandNode, demand, type Load } from '../../../model/demand.js';
+import {
+  type Affected,
+  type Demand,
+  type DemandNode,
+  demand,
+  type Load,
+  type Nodes,
+} from '../../../model/demand.js';
 import { pullsFrom } from '../../../model/extensions.js';
 import type { AnyModel } from '../../../model/model.js';
 import { OperationKinds } from '../../../model/operations.js';
@@ -19,7 +26,7 @@ import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
-import { type Path, pathBetween } from './network.js';
+import { type End, endOf, type Path, pathBetween } from './network.js';
 import { propagateRatios } from './ratios.js';
 import {
   added,
@@ -33,22 +40,67 @@ import {
   spreadOf,
   totalOf,
 } from './spread.js';
-import { type Awaited, emptyTally, merged, NOTHING, type Outcome, type Source, type Visit } from './visit.js';
+import {
+  type Awaited,
+  emptyTally,
+  merged,
+  type Need,
+  NOTHING,
+  type Outcome,
+  resourceKeyOf,
+  type Source,
+  type Usage,
+  type Visit,
+} from './visit.js';
 import { type DemandPosition, noteRoughSpread, type Surroundings, timeUntil, use, walk } from './walk.js';
 
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
+/** Something ignored that can change some of the results. `group` is the group that ignores it. */
+export interface Gap {
+  readonly what: string;
+  readonly group: string;
+  readonly affects: Affected;
+}
+
+/** The delays that an estimate leaves out. `omissions.ts` adds them to find the results that depend on them. */
+export interface Delays {
+  /** The mean wait for each resource in ns, by `resourceKeyOf`. */
+  readonly waits: ReadonlyMap<string, number>;
+  /** The mean time of the slowest of `count` parallel calls to a group, divided by the mean time of one. */
+  slowest(group: Member, count: number): number;
+  /** The mean time until a write is on disk, divided by the time of a sync. */
+  syncs(group: Member): number;
+}
+
 const MESSAGE_BYTES = 256;
+const ROUNDING = 1e-9;
 /** The key of retries in `System.ignored`. */
 export const RETRIES = 'retries';
 
 /** The mapping of keys to nodes under `balance: hash`. */
 const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) => hashOfKey(key) % nodes });
 
+const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
+
+/** The nodes that a call needs, unless the callee states them. */
+function needOf(to: Member, nodes: Nodes, { balance }: Policy): Need {
+  const isPinned =
+    nodes === 'key' ||
+    balance.kind === 'primary' ||
+    balance.kind === 'pinned' ||
+    (nodes === 'primary' && balance.kind === 'read-replicas');
+  const running = fewestNodes(to);
+  const [least, of] = nodes === 'every' ? [running, running] : [1, isPinned ? 1 : running];
+  return { group: to.name, nodes: least, of, share: 1 };
+}
+
 export class System implements Surroundings {
   readonly members: ReadonlyMap<string, Member>;
   /** For each aspect that the estimate ignores, the groups to which this applies. */
   readonly ignored = new Map<string, Set<string>>();
+  gaps: Gap[] = [];
+  delays: Delays | undefined = undefined;
   /** The visits of the last pass, callers before callees. */
   visits: readonly Visit[] = [];
   readonly kinds: OperationKinds;
@@ -79,6 +131,7 @@ export class System implements Surroundings {
   pass(): boolean {
     this.entered.clear();
     this.ignored.clear();
+    this.gaps = [];
     this.finished = [];
     for (const root of this.roots.keys()) this.evaluate(root);
     this.visits = this.finished.reverse();
@@ -88,12 +141,18 @@ export class System implements Surroundings {
 
   member = (name: string): Member => this.members.get(name)!;
 
-  ignore(what: string, group: string): void {
+  waitFor = (resource: Pick<Usage, 'group' | 'resource'>): number =>
+    this.delays?.waits.get(resourceKeyOf(resource)) ?? 0;
+
+  /** What affects only prices leaves the load exact, and is reported only with those prices. */
+  ignore(what: string, group: string, affects?: Affected): void {
+    if (affects !== undefined) this.gaps.push({ what, group, affects });
+    if (typeof affects === 'object' && affects.resources === undefined) return;
     (this.ignored.get(what) ?? put(this.ignored, what, new Set())).add(group);
   }
 
   /** The load that a visit's demand function sees. If `of` is a name service, returns the load on that service. */
-  load({ source, group, operation }: Visit, of = group): Load {
+  load({ source, group, operation, burst }: Visit, of = group): Load {
     const { kinds } = this;
     const isCounted = (visit: Visit, listed: readonly string[]) =>
       visit.group === of &&
@@ -107,6 +166,7 @@ export class System implements Surroundings {
       keys: source.keys,
       group: this.member,
       operation,
+      burst,
       kind: kinds.kindOf(operation),
       isRead: kinds.isRead(operation),
       rate: (...listed) =>
@@ -123,8 +183,9 @@ export class System implements Surroundings {
             .map(({ ratio, source: { keys, peak } }) => ({ keys, rate: ratio * peak })),
         ),
       roundTrip: (name = group.name) =>
-        this.path(group, this.member(name)).latency + this.path(this.member(name), group).latency,
-      syncTime: mean(of.stated!.disk.sync),
+        latencyOf(this.path(group, this.member(name)), burst) +
+        latencyOf(this.path(this.member(name), group), burst),
+      syncTime: mean(of.stated!.disk.sync) * (this.delays?.syncs(of) ?? 1),
       pooledConnections: () =>
         sumOf([...new Set(this.visits.map((each) => each.group))], ({ nodes, calls }) => {
           const limit = calls[of.name]?.limit;
@@ -141,7 +202,7 @@ export class System implements Surroundings {
     const stated = { ...node.policy, ...(at.policy ?? from.calls[to.name]) };
     if (nameService.of(to.model) !== undefined) {
       const asked = { ...at.visit, operation };
-      if (to.model!.demand === undefined) this.ignore('the requests to the name', to.name);
+      if (to.model!.demand === undefined) this.ignore('the requests to the name', to.name, 'all');
       return walk(this.demandOf(asked, 'request', to), { ...at, visit: asked, policy: stated });
     }
     const policy = { ...defaultsFor(POLICY_DEFAULTS, to.model), ...stated };
@@ -155,58 +216,54 @@ export class System implements Surroundings {
       : node.to === undefined
         ? affinityOf(policy.balance, from.nodes)
         : undefined;
-    const callee = this.visit(source, to, operation, spread, Math.max(1, at.items), busiest);
-    const { time, missing = 0, bytes, needs } = this.evaluate(callee);
+    const { burst = 0, bytes: sent = MESSAGE_BYTES } = node;
+    const callee = this.visit(source, to, operation, spread, Math.max(1, at.items), busiest, burst);
+    const { time, missing = 0, bytes = MESSAGE_BYTES, requestBytes = 0, needs } = this.evaluate(callee);
     const times = at.times * totalOf(at.spread, from.nodes);
     tally.calls.push({ to: callee, times });
     const awaited: Awaited = [callee];
     at.awaited.push(awaited);
-    const there = this.send(node.bytes ?? MESSAGE_BYTES, { ...at, awaited }, from, to, spread, policy.prefer);
+    const route = { prefer: policy.prefer, burst };
+    const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, spread, route);
     const reply = { ...at, times, spread, awaited, busiest };
-    const back = this.send(
-      bytes ?? MESSAGE_BYTES,
-      reply,
-      to,
-      from,
-      at.spread,
-      policy.prefer,
-      to.stated?.price?.responseSize,
-    );
+    const responseSize = bytes === 0 ? 0 : (to.stated?.price?.responseSize ?? bytes);
+    const back = this.send(responseSize, reply, to, from, at.spread, route);
+    const inTime = timeUntil(callee.outcome, policy.timeout);
+    if (times > 0 && inTime < time * (1 - ROUNDING) && (from.model !== undefined || policy.attempts > 1))
+      this.gaps.push({ what: 'calls that time out, and their repetition', group: from.name, affects: 'all' });
+    const slowest = this.delays?.slowest(to, Math.max(burst, totalOf(spread, to.nodes))) ?? 1;
     // A calling node stops waiting at its timeout and frees its resources. For clients, the full latency is reported.
-    const total =
-      there + (from.model === undefined ? time : timeUntil(callee.outcome, policy.timeout)) + back;
+    const total = there + slowest * (from.model === undefined ? time : inTime) + back;
     this.applyPolicy(policy, { ...at, times: at.times * totalOf(spread, to.nodes) }, to, total, awaited);
-    const isPinned =
-      nodes === 'key' ||
-      policy.balance.kind === 'primary' ||
-      policy.balance.kind === 'pinned' ||
-      (nodes === 'primary' && policy.balance.kind === 'read-replicas');
-    const running = fewestNodes(to);
-    const [least, of] = nodes === 'every' ? [running, running] : [1, isPinned ? 1 : running];
-    const own = needs.some(({ group }) => group === to.name)
-      ? []
-      : [{ group: to.name, nodes: least, of, share: 1 }];
+    const own = needs.some(({ group }) => group === to.name) ? [] : [needOf(to, nodes, policy)];
     const required = policy.fallback.kind === 'none' ? merged([...own, ...needs], Math.max) : [];
     return { time: total, going: 1, missing, needs: required };
   }
 
-  replicate(bytes: number, at: DemandPosition): void {
-    const { group } = at.visit;
-    if (group.nodes > 1) this.send(bytes, at, group, group, spreadOf('every replica', 0));
+  replicate({ bytes, responseBytes }: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void {
+    const { group, tally } = at.visit;
+    if (group.nodes === 1) return;
+    const [peers, senders] = [spreadOf('every replica', 0), totalOf(at.spread, group.nodes)];
+    tally.sums.push({ group: group.name, what: 'toPeers', amount: at.times * senders });
+    this.send(bytes, at, group, group, peers);
+    // If any node may send, each link carries responses too.
+    if (endOf(at.spread) === 'all') this.send(responseBytes, at, group, group, peers);
+    else this.send(responseBytes, { ...at, spread: peers }, group, group, at.spread);
   }
 
-  /** Counts a message to each of the `receivers`, and returns the time that it takes. `billed` is its billable size. */
+  /** Counts a message to each of the `receivers`, and returns the time that it takes. */
   private send(
     bytes: number,
     at: DemandPosition,
     from: Member,
     to: Member,
     receivers: Spread,
-    prefer?: Prefer,
-    billed = bytes,
+    { prefer, burst = 0 }: { readonly prefer?: Prefer; readonly burst?: number } = {},
   ): number {
-    const { latency, bandwidth, betweenZones, betweenRegions } = this.path(from, to, prefer);
-    const amount = billed * at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
+    const isAnyPair = from === to && endOf(at.spread) === 'all';
+    const path = this.path(from, to, prefer, [endOf(at.spread), isAnyPair ? 'all' : endOf(receivers)]);
+    const { bandwidth, betweenZones, betweenRegions } = path;
+    const amount = bytes * at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
     for (const [what, share] of [
       ['sent', 1],
       ['betweenZones', betweenZones],
@@ -222,7 +279,7 @@ export class System implements Surroundings {
       per: 'link',
       each: bytes,
     });
-    return latency + (bytes / bandwidth) * SECOND;
+    return latencyOf(path, burst) + (bytes / bandwidth) * SECOND;
   }
 
   /** A call holds a place in each pool of its caller until the response arrives (Little's law). */
@@ -252,13 +309,13 @@ export class System implements Surroundings {
         per: 'key at node',
       });
     if (attempts > 1) this.ignore(RETRIES, held.group.name);
-    if (hedge.kind !== 'none') this.ignore('hedged requests', held.group.name);
+    if (hedge.kind !== 'none') this.ignore('hedged requests', held.group.name, 'all');
   }
 
-  private path(from: Member, to: Member, prefer?: Prefer): Path {
+  private path(from: Member, to: Member, prefer?: Prefer, ends?: readonly [End, End]): Path {
     const paths = this.paths.get(from) ?? put(this.paths, from, new Map());
-    const key = `${to.name} ${to.placement?.places} ${prefer?.kind}`;
-    return paths.get(key) ?? put(paths, key, pathBetween(this.scenario, from, to, prefer));
+    const key = `${to.name} ${to.placement?.places} ${prefer?.kind} ${ends}`;
+    return paths.get(key) ?? put(paths, key, pathBetween(this.scenario, from, to, prefer, ends));
   }
 
   /** `items` is 0 for the first visit of a source. */
@@ -269,11 +326,12 @@ export class System implements Surroundings {
     spread: Spread,
     items: number,
     busiest?: Skew,
+    burst = 0,
   ): Visit {
     const visits = this.known.get(source) ?? put(this.known, source, new Map());
     // With affinity, the share in an endless group identifies the number of callers.
     const skew = busiest?.affinity ? [busiest.affinity, busiest(Number.MAX_VALUE)] : busiest !== undefined;
-    const key = [group.name, operation, items, skew, ...Object.values(spread)].join(' ');
+    const key = [group.name, operation, items, burst, skew, ...Object.values(spread)].join(' ');
     const fresh = () => ({
       source,
       group,
@@ -281,6 +339,7 @@ export class System implements Surroundings {
       spread,
       busiest,
       items,
+      burst,
       ratio: 0,
       tally: emptyTally(),
       outcome: NOTHING,
@@ -291,7 +350,7 @@ export class System implements Surroundings {
   private demandOf(visit: Visit, part: 'request' | 'perSecond', of = visit.group): Demand {
     const load = this.load(visit, of);
     const own = of.model!.demand?.[part]?.(paramsFor(of, load, this.kinds) as never, load) ?? false;
-    return [own, of.stated!.versions !== undefined && demand.ignores('versions after the first')];
+    return [own, of.stated!.versions !== undefined && demand.ignores('versions after the first', 'all')];
   }
 
   /** Within a cycle, the outcome is the one from the previous pass. */

@@ -22,6 +22,8 @@ export interface Visit {
   /** Set if a hash of the key or the caller's affinity chooses the node. It overrides the spread. */
   readonly busiest?: Skew | undefined;
   readonly items: number;
+  /** See `Load.burst`. */
+  readonly burst: number;
   /** The number of such requests for each request of the source. */
   ratio: number;
   tally: Tally;
@@ -41,8 +43,8 @@ export interface Tally {
 /** The resources (named by {@link resourceKeyOf}) and the requests that a piece of work waits for. */
 export type Awaited = (string | Visit | Awaited)[];
 
-/** Amounts of data, in bytes. */
-export type Summed = 'sent' | 'betweenZones' | 'betweenRegions' | 'stored';
+/** Amounts of data in bytes, the number of jobs and their time in ns, and the messages to peers. */
+export type Summed = 'sent' | 'betweenZones' | 'betweenRegions' | 'stored' | 'jobs' | 'jobTime' | 'toPeers';
 
 export interface Usage {
   readonly group: Member;
@@ -72,6 +74,7 @@ export interface Outcome {
   /** The probability that the last result is null, and the size of the response, if the demand determines them. */
   readonly missing?: number | undefined;
   readonly bytes?: number | undefined;
+  readonly requestBytes?: number | undefined;
   readonly needs: readonly Need[];
   /** The time of each alternative path through the demand, so that a timeout can cut off a rare, slow path. */
   readonly ways?: readonly { readonly share: number; readonly time: number }[];

@@ -1,7 +1,7 @@
 /** Evaluates the demand of one request: it tallies what the request uses, and returns its time without queueing. */
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
-import type { Demand, DemandNode, Load } from '../../../model/demand.js';
+import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
 import type { Policy } from '../../../model/policy.js';
 import type { Member } from './groups.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
@@ -15,6 +15,9 @@ import {
   type Visit,
   withShare,
 } from './visit.js';
+
+/** The key of batches in `System.ignored`. */
+export const PARTIAL_BATCHES = 'the extra work of batches that are not full';
 
 /** A position in the demand of a visit. */
 export interface DemandPosition {
@@ -30,6 +33,8 @@ export interface DemandPosition {
   readonly missing: number;
   /** Within a name service, the policy that the caller has for the name. */
   readonly policy?: Partial<Policy> | undefined;
+  /** Whether the position is within a job, whose time is billed on each node that does a part of it. */
+  readonly isInJob?: boolean;
   readonly system: Surroundings;
 }
 
@@ -37,15 +42,17 @@ export interface Surroundings {
   member(name: string): Member;
   load(visit: Visit): Load;
   call(node: Extract<DemandNode, { kind: 'call' }>, at: DemandPosition): Outcome;
-  replicate(bytes: number, at: DemandPosition): void;
-  ignore(what: string, group: string): void;
+  replicate(node: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void;
+  ignore(what: string, group: string, affects?: Affected): void;
+  /** The time for which a request waits for a resource before it uses it. */
+  waitFor(resource: Pick<Usage, 'group' | 'resource'>): number;
 }
 
 export function walk(node: Demand, at: DemandPosition): Outcome {
   if (node === false) return NOTHING;
   if (!('kind' in node)) return inOrder(flat(node), at);
   const { visit, system, times, spread, items } = at;
-  const { group, tally, source } = visit;
+  const { group, tally } = visit;
   switch (node.kind) {
     case 'use':
       return walkUse(node, at);
@@ -69,12 +76,12 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
     case 'together':
       return walkTogether(node, at);
     case 'later':
-      walk(node.each, { ...at, awaited: [] });
+      walk(node.each, { ...at, awaited: [], isInJob: false });
       return NOTHING;
     case 'on':
-      if (node.nodes === 'every replica' && group.nodes === 1) return NOTHING;
-      if (node.nodes === 'key') noteRoughSpread(at, group);
-      return walk(node.each, { ...at, spread: spreadOf(node.nodes, source.hottest), busiest: undefined });
+      return walkOn(node, at);
+    case 'job':
+      return walkJob(node, at);
     case 'partitioned':
       return walk(node.each, { ...at, busiest: node.busiest });
     case 'batch':
@@ -83,11 +90,11 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
       if (node.last === 'failed') return NOTHING;
       return oneOf([[at.missing, node.each]], { ...at, missing: 0 });
     case 'answer':
-      return { ...NOTHING, missing: node.missing, bytes: node.bytes };
+      return { ...NOTHING, missing: node.missing, bytes: node.bytes, requestBytes: node.requestBytes };
     case 'end':
       return { ...NOTHING, going: 0, fails: node.fails ? 1 : 0 };
     case 'replicate':
-      system.replicate(node.bytes, at);
+      system.replicate(node, at);
       return NOTHING;
     case 'store':
       tally.sums.push({
@@ -106,7 +113,7 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
         needs: [{ group: group.name, nodes: node.nodes, of: node.of ?? group.nodes, share: 1 }],
       };
     case 'ignores':
-      if (times > 0) system.ignore(node.what, group.name);
+      if (times > 0) system.ignore(node.what, group.name, node.affects);
       return NOTHING;
   }
 }
@@ -121,7 +128,7 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
   const waitsFor: Awaited = [];
   at.awaited.push(waitsFor);
   const inner = walk(node.during ?? false, { ...at, awaited: waitsFor });
-  const time = node.time + (node.perItem ?? 0) * items + inner.time;
+  const time = node.time + (node.perItem ?? 0) * items + (node.rounds ?? 1) * inner.time;
   const owner = node.group === undefined ? group : system.member(node.group);
   const per = node.per ?? (owner === group ? 'node' : 'group');
   use(at, {
@@ -135,7 +142,31 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
     waitsFor,
     growsWith: node.growsWith,
   });
-  return { ...inner, time };
+  return { ...inner, time: time + system.waitFor({ group: owner, resource: node.resource }) };
+}
+
+function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
+  const { group, source, tally } = at.visit;
+  if (node.nodes === 'every replica' && group.nodes === 1) return NOTHING;
+  if (node.nodes === 'key') noteRoughSpread(at, group);
+  const spread = spreadOf(node.nodes, source.hottest);
+  const outcome = walk(node.each, { ...at, spread, busiest: undefined });
+  // The job counts this time for each node that runs it, but other nodes do this part.
+  const moved = totalOf(spread, group.nodes) - totalOf(at.spread, group.nodes);
+  if (at.isInJob)
+    tally.sums.push({ group: group.name, what: 'jobTime', amount: at.times * moved * outcome.time });
+  return outcome;
+}
+
+function walkJob(node: NodeOf<'job'>, at: DemandPosition): Outcome {
+  const { group, tally } = at.visit;
+  const outcome = walk(node.each, { ...at, isInJob: true });
+  const jobs = at.times * totalOf(at.spread, group.nodes);
+  tally.sums.push(
+    { group: group.name, what: 'jobs', amount: jobs },
+    { group: group.name, what: 'jobTime', amount: jobs * outcome.time },
+  );
+  return outcome;
 }
 
 function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
@@ -155,7 +186,7 @@ function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
   const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
   walk(node.each, { ...at, times: times / node.size, items: items * node.size });
   const usual = walk(node.each, { ...at, times: 0, items: items * Math.round(1 + perNs * wait) });
-  if (times > 0 && node.size > 1) system.ignore('the extra work of batches that are not full', group.name);
+  if (times > 0 && node.size > 1) system.ignore(PARTIAL_BATCHES, group.name);
   return { ...usual, going: 1, time: usual.time + wait / 2 };
 }
 
@@ -209,6 +240,7 @@ function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
       going: going * part.going,
       missing: part.missing ?? all.missing,
       bytes: part.bytes ?? all.bytes,
+      requestBytes: part.requestBytes ?? all.requestBytes,
       needs: merged([...all.needs, ...needs], Math.max),
       fails: (all.fails ?? 0) + going * (part.fails ?? 0),
       ways: [...(all.ways ?? []), ...waysOf(part, going)],

@@ -1,0 +1,249 @@
+/**
+ * Finds the resources and the items of the bill that an estimate lacks, or that depend on something that it ignores.
+ *
+ * The list is derived from what the models declare, so that it also covers models that declare too little.
+ */
+import type { EstimateResult } from '../../../analysis/results/estimate.js';
+import { erlangC } from '../../../analysis/stats/theory/erlang.js';
+import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { log } from '../../../kernel/math.js';
+import { SECOND } from '../../../kernel/time.js';
+import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
+import { pullsFrom } from '../../../model/extensions.js';
+import { scalable } from '../../../model/control-plane.js';
+import { groupsCalledBy } from '../../../scenario/called-groups.js';
+import { visible } from '../../../scenario/read/params.js';
+import { isInfrastructure } from '../../../scenario/resized.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { groupOf, PRICES } from './group-totals.js';
+import type { Member } from './groups.js';
+import { hasVisitTo, type Loaded, reached, resourcesOf } from './resources.js';
+import type { Delays, Gap, System } from './system.js';
+import { resourceKeyOf } from './visit.js';
+import { PARTIAL_BATCHES } from './walk.js';
+
+type Omission = EstimateResult['omitted'][number];
+
+interface Estimated extends Pick<EstimateResult, 'groups' | 'assumed'> {
+  readonly loaded: readonly Loaded[];
+}
+
+/** A result is listed if queueing could change it by this share, which is half of the error that an estimate may have. */
+const CHANGE_MAX = 0.05;
+/** A utilisation that stays below this decides nothing, so its change is measured against this value. */
+const UTILISATION_MIN = 0.01;
+/** The wait for an overloaded resource has no mean, and is taken at this utilisation. */
+const UTILISATION_MAX = 0.99;
+/** More servers than this have no queue worth counting unless they are overloaded. */
+const SERVERS_MAX = 10_000;
+
+/** `settle` evaluates the system again. The system is left with other rates and times than those of the estimate. */
+export function omissionsOf(
+  scenario: Scenario,
+  system: System,
+  estimated: Estimated,
+  settle: () => void,
+): readonly Omission[] {
+  const members = [...system.members.values()].filter(({ model }) => !isInfrastructure(model!));
+  const gaps = [...system.gaps, ...members.flatMap((member) => gapsOf(member, system, scenario, estimated))];
+  const all = [
+    ...gaps.flatMap((gap) => affectedBy(gap, system, scenario, estimated)),
+    ...estimated.groups.flatMap((group) => ofResized(group, estimated)),
+    ...changedByQueueing(scenario, system, estimated, settle),
+  ];
+  const byItem = groupedBy(all, ({ group, kind, name }) => `${group} ${kind} ${name}`);
+  return [...byItem.values()].map(([first]) => first!);
+}
+
+/** What a group's model has, but does not describe in its demand. */
+function gapsOf(
+  { name: group, nodes, model, stated }: Member,
+  system: System,
+  scenario: Scenario,
+  { loaded }: Estimated,
+): Gap[] {
+  if (model!.demand === undefined)
+    return [{ what: `the work of ${group}, whose model has no estimate`, group, affects: 'all' }];
+  const own = system.visits.filter((visit) => visit.group.name === group);
+  const described = new Set(system.visits.flatMap(({ tally }) => tally.uses.map(resourceKeyOf)));
+  const isReached = own.some((visit) => !system.isRoot(visit));
+  const undescribed = Object.entries(model!.resources?.(visible(stated!.params)) ?? {})
+    .filter(
+      ([name, { servers, hasMetrics = true }]) =>
+        hasMetrics && servers < Infinity && !described.has(`${group} ${name}`),
+    )
+    .map(([name]) => name);
+  const hasHeartbeats = own.some(
+    (visit) => system.isRoot(visit) && visit.tally.sums.some(({ what }) => what === 'toPeers'),
+  );
+  const heldByKey = loaded.filter((each) => each.group === group && each.scope === 'key' && each.isHeld);
+  const gaps: (Omit<Gap, 'group'> | false)[] = [
+    isReached &&
+      undescribed.length > 0 && {
+        what: 'work that the model does not describe',
+        affects: { resources: undescribed },
+      },
+    nodes > 1 &&
+      scalable.of(model) !== true &&
+      !hasHeartbeats && { what: 'messages between the nodes of a group', affects: { prices: ['transfer'] } },
+    (scenario.keyClasses?.length ?? 0) > 0 && {
+      what: 'that the keys of one class may take longer than the mean',
+      affects: { resources: heldByKey.map(({ resource }) => resource) },
+    },
+  ];
+  return gaps.flatMap((gap) => (gap ? { ...gap, group } : []));
+}
+
+function affectedBy(
+  { what: reason, group, affects }: Gap,
+  system: System,
+  scenario: Scenario,
+  { loaded, groups }: Estimated,
+): Omission[] {
+  const costs = (of: string, prices: readonly string[]) =>
+    groups
+      .filter(({ name }) => name === of)
+      .flatMap((each) => each.costs)
+      .filter(({ item }) =>
+        prices.includes(item.startsWith('transfer') ? 'transfer' : PRICES[item as keyof typeof PRICES]),
+      )
+      .map(({ item }): Omission => ({ group: of, kind: 'cost', name: item, reason }));
+  const resource = (of: string, name: string | null): Omission => ({
+    group: of,
+    kind: 'resource',
+    name,
+    reason,
+  });
+  /** Whatever is held during a request to a group is as uncertain as the time of that request. */
+  const waitingFor = (slow: string) => [
+    ...loaded.filter((each) => each.waitsForGroup(slow)).map((each) => resource(each.group, each.resource)),
+    ...system.visits
+      .filter((visit) => hasVisitTo(reached([visit]), slow))
+      .flatMap((visit) => costs(visit.group.name, ['execution'])),
+  ];
+  if (affects === 'all')
+    return [...loadedBy(group, system, scenario)].flatMap((each) => [
+      resource(each, null),
+      ...costs(each, ['request', 'execution', 'transfer']),
+      ...waitingFor(each),
+    ]);
+  const { group: owner = group, resources = [], prices = [] } = affects;
+  return [
+    ...resources.map((name) => resource(owner, name)),
+    ...costs(owner, prices),
+    ...(resources.length > 0 && prices.includes('execution') ? waitingFor(owner) : []),
+  ];
+}
+
+/** A group, and all groups that get work from it, directly or through others. */
+function loadedBy(group: string, { members }: System, { clients }: Scenario): ReadonlySet<string> {
+  const all = new Set([group]);
+  for (const name of all) {
+    const { stated } = members.get(name) ?? {};
+    const callees = stated
+      ? groupsCalledBy(stated)
+      : clients.flatMap((each) => (each.name === name ? each.target : []));
+    const pullers = [...members.values()].filter(({ model, params }) =>
+      [params[pullsFrom.of(model) ?? '']].flat().includes(name),
+    );
+    for (const next of [...callees, ...pullers.map((each) => each.name)]) all.add(next);
+  }
+  return all;
+}
+
+/** A run reports the utilisation of the nodes that exist, and pays for them also while they are idle. */
+function ofResized(
+  { name: group, nodes, nodesMin, costs }: Estimated['groups'][number],
+  { loaded }: Estimated,
+): Omission[] {
+  if (nodesMin === nodes) return [];
+  const reason = 'the size that a resized group has at each moment';
+  return [
+    ...loaded
+      .filter((each) => each.nodesOf === group && each.scope !== 'key')
+      .map((each): Omission => ({ group: each.group, kind: 'resource', name: each.resource, reason })),
+    ...costs
+      .filter(({ item }) => item === 'nodes' || item === 'cores')
+      .map(({ item }): Omission => ({ group, kind: 'cost', name: item, reason })),
+  ];
+}
+
+/** Evaluates the system again with delays, and lists the results that change. */
+function changedByQueueing(
+  scenario: Scenario,
+  system: System,
+  { loaded, groups, assumed }: Estimated,
+  settle: () => void,
+): Omission[] {
+  system.delays = delaysOf(scenario, system, loaded, groups);
+  settle();
+  const delayed = resourcesOf(system.visits, system.isRoot);
+  const reason = 'the time that requests wait in queues or for the slowest of parallel calls';
+  const differs = (a: number, b = a, least = 0) => Math.abs(b - a) > CHANGE_MAX * Math.max(a, least);
+  const resources = loaded.filter(({ group, resource, utilisation }) => {
+    const other = delayed.find((each) => each.group === group && each.resource === resource);
+    return differs(utilisation, other?.utilisation, UTILISATION_MIN);
+  });
+  return [
+    ...resources.map(
+      ({ group, resource }): Omission => ({ group, kind: 'resource', name: resource, reason }),
+    ),
+    ...groups.flatMap(({ name: group, costs }) => {
+      const others = costs.length === 0 ? [] : groupOf(system.member(group), system, delayed, assumed).costs;
+      return costs
+        .filter(({ perMonth }, i) => differs(perMonth, others[i]!.perMonth))
+        .map(({ item }): Omission => ({ group, kind: 'cost', name: item, reason }));
+    }),
+  ];
+}
+
+/**
+ * The delays of M/M/c queues. They are too rough to add to the estimate, because demands state no variances. Nothing
+ * waits below full load if arrivals are evenly spaced and times are constant.
+ */
+function delaysOf(
+  { clients, nodes }: Scenario,
+  system: System,
+  loaded: readonly Loaded[],
+  groups: Estimated['groups'],
+): Delays {
+  const hasBursts =
+    clients.some(({ arrivals }) => arrivals.kind !== 'constant') ||
+    nodes.some(({ params }) =>
+      Object.values(params).some((each) => isRandom(each) && !('distribution' in Object(each))),
+    ) ||
+    system.ignored.has(PARTIAL_BATCHES);
+  const hasRandomTimes = ({ stated }: Member) => isRandom(stated!.params);
+  const waits = loaded
+    .filter(
+      ({ unit, group, utilisation }) =>
+        unit === 'servers' &&
+        system.members.has(group) &&
+        (hasBursts || utilisation >= 1 || hasRandomTimes(system.member(group))),
+    )
+    .map((each) => [`${each.group} ${each.resource}`, waitOf(each)] as const);
+  return {
+    waits: new Map(waits),
+    // The largest of n exponential times is about 1 + ln n times their mean.
+    slowest: (group, count) => (count > 1 && hasRandomTimes(group) ? 1 + log(count) : 1),
+    // A write that arrives during a sync first waits for the rest of it.
+    syncs({ name, stated }) {
+      const rate = sumOf(groups.find((each) => each.name === name)!.operations, (each) => each.rate);
+      return hasBursts ? 1 + Math.min(0.5, (rate * mean(stated!.disk.sync)) / SECOND) : 1;
+    },
+  };
+}
+
+/** The mean wait in ns. */
+function waitOf({ serversPerQueue, utilisation, each }: Loaded): number {
+  const servers = Math.min(SERVERS_MAX, Math.ceil(serversPerQueue));
+  const load = servers * Math.min(utilisation, UTILISATION_MAX);
+  return (erlangC(servers, load) * each * SECOND) / (servers - load);
+}
+
+/** Whether a setting contains a distribution other than a constant. */
+const isRandom = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (DISTRIBUTIONS.some(({ name }) => name !== 'constant' && 'kind' in value && name === value.kind) ||
+    Object.values(value).some(isRandom));
