@@ -12,6 +12,7 @@ import {
 } from '../../model/control-plane.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Address, NameQuery, Place } from '../../model/places.js';
+import { CORES } from '../pods/resources.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
 import type { Group, Node, Responses } from '../world/node.js';
@@ -183,7 +184,9 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   usage(node: NodeId, resource?: string): ResourceUsage | undefined {
-    return this.stationOf(node, resource)?.usage();
+    const station = this.stationOf(node, resource);
+    const { cpu } = this.world.nodes[node]!;
+    return station?.name === CORES && cpu ? { ...station.usage(), busy: cpu.used() } : station?.usage();
   }
 
   queueLength(group: string, resource?: string): number {
@@ -237,9 +240,10 @@ class ResponseListeners implements Responses {
     this.open.add(node, id, this.clock.now);
   }
 
-  responded(node: NodeId, { id, f, name }: Request, status: Reply['status']): void {
+  responded(node: NodeId, { id, f, name }: Request, status: Reply['status'], count: number): void {
     const { now } = this.clock;
-    this.ended(node, name ?? f, status, now - this.open.take(node, id, now));
+    const latency = now - this.open.take(node, id, now);
+    for (let left = count; left > 0; left--) this.ended(node, name ?? f, status, latency);
   }
 
   ended(node: NodeId, operation: string, status: Reply['status'], latency: Duration): void {
