@@ -6,7 +6,7 @@ import { headersOf } from './http-head.js';
 import { hasPlainRatio } from './plain-ratio.js';
 
 type Patterns = MeansOf<typeof patternParams>;
-type Stored = Pick<Patterns, 'hitRatio' | 'capacity' | 'memory' | 'valueSize' | 'ttl' | 'eviction'>;
+type Stored = Pick<Patterns, 'hitRatio' | 'capacity' | 'memory' | 'valueSize' | 'ttl' | 'eviction' | 'start'>;
 
 interface Use {
   /** The number of separate caches that share the reads of a key. `shards` is the number of shards per cache. */
@@ -39,7 +39,7 @@ export function lookedUp(p: Stored, load: Load, use: Use, onMiss: (share: number
     unexpired(byKey, at.reads, p.ttl),
   );
   return [
-    demand.cache({ hitRatio, entries, entryBytes: p.valueSize }),
+    demand.cache({ hitRatio, entries, entryBytes: p.valueSize, start: p.start }),
     p.eviction !== 'lru' && demand.ignores(`the difference between ${p.eviction} and LRU`),
     onMiss(1 - hitRatio),
   ];

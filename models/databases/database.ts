@@ -29,10 +29,10 @@ import { callOneOf } from '../kit/routing-demand.js';
 import {
   acksOf,
   connected,
+  exchangeOf,
   executed,
   heartbeats,
   replicated,
-  STREAMED_RESPONSES,
   transacted,
 } from '../kit/store-demand.js';
 import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
@@ -65,7 +65,7 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
   const elects = p.failover === 'automatic' && nodes > 2;
   return demand.on('primary', [
     demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
-    connected(load, transacted(load, replicated(load, acks, STREAMED_RESPONSES))),
+    connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
     !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load)),
   ]);
 }

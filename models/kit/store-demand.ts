@@ -1,5 +1,5 @@
 /** The demands that stores share: serving a request, writing a record, and replication by a leader. */
-import { type Demand, demand, type Load, type MeansOf, SECOND, TXN } from '../../src/model/index.js';
+import { type Demand, demand, exp, type Load, type MeansOf, SECOND, TXN } from '../../src/model/index.js';
 import type { capacityParams } from './capacity.js';
 import { type EngineSettings, KINDS } from './engine/params.js';
 import type { EngineKind, Transfer } from './engine/types.js';
@@ -15,9 +15,9 @@ type Store = MeansOf<typeof capacityParams> & {
 
 const storeOf = (load: Load) => load.params as unknown as Store;
 
-/** The sizes of a replication message without an entry, such as a heartbeat, and with one entry. */
+/** The sizes of a replication message without an entry, such as a heartbeat, and of each entry. */
 const HEADER_BYTES = 64;
-const APPEND_BYTES = 128;
+const ENTRY_BYTES = 64;
 
 /** The number of followers that a write waits for, with leader-follower replication. */
 export const acksOf = (
@@ -47,14 +47,33 @@ export function written(load: Load, share = 1): Demand {
 
 export const replayed = (load: Load): Demand => demand.use('replay', 1, storeOf(load).applyTime ?? 0);
 
-/** Makes an entry of a log durable at the leader and, meanwhile, at `acks` followers. Each follower sends `responses`. */
-export const committed = (load: Load, acks: number, responses = 1): Demand => [
-  demand.replicate(APPEND_BYTES, responses * HEADER_BYTES),
+/** The messages for one entry between the leader and each follower. An entry may share a message with others. */
+export interface Exchange {
+  readonly appends: number;
+  readonly responses: number;
+}
+
+/**
+ * The messages of `replication/leader-follower`. A follower confirms an append when it arrives, and again after a sync.
+ * If entries are streamed, the leader sends one append after each of its own syncs.
+ */
+export function exchangeOf(load: Load, isStreamed: boolean): Exchange {
+  // A sync covers the writes that arrived during the previous one, or else the next write.
+  const during = ((load.rate() - load.rate('read')) * load.syncTime) / SECOND;
+  const syncs = 1 / (during + exp(-during));
+  const appends = isStreamed ? syncs : 1;
+  return { appends, responses: appends + syncs };
+}
+
+/** Makes an entry of a log durable at the leader and, meanwhile, at `acks` followers. */
+export const committed = (
+  load: Load,
+  acks: number,
+  { appends, responses }: Exchange = { appends: 1, responses: 1 },
+): Demand => [
+  demand.replicate(ENTRY_BYTES + appends * HEADER_BYTES, responses * HEADER_BYTES),
   demand.wait(load.syncTime + (acks > 0 && load.nodes > 1 ? load.roundTrip() : 0)),
 ];
-
-/** A follower of `replication/leader-follower` confirms an entry when it arrives, and again when it is on disk. */
-export const STREAMED_RESPONSES = 2;
 
 /** The heartbeats of one second, which the leader sends at this interval. Each follower sends `responses` to each. */
 export const heartbeats = (interval: number, responses = 1): Demand =>
@@ -64,9 +83,9 @@ export const heartbeats = (interval: number, responses = 1): Demand =>
   );
 
 /** Commits a write at the leader. Each follower then writes and applies it. */
-export const replicated = (load: Load, acks: number, responses = 1): Demand => [
+export const replicated = (load: Load, acks: number, exchange?: Exchange): Demand => [
   written(load),
-  committed(load, acks, responses),
+  committed(load, acks, exchange),
   load.nodes > 1 && demand.later(demand.on('every replica', [written(load), replayed(load)])),
 ];
 
@@ -77,12 +96,11 @@ interface Led {
    * How reads are served: by `any` node, by the `leader` alone, after a round trip to a `quorum`, or through the `log`.
    */
   readonly reads: 'any' | 'leader' | 'quorum' | 'log';
-  /** The messages with which a follower confirms an entry; default 1. */
-  readonly responses?: number;
+  readonly exchange?: Exchange;
 }
 
 /** A request to a key-value store whose nodes elect a leader by majority. */
-export function leaderDemand(load: Load, { acks, reads, responses }: Led): Demand {
+export function leaderDemand(load: Load, { acks, reads, exchange }: Led): Demand {
   if (load.isRead && reads === 'any') return connected(load, executed(load));
   const agreed = load.isRead
     ? [
@@ -90,7 +108,7 @@ export function leaderDemand(load: Load, { acks, reads, responses }: Led): Deman
         reads === 'quorum' &&
           acks > 0 && [demand.replicate(HEADER_BYTES, HEADER_BYTES), demand.wait(load.roundTrip())],
       ]
-    : replicated(load, acks, responses);
+    : replicated(load, acks, exchange);
   return demand.on('primary', [
     demand.needs(majorityOf(load.nodes)),
     connected(load, [executed(load), agreed]),

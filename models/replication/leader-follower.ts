@@ -6,7 +6,7 @@
  * detection, fencing and the repair of logs are cited in their files in `kit/leader-follower/`.
  */
 
-import { type Model } from '../../src/model/index.js';
+import type { Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
@@ -23,7 +23,7 @@ import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-
 import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
-import { acksOf, heartbeats, leaderDemand, STREAMED_RESPONSES } from '../kit/store-demand.js';
+import { acksOf, exchangeOf, heartbeats, leaderDemand } from '../kit/store-demand.js';
 
 const store: Model<LeaderFollower> = {
   name: 'replication/leader-follower',
@@ -60,7 +60,7 @@ const store: Model<LeaderFollower> = {
       leaderDemand(load, {
         acks: acksOf(p, load),
         reads: p.reads === 'leader' ? 'leader' : 'any',
-        responses: STREAMED_RESPONSES,
+        exchange: exchangeOf(load, false),
       }),
     perSecond: ({ heartbeat }) => heartbeats(heartbeat),
   },

@@ -1,7 +1,6 @@
 /** The state and messages of `database`. */
 
-import type { Json } from '../../../src/model/index.js';
-import type { Context, NodeId, Request } from '../../../src/model/index.js';
+import type { Context, Json, NodeId, Request } from '../../../src/model/index.js';
 import type { Admitted, Served } from '../../kit/capacity.js';
 import type { Fences } from '../../kit/fencing.js';
 import type { RULES } from '../../kit/leader-follower/types.js';

@@ -9,8 +9,9 @@ import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
-import { pullsFrom } from '../../../model/extensions.js';
 import { scalable } from '../../../model/control-plane.js';
+import { pullsFrom } from '../../../model/extensions.js';
+import type { ParamsSpec } from '../../../model/params.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { visible } from '../../../scenario/read/params.js';
 import { isInfrastructure } from '../../../scenario/resized.js';
@@ -19,8 +20,7 @@ import { groupOf, PRICES } from './group-totals.js';
 import type { Member } from './groups.js';
 import { hasVisitTo, type Loaded, reached, resourcesOf } from './resources.js';
 import type { Delays, Gap, System } from './system.js';
-import { resourceKeyOf } from './visit.js';
-import { PARTIAL_BATCHES } from './walk.js';
+import { resourceKeyOf, type Visit } from './visit.js';
 
 type Omission = EstimateResult['omitted'][number];
 
@@ -45,7 +45,11 @@ export function omissionsOf(
   settle: () => void,
 ): readonly Omission[] {
   const members = [...system.members.values()].filter(({ model }) => !isInfrastructure(model!));
-  const gaps = [...system.gaps, ...members.flatMap((member) => gapsOf(member, system, scenario, estimated))];
+  const gaps = [
+    ...system.gaps,
+    ...members.flatMap((member) => gapsOf(member, system, scenario, estimated)),
+    ...coldCaches(scenario, system),
+  ];
   const all = [
     ...gaps.flatMap((gap) => affectedBy(gap, system, scenario, estimated)),
     ...estimated.groups.flatMap((group) => ofResized(group, estimated)),
@@ -94,6 +98,30 @@ function gapsOf(
   return gaps.flatMap((gap) => (gap ? { ...gap, group } : []));
 }
 
+/** Hit ratios are those of the steady state. A run starts in that state only if the reads of clients fill the cache. */
+function coldCaches({ clients, warmUp }: Scenario, { visits, kinds }: System): Gap[] {
+  const reads = ({ source }: Visit) =>
+    clients.some(
+      ({ name, operations }) => name === source.from.name && operations.some(({ f }) => kinds.isRead(f)),
+    );
+  const lookUps = visits.filter(({ tally }) => tally.caches.some(({ start }) => start !== undefined));
+  const isWarm = (visit: Visit) =>
+    reads(visit) &&
+    visit.tally.caches.every(({ start }) => start === 'warm' || (start === 'auto' && warmUp > 0));
+  const cold = lookUps.filter(
+    ({ group }) => !lookUps.some((other) => other.group === group && isWarm(other)),
+  );
+  // A cache that calls no store reports a miss to its caller, which does the additional work.
+  const callers = visits.filter(({ tally }) =>
+    tally.calls.some(({ to }) => cold.includes(to) && groupsCalledBy(to.group.stated!).length === 0),
+  );
+  return [...cold, ...callers].map(({ group }) => ({
+    what: 'the misses of a cache that may start empty',
+    group: group.name,
+    affects: 'all',
+  }));
+}
+
 function affectedBy(
   { what: reason, group, affects }: Gap,
   system: System,
@@ -139,7 +167,9 @@ function affectedBy(
 function loadedBy(group: string, { members }: System, { clients }: Scenario): ReadonlySet<string> {
   const all = new Set([group]);
   for (const name of all) {
-    const { stated } = members.get(name) ?? {};
+    const { stated, model } = members.get(name) ?? {};
+    // Such a model only observes the groups that it names.
+    if (model?.demand === undefined && model?.callees?.length === 0) continue;
     const callees = stated
       ? groupsCalledBy(stated)
       : clients.flatMap((each) => (each.name === name ? each.target : []));
@@ -202,26 +232,23 @@ function changedByQueueing(
  * waits below full load if arrivals are evenly spaced and times are constant.
  */
 function delaysOf(
-  { clients, nodes }: Scenario,
+  scenario: Scenario,
   system: System,
   loaded: readonly Loaded[],
   groups: Estimated['groups'],
 ): Delays {
-  const hasBursts =
-    clients.some(({ arrivals }) => arrivals.kind !== 'constant') ||
-    nodes.some(({ params }) =>
-      Object.values(params).some((each) => isRandom(each) && !('distribution' in Object(each))),
-    ) ||
-    system.ignored.has(PARTIAL_BATCHES);
-  const hasRandomTimes = ({ stated }: Member) => isRandom(stated!.params);
+  const isIrregular =
+    scenario.clients.some(({ arrivals }) => arrivals.kind !== 'constant') ||
+    [...system.members.values()].some(hasRandomTimes);
+  const bursts = burstsOf(scenario, system);
   const waits = loaded
-    .filter(
-      ({ unit, group, utilisation }) =>
-        unit === 'servers' &&
-        system.members.has(group) &&
-        (hasBursts || utilisation >= 1 || hasRandomTimes(system.member(group))),
-    )
-    .map((each) => [`${each.group} ${each.resource}`, waitOf(each)] as const);
+    .filter(({ unit }) => unit === 'servers')
+    .map((each) => {
+      const random = isIrregular || each.utilisation >= 1 ? waitOf(each) : 0;
+      // The requests of a burst wait for each other, however low the load is.
+      const ahead = Math.max(0, (bursts.get(each.group) ?? 1) / each.serversPerQueue - 1) / 2;
+      return [`${each.group} ${each.resource}`, random + ahead * each.each * SECOND] as const;
+    });
   return {
     waits: new Map(waits),
     // The largest of n exponential times is about 1 + ln n times their mean.
@@ -229,12 +256,34 @@ function delaysOf(
     // A write that arrives during a sync first waits for the rest of it.
     syncs({ name, stated }) {
       const rate = sumOf(groups.find((each) => each.name === name)!.operations, (each) => each.rate);
-      return hasBursts ? 1 + Math.min(0.5, (rate * mean(stated!.disk.sync)) / SECOND) : 1;
+      return isIrregular || bursts.has(name)
+        ? 1 + Math.min(0.5, (rate * mean(stated!.disk.sync)) / SECOND)
+        : 1;
     },
   };
 }
 
-/** The mean wait in ns. */
+/** For each group behind a batch or a burst of calls, the most requests that can reach it at once. */
+function burstsOf(scenario: Scenario, system: System): ReadonlyMap<string, number> {
+  const bursts = new Map<string, number>();
+  const add = (groups: Iterable<string>, size: number) => {
+    for (const name of size > 1 ? groups : []) bursts.set(name, Math.max(size, bursts.get(name) ?? 1));
+  };
+  for (const { group, burst, tally } of system.visits) {
+    add([group.name], burst / group.nodes);
+    if (tally.batch !== undefined) add([...loadedBy(group.name, system, scenario)].slice(1), tally.batch);
+  }
+  return bursts;
+}
+
+/** Whether a time that a model declares as part of its work is random. */
+const hasRandomTimes = ({ model, stated }: Member): boolean =>
+  Object.entries(stated!.params).some(
+    ([name, setting]) =>
+      (model!.params as ParamsSpec)[name]?.changes?.some(({ role }) => role === 'work') && isRandom(setting),
+  );
+
+/** The mean wait of an M/M/c queue in ns. */
 function waitOf({ serversPerQueue, utilisation, each }: Loaded): number {
   const servers = Math.min(SERVERS_MAX, Math.ceil(serversPerQueue));
   const load = servers * Math.min(utilisation, UTILISATION_MAX);

@@ -1,4 +1,5 @@
 /** How work is spread over the nodes of a group. The node with the busiest key is treated as the primary. */
+import { exp, log, pow } from '../../../kernel/math.js';
 import type { Busiest, Nodes } from '../../../model/demand.js';
 import type { Balance } from '../../../model/policy.js';
 
@@ -51,10 +52,32 @@ export function skewed(balance: Balance, callers: number, nodes: number): Spread
   return withBusiest(busiest, nodes);
 }
 
-/** The skew of callers that each stay with one node, for any size of the group. They spread as evenly as they can. */
+/** The skew of callers that each stay with one node, for any size of the group. Sticky callers choose it at random. */
 export function affinityOf({ kind }: Balance, callers: number): Skew | undefined {
   if (kind !== 'pinned' && kind !== 'sticky') return undefined;
-  return Object.assign((nodes: number) => Math.ceil(callers / nodes) / callers, { affinity: kind });
+  const most = (nodes: number) =>
+    Math.max(
+      Math.ceil(callers / nodes),
+      kind === 'sticky' ? Math.min(callers, mostOf(callers / nodes, nodes)) : 0,
+    );
+  return Object.assign((nodes: number) => most(nodes) / callers, { affinity: kind });
+}
+
+/** Outside this range of means, Poisson probabilities are lost to rounding. */
+const NEGLIGIBLE = 1e-6;
+const MEAN_MAX = 500;
+
+/** The expected maximum of `count` Poisson variables with this mean. */
+function mostOf(mean: number, count: number): number {
+  if (count === 1 || mean < NEGLIGIBLE) return mean;
+  if (mean > MEAN_MAX) return mean + Math.sqrt(2 * mean * log(count));
+  let [maximum, upTo, exactly] = [0, 0, exp(-mean)];
+  for (let n = 0; n < 2 * mean + 20; n++) {
+    upTo += exactly;
+    exactly *= mean / (n + 1);
+    maximum += 1 - pow(Math.min(1, upTo), count);
+  }
+  return maximum;
 }
 
 /** Redistributes work, so that the busiest node gets the share that partitions or a hash give it. */

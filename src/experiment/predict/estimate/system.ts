@@ -20,6 +20,7 @@ import type { AnyModel } from '../../../model/model.js';
 import { OperationKinds } from '../../../model/operations.js';
 import { nameService } from '../../../model/places.js';
 import type { Policy, Prefer } from '../../../model/policy.js';
+import type { Version } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { hashOfKey } from '../../../sim/calls/balance.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
@@ -80,6 +81,9 @@ export const RETRIES = 'retries';
 
 /** The mapping of keys to nodes under `balance: hash`. */
 const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) => hashOfKey(key) % nodes });
+
+const changesWork = ({ params, defects }: Version) =>
+  Object.keys(params).length > 0 || defects.errors > 0 || defects.slowdown !== 1;
 
 const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
 
@@ -218,14 +222,28 @@ export class System implements Surroundings {
         : undefined;
     const { burst = 0, bytes: sent = MESSAGE_BYTES } = node;
     const callee = this.visit(source, to, operation, spread, Math.max(1, at.items), busiest, burst);
-    const { time, missing = 0, bytes = MESSAGE_BYTES, requestBytes = 0, needs } = this.evaluate(callee);
+    const {
+      time,
+      missing = 0,
+      bytes = MESSAGE_BYTES,
+      requestBytes = 0,
+      isAtPrimary,
+      needs,
+    } = this.evaluate(callee);
     const times = at.times * totalOf(at.spread, from.nodes);
     tally.calls.push({ to: callee, times });
     const awaited: Awaited = [callee];
     at.awaited.push(awaited);
+    const servers = isAtPrimary && nodes !== 'every' ? spreadOf('primary', 0) : spread;
     const route = { prefer: policy.prefer, burst };
-    const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, spread, route);
-    const reply = { ...at, times, spread, awaited, busiest };
+    const there = this.send(sent + requestBytes, { ...at, awaited }, from, to, servers, route);
+    const reply = {
+      ...at,
+      times,
+      spread: servers,
+      awaited,
+      busiest: servers === spread ? busiest : undefined,
+    };
     const responseSize = bytes === 0 ? 0 : (to.stated?.price?.responseSize ?? bytes);
     const back = this.send(responseSize, reply, to, from, at.spread, route);
     const inTime = timeUntil(callee.outcome, policy.timeout);
@@ -350,7 +368,12 @@ export class System implements Surroundings {
   private demandOf(visit: Visit, part: 'request' | 'perSecond', of = visit.group): Demand {
     const load = this.load(visit, of);
     const own = of.model!.demand?.[part]?.(paramsFor(of, load, this.kinds) as never, load) ?? false;
-    return [own, of.stated!.versions !== undefined && demand.ignores('versions after the first', 'all')];
+    const { versions } = of.stated!;
+    return [
+      own,
+      versions !== undefined &&
+        demand.ignores('versions after the first', versions.some(changesWork) ? 'all' : undefined),
+    ];
   }
 
   /** Within a cycle, the outcome is the one from the previous pass. */

@@ -36,6 +36,8 @@ export interface Tally {
   /** Amounts that are summed for each group. */
   readonly sums: { readonly group: string; readonly what: Summed; readonly amount: number }[];
   readonly awaited: Awaited;
+  /** The size of the largest batch. Its requests continue together. */
+  batch?: number;
   retention?: Extract<DemandNode, { kind: 'store' }>['retention'];
   readonly caches: (Extract<DemandNode, { kind: 'cache' }> & { readonly times: number })[];
 }
@@ -75,6 +77,8 @@ export interface Outcome {
   readonly missing?: number | undefined;
   readonly bytes?: number | undefined;
   readonly requestBytes?: number | undefined;
+  /** Whether the primary serves the request, to whichever node the caller first sends it. */
+  readonly isAtPrimary?: boolean | undefined;
   readonly needs: readonly Need[];
   /** The time of each alternative path through the demand, so that a timeout can cut off a rare, slow path. */
   readonly ways?: readonly { readonly share: number; readonly time: number }[];

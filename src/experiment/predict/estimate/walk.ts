@@ -16,8 +16,8 @@ import {
   withShare,
 } from './visit.js';
 
-/** The key of batches in `System.ignored`. */
-export const PARTIAL_BATCHES = 'the extra work of batches that are not full';
+const ROUNDING = 1e-9;
+const PARTIAL_BATCHES = 'the extra work of batches that are not full';
 
 /** A position in the demand of a visit. */
 export interface DemandPosition {
@@ -155,7 +155,7 @@ function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
   const moved = totalOf(spread, group.nodes) - totalOf(at.spread, group.nodes);
   if (at.isInJob)
     tally.sums.push({ group: group.name, what: 'jobTime', amount: at.times * moved * outcome.time });
-  return outcome;
+  return { ...outcome, isAtPrimary: node.nodes === 'primary' && at.spread === at.visit.spread };
 }
 
 function walkJob(node: NodeOf<'job'>, at: DemandPosition): Outcome {
@@ -181,12 +181,24 @@ function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
 
 function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
   const { visit, system, times, spread, items } = at;
-  const { group } = visit;
+  const { group, tally } = visit;
   const perNs = (system.load(visit).rate(visit.operation) * times * atBusiest(spread, group.nodes)) / SECOND;
   const wait = perNs === 0 ? 0 : Math.min(node.wait, (node.size - 1) / perNs);
+  const [uses, calls] = [tally.uses.length, tally.calls.length];
   walk(node.each, { ...at, times: times / node.size, items: items * node.size });
+  tally.batch = Math.max(tally.batch ?? 1, node.size);
   const usual = walk(node.each, { ...at, times: 0, items: items * Math.round(1 + perNs * wait) });
-  if (times > 0 && node.size > 1) system.ignore(PARTIAL_BATCHES, group.name);
+  if (times > 0 && node.size > 1) {
+    // A run measures the batcher itself, which is held throughout, as if its batches were full.
+    const batcher = flat(node.each).find((each) => each.kind === 'use')?.resource;
+    const inner = tally.uses.slice(uses).filter(({ resource }) => resource !== batcher);
+    const isFull = 1 + perNs * wait >= node.size * (1 - ROUNDING);
+    system.ignore(PARTIAL_BATCHES, group.name, {
+      resources: isFull ? [] : inner.map(({ resource }) => resource),
+    });
+    for (const { to } of isFull ? [] : tally.calls.slice(calls))
+      system.ignore(PARTIAL_BATCHES, to.group.name, 'all');
+  }
   return { ...usual, going: 1, time: usual.time + wait / 2 };
 }
 
@@ -240,6 +252,7 @@ function inOrder(nodes: readonly DemandNode[], at: DemandPosition): Outcome {
       going: going * part.going,
       missing: part.missing ?? all.missing,
       bytes: part.bytes ?? all.bytes,
+      isAtPrimary: part.isAtPrimary || all.isAtPrimary,
       requestBytes: part.requestBytes ?? all.requestBytes,
       needs: merged([...all.needs, ...needs], Math.max),
       fails: (all.fails ?? 0) + going * (part.fails ?? 0),
