@@ -1,18 +1,27 @@
 /** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
+import { groupedBy } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
-import { type Draft, toScenarioName } from './draft.js';
+import { type Draft, toScenarioName, type Written } from './draft.js';
 import type { Found } from './found.js';
 import {
   type Autoscaler,
   autoscalersOf,
   type Container,
+  refersTo,
+  type ScaledObject,
+  scaledObjectsOf,
+  unusedObjectsOf,
   type Workload,
   workloadsOf,
 } from './manifests/read.js';
-import { addPlaceholder, hasTraces } from './placeholder.js';
+import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
+import { strategyOf } from './manifests/strategy.js';
+import { addConsumerPlaceholder, addPlaceholder, hasTraces } from './placeholder.js';
 
 const NAME_LABELS = ['app.kubernetes.io/name', 'app', 'service', 'app.kubernetes.io/component', 'k8s-app'];
+
+type Scaler = Autoscaler | ScaledObject;
 
 /** A workload with the group that it matches. */
 interface Match {
@@ -22,15 +31,21 @@ interface Match {
   readonly main: Container;
   readonly group: string;
   readonly draft: Draft;
+  /** Records a guess. `text` continues a sentence that begins with the workload's kind and name. */
+  readonly guess: (path: readonly string[], text: string) => void;
+  /** Like `guess`, for something on which no answer depends. */
   readonly warn: (text: string) => void;
 }
 
 export function applyManifests(draft: Draft, found: Found): void {
   const workloads = workloadsOf(found);
-  if (!hasTraces(found)) for (const each of workloads) addPlaceholder(draft, namesOf(each)[0]!);
+  const scalers = new Set<Scaler>([...scaledObjectsOf(found), ...autoscalersOf(found)]);
+  const scalerOf = (workload: Workload) =>
+    [...scalers].find((each) => refersTo(each, each.spec?.scaleTargetRef, workload));
+  found.warnings.push(...unusedText(found));
+  if (!hasTraces(found)) addPlaceholders(draft, found, workloads, scalerOf);
   const groups = draft.keys(['nodes']);
   const free = new Set(groups);
-  const autoscalers = new Set(autoscalersOf(found));
   const isNamed = (workload: Workload) => Number(groups.includes(namesOf(workload)[0]!));
   // Match workloads by name first, so that another workload's label cannot take their group.
   for (const workload of workloads.toSorted((a, b) => isNamed(b) - isNamed(a))) {
@@ -38,18 +53,23 @@ export function applyManifests(draft: Draft, found: Found): void {
     const warn = (text: string) => void found.warnings.push(`${workload.kind} ${name} ${text}`);
     const group = namesOf(workload).find((each) => free.delete(each));
     if (group === undefined) {
+      const taken = namesOf(workload).find((each) => groups.includes(each));
       warn(
-        `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`,
+        taken === undefined
+          ? `is ignored, because its name and labels match no service${free.size > 0 ? `, such as ${listed([...free], 5, 'or')}` : ''}.`
+          : `is ignored, because another workload already matches ${taken}.`,
       );
       continue;
     }
     const containers = workload.spec?.template?.spec?.containers ?? [];
     const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
-    const match = { workload, containers, main, group, draft, warn };
-    const autoscaler = [...autoscalers].find(({ spec }) => spec?.scaleTargetRef?.name === name);
-    autoscalers.delete(autoscaler!);
-    setSize(match, autoscaler);
-    const isScaled = autoscaler !== undefined && addAutoscaler(match, autoscaler);
+    const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
+    const match = { workload, containers, main, group, draft, guess, warn };
+    const scaler = scalerOf(workload);
+    scalers.delete(scaler!);
+    const isScaled = isScaledObject(scaler)
+      ? applyScaledObject(match, scaler)
+      : applyAutoscaler(match, scaler);
     const lifecycle = lifecycleOf(match);
     if (isScaled)
       draft.set(
@@ -57,13 +77,101 @@ export function applyManifests(draft: Draft, found: Found): void {
         lifecycle,
         'ready is the initial delay of the probes; the real start may take longer',
       );
-    describeRollout(match, isScaled ? {} : { lifecycle });
+    if (main.lifecycle?.preStop !== undefined && preStopSecondsOf(main) === undefined) {
+      const text = 'has a preStop hook of unknown length, which is taken as 0 s.';
+      // Without an autoscaler, the lifecycle is only in a comment, and no answer depends on it.
+      if (isScaled) guess(['nodes', group, 'lifecycle', 'preStop'], text);
+      else warn(text);
+    }
+    if (workload.kind !== 'StatefulSet') describeRollout(match, isScaled ? {} : { lifecycle });
+    else if (draft.get(['nodes', group, 'model']) === 'service')
+      guess(
+        ['nodes', group, 'model'],
+        'is simulated as a service without data. Its volumes and its update strategy are left out.',
+      );
   }
-  for (const { metadata } of autoscalers)
-    found.warnings.push(
-      `HorizontalPodAutoscaler ${metadata?.name} is ignored, because its target is not among the imported workloads.`,
+  for (const scaler of scalers) {
+    const isSecond = workloads.some(
+      (each) =>
+        refersTo(scaler, scaler.spec?.scaleTargetRef, each) &&
+        namesOf(each).some((name) => draft.get(['nodes', `${name}-autoscaler`])),
     );
+    found.warnings.push(
+      `${scaler.kind} ${scaler.metadata?.name} is ignored, because its target ${isSecond ? 'has another autoscaler' : 'is not among the imported workloads'}.`,
+    );
+  }
 }
+
+const isScaledObject = (scaler: Scaler | undefined): scaler is ScaledObject =>
+  scaler?.kind === 'ScaledObject';
+
+/** Names each object that the import does not use, such as a DaemonSet, a CronJob or a VerticalPodAutoscaler. */
+function unusedText(found: Found): readonly string[] {
+  const kinds = Array.from(
+    groupedBy(unusedObjectsOf(found), ({ kind }) => kind),
+    ([kind, all]) => `${kind} ${all.map(({ metadata }) => metadata?.name ?? '(unnamed)').join(', ')}`,
+  );
+  return kinds.length === 0
+    ? []
+    : [`These objects are left out, because their kinds are not imported: ${kinds.join('; ')}.`];
+}
+
+/** A workload that is scaled on a backlog becomes a consumer, unless a load test has measured it as a service. */
+function addPlaceholders(
+  draft: Draft,
+  found: Found,
+  workloads: readonly Workload[],
+  scalerOf: (workload: Workload) => Scaler | undefined,
+): void {
+  const consumers = new Map<string, number | undefined>();
+  for (const workload of workloads) {
+    const scaler = scalerOf(workload);
+    const name = namesOf(workload)[0]!;
+    const backlog = isScaledObject(scaler) && found.measurements.length === 0 && backlogOf(scaler);
+    if (backlog) consumers.set(name, backlog.isLog ? rangeOf(scaler).max : undefined);
+    else addPlaceholder(draft, name);
+  }
+  for (const [name, partitions] of consumers) addConsumerPlaceholder(draft, name, partitions);
+}
+
+/** Sets the size of the group, and returns whether it has got an autoscaler. */
+function applyAutoscaler(match: Match, autoscaler: Autoscaler | undefined): boolean {
+  setSize(match, autoscaler);
+  return autoscaler !== undefined && addAutoscaler(match, autoscaler);
+}
+
+function applyScaledObject(match: Match, object: ScaledObject): boolean {
+  const { draft, group, guess } = match;
+  const { autoscaler, params, leftOut } = convert(object, group, consumes(draft, group));
+  const usesCpu = autoscaler.spec!.metrics!.length > 0;
+  const { min, max } = rangeOf(object);
+  setSize(match, autoscaler);
+  if (usesCpu) addAutoscaler(match, autoscaler, params);
+  else if (params !== undefined)
+    draft.set(['nodes', `${group}-autoscaler`], { model: 'scaling/autoscaler', params });
+  const isScaled = usesCpu || params !== undefined;
+  const by = `is scaled from ${min} to ${max} pods by the ScaledObject ${object.metadata?.name}`;
+  const parts = listed(leftOut) || 'its metrics';
+  if (!isScaled)
+    guess(
+      ['nodes', group, 'count'],
+      `${by}, but its size is fixed here, because the import leaves out ${parts}.`,
+    );
+  else if (leftOut.length > 0)
+    guess(['nodes', group, 'count'], `${by}, of which the import leaves out ${parts}.`);
+  return isScaled;
+}
+
+/** Whether a group of the draft takes its work from a log or a queue. */
+const consumes = (draft: Draft, group: string): boolean =>
+  draft.get(['nodes', group, 'params', 'log']) !== undefined ||
+  draft
+    .keys(['nodes'])
+    .some((queue) =>
+      ['consumers', 'subscribers'].some((param) =>
+        [draft.get(['nodes', queue, 'params', param])].flat().includes(group),
+      ),
+    );
 
 function namesOf({ metadata, spec }: Workload): string[] {
   const labels = { ...metadata?.labels, ...spec?.template?.metadata?.labels };
@@ -75,7 +183,7 @@ function namesOf({ metadata, spec }: Workload): string[] {
 /** Reads `500m` or `2`. Returns 0 if there is no such quantity. */
 const coresOf = (cpu: string | number = 0): number => Number(String(cpu).replace(/m$/, 'e-3')) || 0;
 
-function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Autoscaler | undefined): void {
+function setSize({ workload, main, group, draft, guess }: Match, autoscaler: Autoscaler | undefined): void {
   const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
   const stated = workload.spec?.replicas ?? 1;
   const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
@@ -101,19 +209,26 @@ function setSize({ workload, main, group, draft, warn }: Match, autoscaler: Auto
       option: `--cores ${group}=N`,
     });
   if (cores > limit)
-    warn(
+    guess(
+      path,
       `has a CPU limit of ${limit}, which is rounded up to ${cores}. Throttling is not simulated, so the real CPU capacity is ${Math.round((100 * limit) / cores)} % of the simulated one.`,
     );
 }
 
-function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }: Autoscaler): boolean {
+/** `instead` holds parameters that replace the spec. */
+function addAutoscaler(
+  { containers, group, draft, guess }: Match,
+  { spec = {} }: Autoscaler,
+  instead?: Readonly<Record<string, Written>>,
+): boolean {
   const { minReplicas, maxReplicas, targetCPUUtilizationPercentage, behavior, metrics: all = [] } = spec;
   const metrics = all.flatMap(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
     return name === 'cpu' && target !== undefined ? { type: 'Resource', resource: { name, target } } : [];
   });
   if (metrics.length < all.length)
-    warn(
+    guess(
+      ['nodes', group, 'count'],
       `is also scaled by metrics other than CPU, which are left out${metrics.length === 0 ? ', so the autoscaler is left out too' : ''}.`,
     );
   if (metrics.length === 0 && all.length > 0) return false;
@@ -122,22 +237,27 @@ function addAutoscaler({ containers, group, draft, warn }: Match, { spec = {} }:
     (sum, { resources }) => sum + coresOf(resources?.requests?.cpu ?? resources?.limits?.cpu),
     0,
   );
-  if (request === 0)
-    warn('requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.');
   draft.set(['nodes', `${group}-autoscaler`], {
     model: 'scaling/autoscaler',
     params: {
       cpuRequest: request > 0 ? `${Number((100 * request).toFixed(1))}%` : undefined,
-      spec: {
-        scaleTargetRef: { name: group },
-        minReplicas,
-        maxReplicas,
-        targetCPUUtilizationPercentage,
-        metrics: metrics.length > 0 ? metrics : undefined,
-        behavior,
-      },
+      ...(instead ?? {
+        spec: {
+          scaleTargetRef: { name: group },
+          minReplicas,
+          maxReplicas,
+          targetCPUUtilizationPercentage,
+          metrics: metrics.length > 0 ? metrics : undefined,
+          behavior,
+        },
+      }),
     },
   });
+  if (request === 0)
+    guess(
+      ['nodes', `${group}-autoscaler`, 'params', 'cpuRequest'],
+      'requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.',
+    );
   return true;
 }
 
@@ -147,7 +267,8 @@ const seconds = (value: number | undefined): string | undefined => (value ? `${v
  * Writes the rollout settings as a comment, so that a default run has no rollout. `needed` holds further keys that the
  * group needs for a rollout.
  */
-function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: Match, needed: object): void {
+function describeRollout({ workload, main, group, draft, warn }: Match, needed: object): void {
+  const { kind, spec = {} } = workload;
   const { strategy, minReadySeconds, progressDeadlineSeconds, template } = spec;
   const settings = [
     strategy?.type,
@@ -157,14 +278,16 @@ function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: 
     main.lifecycle?.preStop,
     main.readinessProbe,
   ];
-  if (kind !== 'Deployment' || settings.every((each) => each === undefined)) return;
-  const { maxSurge, maxUnavailable } = strategy?.rollingUpdate ?? {};
+  if (kind === 'Deployment' && settings.every((each) => each === undefined)) return;
+  const { params: own, leftOut } = strategyOf(workload, Number(draft.get(['nodes', group, 'count'])));
+  if (leftOut.length > 0) warn(`has a strategy of which the import leaves out ${listed(leftOut)}.`);
+  if (spec.workloadRef !== undefined && template === undefined)
+    warn(`takes its pods from ${spec.workloadRef.name}, which is not among the manifests.`);
   const params = {
-    like: 'kubernetes@1.34',
     group,
     version: 'v2',
     at: '30s',
-    ...(strategy?.type === 'Recreate' ? { strategy: 'recreate' } : { maxSurge, maxUnavailable }),
+    ...own,
     minReady: seconds(minReadySeconds),
     progressDeadline: seconds(progressDeadlineSeconds),
   };
@@ -183,11 +306,13 @@ function describeRollout({ workload: { kind, spec = {} }, main, group, draft }: 
   );
 }
 
-function lifecycleOf({ workload, main, warn }: Match) {
-  const hook = main.lifecycle?.preStop;
-  const sleep = hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
-  if (hook !== undefined && sleep === undefined)
-    warn('has a preStop hook of unknown length, which is taken as 0 s.');
+function preStopSecondsOf({ lifecycle }: Container) {
+  const hook = lifecycle?.preStop;
+  return hook?.sleep?.seconds ?? /\bsleep\s+(\d+)/.exec([hook?.exec?.command].flat().join(' '))?.[1];
+}
+
+function lifecycleOf({ workload, main }: Match) {
+  const sleep = preStopSecondsOf(main);
   const delay = Math.max(
     main.readinessProbe?.initialDelaySeconds ?? 0,
     main.startupProbe?.initialDelaySeconds ?? 0,
