@@ -11,6 +11,7 @@ const hunt = (file) => `node dist/bundle/cli.js hunt scenarios/${file} --runs 10
 
 const CAMPAIGNS = {
   advice: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/advice`],
+  agreement: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/agreement`],
   'bad-input': [BUILD, `${VITEST} test/campaigns/bad-input`],
   coverage: [BUILD, 'node test/coverage-campaign.mjs'],
   errata: [BUILD, 'node test/zoo/errata.mjs'],

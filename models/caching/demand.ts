@@ -40,7 +40,7 @@ export function lookedUp(p: Stored, load: Load, use: Use, onMiss: (share: number
   );
   return [
     demand.cache({ hitRatio, entries, entryBytes: p.valueSize, start: p.start }),
-    p.eviction !== 'lru' && demand.ignores(`the difference between ${p.eviction} and LRU`),
+    p.eviction !== 'lru' && demand.ignores(`the difference between ${p.eviction} and LRU`, 'all'),
     onMiss(1 - hitRatio),
   ];
 }
@@ -75,7 +75,7 @@ export function cached(
   const removes = store && p.writePolicy === 'around' ? allBut(cachedOnes) : among(['invalidate', 'delete']);
   const use = { ...layout, reads, removes, removedCopies: p.invalidation === 'ttl' ? 0 : layout.copies };
   return [
-    p.invalidation === 'versioned-keys' && demand.ignores('the look-ups of versions'),
+    p.invalidation === 'versioned-keys' && demand.ignores('the look-ups of versions', 'all'),
     lookedUp(p, load, use, (missing) => (store ? demand.times(missing, store) : demand.answer({ missing }))),
   ];
 }

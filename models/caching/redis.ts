@@ -31,7 +31,7 @@ export const redis: Model<Redis> = {
   callees: [],
   sometimes: (_, nodes) => [nodes > 1 && 'the replica is promoted'],
   traits: [tcpServer({ port: 6379, accept })],
-  demand: { request: () => [demand.needs(1), demand.ignores('the time that commands take')] },
+  demand: { request: () => [demand.needs(1), demand.ignores('the time that commands take', 'all')] },
   init: restore,
   on: {
     ...replicationHandlers,

@@ -16,6 +16,7 @@ import {
   type NodeId,
   type NodeView,
   type ParamsOf,
+  SECOND,
 } from '../../src/model/index.js';
 import { CAPACITY_APPLIES, capacityResources, servesItemsAt } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
@@ -48,6 +49,9 @@ import type { Database, State } from './database/types.js';
 
 const WITH_OUTBOX = { outbox: ['poll', 'cdc'] } as const;
 
+/** Spacing of less than this share of a wave changes the capacity of the relay by less than 10 %. */
+const SPACING_MAX = 0.2;
+
 /** The demand of a request to `database`. The caller's `balance` decides which node serves a read. */
 const databaseDemand = (p: MeansOf<typeof params>, load: Load): Demand => [
   // How many connections a pool keeps open depends on its bursts. With a connection queue, idle ones do not count.
@@ -66,7 +70,7 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
   return demand.on('primary', [
     demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
     connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
-    !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load)),
+    !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load, acks)),
   ]);
 }
 
@@ -74,13 +78,20 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
  * A message holds one place in a full batch of the relay. The batch takes a pause, and then one round of parallel calls
  * for each wave of distinct keys.
  */
-function relayed(p: MeansOf<typeof params>, load: Load): Demand {
+function relayed(p: MeansOf<typeof params>, load: Load, acks: number): Demand {
   const waves = load.keys.distinctRuns(p.maxBatch);
-  return demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
+  const burst = p.maxBatch / waves;
+  // Two writes of a key are at least this many rows apart, because the first holds its lock until it has committed.
+  const apart = ((load.rate() - load.rate('read')) * (load.syncTime + (acks > 0 ? load.roundTrip() : 0))) / SECOND;
+  return [
+    waves > 1 + SPACING_MAX && apart > SPACING_MAX * burst &&
+      demand.ignores('that row locks space out the writes of a hot key, which lets the relay publish more', { resources: ['outbox'] }),
+    demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
     per: 'group',
-    during: callOneOf(p.upstream, load, { operation: 'publish', burst: p.maxBatch / waves }),
+    during: callOneOf(p.upstream, load, { operation: 'publish', burst }),
     rounds: waves,
-  });
+  }),
+  ];
 }
 
 const store: Model<Database> = {

@@ -91,7 +91,7 @@ const model: Model<ReadModel> = {
     request(p, load) {
       if (load.isRead) return connected(load, executed(load));
       if (load.operation !== 'publish') return demand.call(p.upstream[0]!);
-      return [demand.use('projector', 1, p.apply), written(load), demand.wait(load.syncTime)];
+      return [demand.use('projector', 1, p.apply), written(load), demand.use('disk', 1, load.syncTime)];
     },
   },
   init(_durable, { disk }) {

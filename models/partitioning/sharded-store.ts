@@ -172,7 +172,7 @@ function shardedDemand(p: MeansOf<typeof params>, load: Load): Demand {
   ]);
   return demand.on('key', [
     demand.needs(1, replicas),
-    demand.ignores('uneven slots'),
+    demand.ignores('uneven slots', { resources: 'all' }),
     onMembers(hottest, served),
   ]);
 }

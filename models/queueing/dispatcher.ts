@@ -81,7 +81,7 @@ export const dispatcher = defineModel({
   },
   demand: {
     request: (p, load) => [
-      p.balance === 'redundant' && demand.ignores('redundant copies'),
+      p.balance === 'redundant' && demand.ignores('redundant copies', 'all'),
       callOneOf(p.upstream, load, { to: 'any', policy: { timeout: p.timeout } }),
     ],
   },

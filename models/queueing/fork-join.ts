@@ -122,7 +122,7 @@ export const forkJoin = defineModel({
       const call = callOneOf(upstream, load, { to: 'any', policy: { timeout } });
       return [
         demand.ignores('the effect of the fan-out on latency and availability'),
-        hedgeAfter < Infinity && demand.ignores('hedged requests'),
+        hedgeAfter < Infinity && demand.ignores('hedged requests', 'all'),
         demand.later(demand.times(Math.min(fanOut || leaves, leaves) - 1, call)),
         call,
       ];

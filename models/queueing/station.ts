@@ -66,7 +66,7 @@ export const station: Model<Station> = {
   demand: {
     request: (p, { operation }) => [
       demand.use('servers', p.servers, p.service(operation)),
-      (p.contention > 0 || p.crosstalk > 0) && demand.ignores('contention and crosstalk'),
+      (p.contention > 0 || p.crosstalk > 0) && demand.ignores('contention and crosstalk', 'all'),
       demand.oneOf(
         p.next.map(({ group, share }) => [share, demand.call(group, { to: 'any', policy: UNTIMED })]),
       ),

@@ -61,7 +61,13 @@ const withoutEngine = withCapacityParams<Chain>({
       const served = connected(load, [demand.needs(1, links + 1), executed(load), !load.isRead && passed]);
       return load.isRead && p.reads === 'any'
         ? served
-        : [demand.ignores('that the head and the tail are separate nodes'), demand.on('primary', served)];
+        : [
+            demand.ignores(
+              'that the head and the tail are separate nodes',
+              load.nodes > 1 ? { resources: 'all' } : undefined,
+            ),
+            demand.on('primary', served),
+          ];
     },
   },
   init(durable, ctx) {

@@ -78,7 +78,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
       const atReplica = demand.on('any', [executed(load), !load.isRead && stored]);
       return connected(load, [
         demand.needs(quorum, p.sloppy ? load.nodes : replicas),
-        demand.ignores('repairs, and the reads that precede writes'),
+        demand.ignores('repairs, and the reads that precede writes', load.nodes > 1 ? 'all' : undefined),
         quorum > 1 && demand.wait(load.roundTrip()),
         atReplica,
         demand.later(demand.times(asked - 1, atReplica)),

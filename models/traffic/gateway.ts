@@ -186,7 +186,7 @@ function gatewayDemand(p: MeansOf<typeof params>, load: Load): Demand {
             per: scopes[p.limitPer],
             rejects: true,
           })
-        : demand.ignores(`the rate limit per ${p.limitPer}`),
+        : demand.ignores(`the rate limit per ${p.limitPer}`, { resources: ['rate limit'] }),
       store !== undefined && [
         demand.call(store, { operation: 'throttle', to: p.limitPer === 'all' ? 'primary' : 'key' }),
         p.onStoreFailure !== 'closed' && demand.ifLast('failed', []),

@@ -123,9 +123,9 @@ function balancerDemand(p: MeansOf<typeof params>, load: Load): Demand {
   const sent = callOneOf(groups, load, call, weights);
   return [
     (hasSpare || groups.length > 1) && demand.ignores('the availability that other groups of servers add'),
-    p.weights.length > 0 && !isByGroup && demand.ignores('the weights of single servers'),
+    p.weights.length > 0 && !isByGroup && demand.ignores('the weights of single servers', 'all'),
     (p.prefer !== 'none' || p.balancePer !== 'request' || p.balance === 'first' || p.balance === 'ip-hash') &&
-      demand.ignores('uneven balancing'),
+      demand.ignores('uneven balancing', 'all'),
     demand.use('requests', p.maxRequests, 0, {
       during: demand.use('connection slots', slots, 0, { growsWith, during: sent }),
     }),

@@ -78,8 +78,9 @@ export const store: Model<Store> = {
       const commit = demand.wait(load.syncTime + (p.replicas > 1 ? load.roundTrip() : 0));
       return demand.on('key', [
         demand.needs(majorityOf(p.replicas), p.replicas),
-        load.nodes > p.replicas && demand.ignores('two-phase commit'),
-        p.replicas > 1 && demand.ignores('that only the leader of a shard serves requests'),
+        load.nodes > p.replicas && demand.ignores('two-phase commit', 'all'),
+        p.replicas > 1 &&
+          demand.ignores('that only the leader of a shard serves requests', { resources: 'all' }),
         connected(load, transacted(load, commit, !levelOf(p).defersLocks)),
       ]);
     },

@@ -45,7 +45,7 @@ export type Affected =
   | 'all'
   | {
       readonly group?: string;
-      readonly resources?: readonly string[];
+      readonly resources?: readonly string[] | 'all';
       readonly prices?: readonly ('request' | 'execution' | 'transfer')[];
     };
 

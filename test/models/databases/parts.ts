@@ -87,6 +87,7 @@ export const parts: Parts = [
         nodes: { [name]: databaseOf(1, params), [to]: serviceOf(work) },
         latency: 0,
         resource: { group: name, resource: 'outbox' },
+        needsManyKeys: true,
       };
     },
   },

@@ -51,30 +51,12 @@ export function estimate(
   if (!isStable) system.ignore('that the calculated rates did not converge', '');
   const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
   const isScaled = among((each) => each.isScaled);
-  const resources = loaded
-    .map((each) => ({ each, factor: Math.max(0, headroomOf(each, isScaled)) }))
-    .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
-    .sort(
-      (a, b) =>
-        a.rank - b.rank ||
-        Number(a.each.isHeld) - Number(b.each.isHeld) ||
-        a.factor - b.factor ||
-        b.each.utilisation - a.each.utilisation,
-    )
-    .map(
-      ({
-        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
-        factor,
-      }) => ({
-        ...shown,
-        saturatesAt: factor < Infinity ? factor : null,
-        nodesNeeded: nodesFor(assumed.utilisation, 'peak'),
-      }),
-    );
+  const resources = ranked(loaded, isScaled, assumed.utilisation);
   const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
     group === undefined ? [] : { group, parts },
   );
   const groups = [...system.members.values()].map((member) => groupOf(member, system, loaded, assumed));
+  let omitted: EstimateResult['omitted'] | undefined;
   return {
     scenario: scenario.name,
     load,
@@ -97,11 +79,42 @@ export function estimate(
       ...availabilityOf(parts, system, scenario, assumed),
     })),
     ignored: ignoredIn(scenario, system, groups),
-    // This comes last, because it evaluates the system again.
-    omitted: omissionsOf(scenario, system, { loaded, groups, assumed }, () =>
-      settle(system, sources, slowed),
-    ),
+    // This evaluates the system again, so a search that reads only the resources does not pay for it.
+    get omitted() {
+      omitted ??= omissionsOf(scenario, system, { loaded, groups, assumed }, () =>
+        settle(system, sources, slowed),
+      );
+      return omitted;
+    },
   };
+}
+
+/** Sorts the resources by the load at which they saturate. `target` is the utilisation for the nodes needed. */
+function ranked(
+  loaded: readonly Loaded[],
+  isScaled: (source: Source) => boolean,
+  target: number,
+): EstimateResult['resources'] {
+  return loaded
+    .map((each) => ({ each, factor: Math.max(0, headroomOf(each, isScaled)) }))
+    .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        Number(a.each.isHeld) - Number(b.each.isHeld) ||
+        a.factor - b.factor ||
+        b.each.utilisation - a.each.utilisation,
+    )
+    .map(
+      ({
+        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
+        factor,
+      }) => ({
+        ...shown,
+        saturatesAt: factor < Infinity ? factor : null,
+        nodesNeeded: nodesFor(target, 'peak'),
+      }),
+    );
 }
 
 /** The availability that a client group sees, from the groups that its operations need. */
@@ -161,7 +174,7 @@ function ignoredIn(
     else if (maxOperations < Infinity) system.ignore('maxOperations', name);
     if (['shifting', 'scan', 'trace'].includes(keys.kind))
       system.ignore('the order and popularity of keys', name);
-    if ('keyword' in arrivals) system.ignore('custom arrivals', name);
+    if ('keyword' in arrivals) system.ignore('custom arrivals', name, 'all');
     if (transactions !== undefined) system.ignore('conflicts between transactions', name);
   }
   const others = faults.filter((fault) => downtimeOf(fault) === undefined);

@@ -56,7 +56,9 @@ export function omissionsOf(
     ...changedByQueueing(scenario, system, estimated, settle),
   ];
   const byItem = groupedBy(all, ({ group, kind, name }) => `${group} ${kind} ${name}`);
-  return [...byItem.values()].map(([first]) => first!);
+  return [...byItem.values()]
+    .map(([first]) => first!)
+    .filter(({ group, kind, name }) => name === null || !byItem.has(`${group} ${kind} null`));
 }
 
 /** What a group's model has, but does not describe in its demand. */
@@ -116,7 +118,7 @@ function coldCaches({ clients, warmUp }: Scenario, { visits, kinds }: System): G
     tally.calls.some(({ to }) => cold.includes(to) && groupsCalledBy(to.group.stated!).length === 0),
   );
   return [...cold, ...callers].map(({ group }) => ({
-    what: 'the misses of a cache that may start empty',
+    what: 'the misses of a cache that starts empty in a run',
     group: group.name,
     affects: 'all',
   }));
@@ -157,7 +159,7 @@ function affectedBy(
     ]);
   const { group: owner = group, resources = [], prices = [] } = affects;
   return [
-    ...resources.map((name) => resource(owner, name)),
+    ...(resources === 'all' ? [null] : resources).map((name) => resource(owner, name)),
     ...costs(owner, prices),
     ...(resources.length > 0 && prices.includes('execution') ? waitingFor(owner) : []),
   ];

@@ -58,7 +58,7 @@ export function affinityOf({ kind }: Balance, callers: number): Skew | undefined
   const most = (nodes: number) =>
     Math.max(
       Math.ceil(callers / nodes),
-      kind === 'sticky' ? Math.min(callers, mostOf(callers / nodes, nodes)) : 0,
+      kind === 'sticky' && callers > 1 ? Math.min(callers, mostOf(callers / nodes, nodes)) : 0,
     );
   return Object.assign((nodes: number) => most(nodes) / callers, { affinity: kind });
 }

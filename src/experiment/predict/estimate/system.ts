@@ -85,6 +85,9 @@ const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) =>
 const changesWork = ({ params, defects }: Version) =>
   Object.keys(params).length > 0 || defects.errors > 0 || defects.slowdown !== 1;
 
+const isPartitioned = ({ tally: { uses } }: Visit) =>
+  uses.length > 0 && uses.every(({ busiest }) => busiest !== undefined);
+
 const latencyOf = (path: Path, burst: number) => (burst > 1 ? path.slowest(burst) : path.latency);
 
 /** The nodes that a call needs, unless the callee states them. */
@@ -214,7 +217,6 @@ export class System implements Surroundings {
     const uneven = node.to === undefined ? skewed(policy.balance, from.nodes, to.nodes) : undefined;
     const spread = uneven ?? spreadOf(nodes, source.hottest);
     const isHashed = node.to === undefined && policy.balance.kind === 'hash';
-    if (nodes === 'key') noteRoughSpread(at, to, isHashed ? hashOver(to.nodes) : undefined);
     const busiest: Skew | undefined = isHashed
       ? (size) => source.keys.spreadOver(size, hashOver(size)).shares.reduce((a, b) => Math.max(a, b))
       : node.to === undefined
@@ -230,6 +232,9 @@ export class System implements Surroundings {
       isAtPrimary,
       needs,
     } = this.evaluate(callee);
+    // A model that divides its work by partitions knows the spread better than its caller.
+    if (nodes === 'key' && (isHashed || !isPartitioned(callee)))
+      noteRoughSpread(at, to, isHashed ? hashOver(to.nodes) : undefined);
     const times = at.times * totalOf(at.spread, from.nodes);
     tally.calls.push({ to: callee, times });
     const awaited: Awaited = [callee];

@@ -221,7 +221,7 @@ export function noteRoughSpread(
   hash?: Parameters<Load['keys']['spreadOver']>[1],
 ): void {
   if (times > 0 && visit.source.keys.spreadOver(nodes, hash).isRough)
-    system.ignore('the uneven spread of keys over nodes', name);
+    system.ignore('the uneven spread of keys over nodes', name, { resources: 'all' });
 }
 
 /** Tallies one use of a resource. Unlimited resources are left out. */

@@ -1,0 +1,71 @@
+/** `foretell estimate` lists the resources and costs that it lacks, or that depend on something that it ignores. */
+import { expect, test } from 'vitest';
+import { estimateText } from '../../reports/pages/estimate-page.js';
+import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
+import { type AnyModel, demand } from '../../src/model/index.js';
+import { parsed } from '../support/evaluated.js';
+import { models, type Settings } from '../support/small-scenario.js';
+
+const CHAIN = `nodes:
+  web: { model: service, params: { threads: 10, operations: [ call api ] }, price: { execution: $1/h } }
+  api: { model: service, params: { cores: 1, operations: [ compute 10ms, call db ] } }
+  db: { model: service, params: { cores: 1, operations: [ compute 1ms ] }, price: { request: $1/million, node: $1/h } }
+clients:
+  users: { target: web, arrivals: constant(50/s) }
+`;
+
+function estimateOf(settings: Settings, changed: Partial<AnyModel> = {}) {
+  const all = new Map(models).set('custom', { ...models.get('service')!, name: 'custom', ...changed });
+  const read = parsed(CHAIN, settings, all);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return estimate(read.scenario, all, { utilisation: 0.7, nodeAvailability: 0.999 });
+}
+
+const listed = (...given: Parameters<typeof estimateOf>) =>
+  estimateOf(...given)
+    .omitted.map(({ group, name }) => `${group} ${name ?? '*'}`)
+    .sort();
+
+const CUSTOM = { 'nodes.api.model': 'custom' };
+
+test('nothing is listed if requests never wait', () => {
+  expect(listed({})).toEqual([]);
+});
+
+test('with random arrivals, what is held during a wait for a busy resource is listed', () => {
+  expect(listed({ 'clients.users.arrivals': 'poisson(50/s)' })).toEqual(['web execution', 'web threads']);
+  expect(listed({ 'clients.users.arrivals': 'poisson(1/s)' })).toEqual([]);
+});
+
+test('a model without a demand lists its own group, its callees, and what its callers hold', () => {
+  expect(listed(CUSTOM, { demand: undefined as never })).toEqual([
+    'api *',
+    'db *',
+    'db requests',
+    'web execution',
+    'web threads',
+  ]);
+});
+
+test('a resource that a model has but leaves out of its demand is listed', () => {
+  expect(listed(CUSTOM, { demand: { request: () => demand.call('db') } })).toEqual(['api cores']);
+});
+
+test('the text names every listed item with its reason', () => {
+  const result = estimateOf({ 'clients.users.arrivals': 'poisson(50/s)' });
+  expect(estimateText(result, { width: 200, color: false })).toContain(
+    `web (threads, cost of execution): ignores ${result.omitted[0]!.reason}`,
+  );
+});
+
+test('a scheduled run is billed as a request at each node, with its time', () => {
+  const { groups } = estimateOf({
+    'clients.users.target': 'api',
+    'nodes.web':
+      '{ model: service, count: 3, params: { schedule: { tick: 2s }, operations: [ wait 100ms ] }, price: { request: $1/million, execution: $1/h } }',
+  });
+  // 1.5 runs per second for 730 hours, each for 0.1 s.
+  const [requests, execution] = groups[0]!.costs;
+  expect(requests!.perMonth).toBeCloseTo((1.5 * 730 * 3600) / 1e6);
+  expect(execution!.perMonth).toBeCloseTo(1.5 * 0.1 * 730);
+});
