@@ -82,15 +82,19 @@ function relayed(p: MeansOf<typeof params>, load: Load, acks: number): Demand {
   const waves = load.keys.distinctRuns(p.maxBatch);
   const burst = p.maxBatch / waves;
   // Two writes of a key are at least this many rows apart, because the first holds its lock until it has committed.
-  const apart = ((load.rate() - load.rate('read')) * (load.syncTime + (acks > 0 ? load.roundTrip() : 0))) / SECOND;
+  const apart =
+    ((load.rate() - load.rate('read')) * (load.syncTime + (acks > 0 ? load.roundTrip() : 0))) / SECOND;
   return [
-    waves > 1 + SPACING_MAX && apart > SPACING_MAX * burst &&
-      demand.ignores('that row locks space out the writes of a hot key, which lets the relay publish more', { resources: ['outbox'] }),
+    waves > 1 + SPACING_MAX &&
+      apart > SPACING_MAX * burst &&
+      demand.ignores('that row locks space out the writes of a hot key, which lets the relay publish more', {
+        resources: ['outbox'],
+      }),
     demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
-    per: 'group',
-    during: callOneOf(p.upstream, load, { operation: 'publish', burst }),
-    rounds: waves,
-  }),
+      per: 'group',
+      during: callOneOf(p.upstream, load, { operation: 'publish', burst }),
+      rounds: waves,
+    }),
   ];
 }
 
