@@ -46,7 +46,7 @@ export type Affected =
   | {
       readonly group?: string;
       readonly resources?: readonly string[] | 'all';
-      readonly prices?: readonly ('request' | 'execution' | 'transfer')[];
+      readonly prices?: readonly ('request' | 'execution' | 'transfer' | 'betweenZones' | 'betweenRegions')[];
     };
 
 /** Whose capacity it is: each node has its own (the default), the group shares it, or each key has its own. */

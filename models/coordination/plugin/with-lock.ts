@@ -22,6 +22,8 @@ import { connect } from './connect.js';
 import { readService, runGuarded } from './guarded.js';
 import { type LockStep, lockSteps, lockTimes } from './lock-times.js';
 
+const RENEWALS = 'the renewals of the sessions of a lock service';
+
 interface Arguments {
   readonly service: string;
   /** The name of the lock. If `undefined`, the key of the request is used. */
@@ -74,6 +76,8 @@ export const withLock: StepKeyword<WithLock> & Guard = {
       group: service,
       prices: ['execution'],
     }),
+    demand.ignores(RENEWALS, { group: service, prices: ['request', 'transfer'] }),
+    demand.ignores(RENEWALS, { prices: ['transfer'] }),
     demand.use('lock', 1, 0, {
       group: service,
       per: name === undefined ? 'key' : 'group',

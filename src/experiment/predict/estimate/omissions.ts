@@ -134,8 +134,10 @@ function affectedBy(
     groups
       .filter(({ name }) => name === of)
       .flatMap((each) => each.costs)
-      .filter(({ item }) =>
-        prices.includes(item.startsWith('transfer') ? 'transfer' : PRICES[item as keyof typeof PRICES]),
+      .filter(
+        ({ item }) =>
+          prices.includes(PRICES[item as keyof typeof PRICES]) ||
+          (item.startsWith('transfer') && prices.includes('transfer')),
       )
       .map(({ item }): Omission => ({ group: of, kind: 'cost', name: item, reason }));
   const resource = (of: string, name: string | null): Omission => ({

@@ -15,7 +15,7 @@ import {
   type Load,
   type Nodes,
 } from '../../../model/demand.js';
-import { pullsFrom } from '../../../model/extensions.js';
+import { electsLeader, pullsFrom } from '../../../model/extensions.js';
 import type { AnyModel } from '../../../model/model.js';
 import { OperationKinds } from '../../../model/operations.js';
 import { nameService } from '../../../model/places.js';
@@ -284,7 +284,13 @@ export class System implements Surroundings {
     { prefer, burst = 0 }: { readonly prefer?: Prefer; readonly burst?: number } = {},
   ): number {
     const isAnyPair = from === to && endOf(at.spread) === 'all';
-    const path = this.path(from, to, prefer, [endOf(at.spread), isAnyPair ? 'all' : endOf(receivers)]);
+    const ends = [endOf(at.spread), isAnyPair ? 'all' : endOf(receivers)] as const;
+    const isElected = [from, to].some(({ model, nodes }) => nodes > 1 && electsLeader.of(model) === true);
+    const path = this.path(from, to, prefer, isElected ? undefined : ends);
+    if (isElected && at.times > 0 && from !== to && !ends.every((end) => end === 'all'))
+      this.ignore('the place of an elected leader', from.name, {
+        prices: ['betweenZones', 'betweenRegions'],
+      });
     const { bandwidth, betweenZones, betweenRegions } = path;
     const amount = bytes * at.times * totalOf(at.spread, from.nodes) * totalOf(receivers, to.nodes);
     for (const [what, share] of [
