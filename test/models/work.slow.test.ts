@@ -238,6 +238,16 @@ describe.each(Object.entries(KINDS))('%s', (_, kind) => {
   });
 });
 
+test('execution that outlasts the run is billed until its end', () => {
+  const work = { model: 'service', params: { operations: ['wait 20s'], schedule: { sweep: '1s' } } };
+  const more = { work: { price: { execution: '$1/h' } }, expect: ['cost < $1/month'] };
+  // From 10 s to 20 s, 14.5 runs are in progress on average, and then 20.
+  expect(evaluated(textOf({ work }, more)).evaluations[0]!.value! / 730).toBeCloseTo(
+    0.2 * 14.5 + 0.8 * 20,
+    1,
+  );
+});
+
 test('every model is in the table, or is known to work only for requests', () => {
   const groups = Object.values(KINDS).flatMap(({ work, others = {} }) => [work, ...Object.values(others)]);
   const covered = new Set([...groups.map((group) => (group as Kind['work']).model), ...OF_REQUESTS]);

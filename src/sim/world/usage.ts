@@ -1,9 +1,9 @@
 /** Meters what the nodes of a group are billed for: requests, their execution time, and the bytes that they send. */
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Message, Reply } from '../../model/message.js';
+import type { NodeId, Reply } from '../../model/message.js';
 import { CANCEL } from '../calls/request.js';
 import { bytesOf } from './network-of.js';
-import { defineObserver, type FamilyObserver } from './observed-run.js';
+import { defineObserver, type FamilyObserver, type ObservedNode } from './observed-run.js';
 import type { World } from './world.js';
 
 /** The usage of one group in the measured period. */
@@ -22,12 +22,19 @@ export interface Metered {
   readonly hasTransfer: boolean;
 }
 
+interface Arrival {
+  readonly at: Instant;
+  readonly node: NodeId;
+  readonly incarnation: number;
+}
+
 /** The maximum number of unanswered requests of a group. Beyond it, the older half is forgotten and not billed. */
 const UNANSWERED_MAX = 1_000_000;
 
 /**
  * Returns an observer whose result is the usage of each group from `from` to `to`. The execution of a request ends when
- * the node answers or forwards it, or when its sender cancels it. Otherwise it has no execution time.
+ * the node answers or forwards it, or when its sender cancels it. One that a process is still working on when the
+ * run ends counts until then. Any other has no execution time.
  */
 export const usageObserver = (
   world: World,
@@ -42,43 +49,44 @@ export const usageObserver = (
         {
           ...each,
           usage: { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 },
-          arrivals: new Map<number, Instant>(),
+          arrivals: new Map<number, Arrival>(),
         },
       ]),
     );
     const byNode = nodes.map(({ group }) => meters.get(group.name));
     const isMeasured = () => now() >= start && now() < end;
-    const finish = (meter: ReturnType<typeof meters.get>, message: Message) => {
-      const { id } = message as Reply;
+    const finish = (meter: ReturnType<typeof meters.get>, id: number) => {
       const arrival = meter?.arrivals.get(id);
       if (meter === undefined || arrival === undefined) return;
       meter.arrivals.delete(id);
-      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival, start));
+      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival.at, start));
     };
-    const begin = (meter: ReturnType<typeof meters.get>, id: number, count: number) => {
+    const begin = ({ id: node, incarnation }: ObservedNode, id: number, count: number) => {
+      const meter = byNode[node];
       if (meter === undefined) return;
       if (isMeasured()) meter.usage.requests += count;
       if (!meter.hasExecution || meter.arrivals.has(id)) return;
       if (meter.arrivals.size === UNANSWERED_MAX)
         meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
-      meter.arrivals.set(id, now());
+      meter.arrivals.set(id, { at: now(), node, incarnation });
     };
     return {
-      received: (node, { id }) => begin(byNode[node.id], id, 1),
+      received: (node, { id }) => begin(node, id, 1),
       beganOwn(node, { id, items = 1 }) {
         // A crash may have cut off earlier work with this id.
         byNode[node.id]?.arrivals.delete(id);
-        begin(byNode[node.id], id, items);
+        begin(node, id, items);
       },
-      endedOwn: (node, request) => finish(byNode[node.id], request),
+      endedOwn: (node, { id }) => finish(byNode[node.id], id),
       sent(from, to, message) {
         const { kind } = message;
-        if (kind === CANCEL) finish(byNode[to], message);
+        if (kind === CANCEL) finish(byNode[to], (message as Reply).id);
         const node = nodes[from]!;
         const meter = byNode[node.id];
         // A refusal on behalf of a node that is down is not billed to that node.
         if (meter === undefined || node.mode === 'down') return;
-        if (meter.hasExecution && (kind === 'reply' || kind === 'request')) finish(meter, message);
+        if (meter.hasExecution && (kind === 'reply' || kind === 'request'))
+          finish(meter, (message as Reply).id);
         if (!meter.hasTransfer || from === to || !isMeasured()) return;
         const bytes = bytesOf(world, node, nodes[to]!, message);
         meter.usage.bytes += bytes;
@@ -94,6 +102,15 @@ export const usageObserver = (
         if (here.region !== there.region) meter.usage.betweenRegions += bytes;
         else if (here.zone !== undefined && there.zone !== undefined) meter.usage.betweenZones += bytes;
       },
-      finish: () => new Map(Array.from(meters, ([group, { usage }]) => [group, usage])),
+      finish() {
+        for (const meter of meters.values())
+          for (const id of inProgress(meter.arrivals, world)) finish(meter, id);
+        return new Map(Array.from(meters, ([group, { usage }]) => [group, usage]));
+      },
     };
   });
+
+const inProgress = (arrivals: ReadonlyMap<number, Arrival>, { nodes }: World): number[] =>
+  [...arrivals].flatMap(([id, { node, incarnation }]) =>
+    nodes[node]!.incarnation === incarnation && nodes[node]!.processes?.requests ? id : [],
+  );
