@@ -27,6 +27,7 @@ const CAMPAIGNS = {
   page: [BUILD, `${VITEST} test/host/page -t digest`],
   raft: [BUILD, 'node test/zoo/raft.mjs'],
   redis: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/redis test/models/caching/redis`],
+  settings: [BUILD, `${VITEST} --maxWorkers 1 test/campaigns/settings`],
   'test-cpu': ['node test/cpu.mjs'],
   verdicts: [BUILD, `${VITEST} test/campaigns/verdicts`],
   zoo: [BUILD, ZOO],

@@ -23,7 +23,7 @@ import {
   member,
   partitionerOf,
 } from '../kit/partitioners/index.js';
-import { rule } from '../kit/rule.js';
+import { rule, withinGroup } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
 import { commonCacheFields, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
@@ -38,7 +38,7 @@ const definitions = {
     'rendezvous',
     'With none, keys are not sharded, and any node can cache any key',
   ),
-  replicas: shared.replicas(1, 'If the group has fewer nodes than this, every node stores every key'),
+  replicas: shared.replicas(1, 'It must not exceed the size of the group'),
   warmFor: orNone(
     duration(
       'none',
@@ -79,8 +79,9 @@ export const cache: Model<Server> = {
   follows: ['upstream'],
   callees: ['named', 'peers'],
   appliesWhen: { ...appliesWhen, warmFor: { hitRatio: 'none' } },
-  checkParams: (p, groupsOf) => [
+  checkParams: (p, groupsOf, _changesSize, _duration, nodes) => [
     ...checkPatterns(p, groupsOf),
+    p.partitioner !== 'none' && withinGroup('replicas', p.replicas, nodes, 'the number of nodes'),
     rule(
       p.partitioner === 'none' && p.replicas > 1,
       'replicas',

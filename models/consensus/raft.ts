@@ -32,6 +32,7 @@ import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { withinGroup } from '../kit/rule.js';
 import { leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
@@ -57,7 +58,8 @@ const store: Model<Raft> = {
   measures,
   rules: RULES,
   traits: [fencedBy('fencing'), electsLeader(true)],
-  checkParams: ({ heartbeat, lease }) => [
+  checkParams: ({ heartbeat, lease, initialMembers }, _groupsOf, _changesSize, _duration, nodes) => [
+    withinGroup('initialMembers', initialMembers, nodes, 'the number of nodes'),
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
   ],
   demand: {

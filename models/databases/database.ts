@@ -97,7 +97,7 @@ const store: Model<Database> = {
     backoff: WITH_OUTBOX,
     inboxSize: { inbox: [true] },
   },
-  checkParams,
+  checkParams: (p, _groupsOf, _changesSize, _duration, nodes) => checkParams(p, nodes),
   measures,
   sometimes,
   rules: RULES,

@@ -9,7 +9,9 @@
  * One node represents several router processes that agree on which keys are hot. Each process has its own cache and
  * coalesces its own reads.
  */
+
 import type { Model, Monitor, MonitoredGroup } from '../../src/model/index.js';
+import { nodesIn, withinGroup } from '../kit/rule.js';
 import { coolDown, merge } from './hot-keys/cool.js';
 import { countRequest } from './hot-keys/detect.js';
 import { params } from './hot-keys/params.js';
@@ -39,8 +41,10 @@ export const hotKeys: Model<HotKeys> = {
     waitForCopies: { mitigation: ['copy'] },
     cleanReads: { mitigation: ['copy'] },
     ttl: { mitigation: ['near-cache'] },
+    processes: { mitigation: ['coalesce', 'near-cache'] },
   },
-  checkParams: ({ upstream, cleanReads, waitForCopies }) => [
+  checkParams: ({ upstream, cleanReads, waitForCopies, copies }, groupsOf) => [
+    withinGroup('copies', copies, nodesIn(groupsOf('upstream')), 'the number of shards'),
     upstream.length === 0 && {
       param: 'upstream',
       problem: 'a node group that uses the model partitioning/shard',

@@ -18,6 +18,7 @@
  * specification (slots, MOVED); C. Clark et al., NSDI 2005 (pre-copy); C. Lee et al., "RIFL", SOSP 2015 (completion
  * records move with the data).
  */
+
 import {
   type Demand,
   type Duration,
@@ -33,6 +34,7 @@ import { withEngine } from '../kit/engine/store.js';
 import { noWrites, startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { replayResources } from '../kit/replay.js';
+import { withinGroup } from '../kit/rule.js';
 import { connected, executed, replayed, written } from '../kit/store-demand.js';
 import { firstConfig, memberCount } from './sharded-store/assignment.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
@@ -72,7 +74,21 @@ const withoutEngine = withCapacityParams<ShardedStore>({
   measures,
   rules: RULES,
   appliesWhen: { virtualNodes: { partitioner: ['ring', 'bounded', 'ketama'] } },
-  checkParams: ({ moveRate, heartbeat, nodeTimeout }) => [
+  checkParams: (
+    { moveRate, heartbeat, nodeTimeout, ...p },
+    _groupsOf,
+    _changesSize,
+    _duration,
+    nodes = Infinity,
+  ) => [
+    ...(['replicas', 'initialMembers'] as const).map((param) =>
+      withinGroup(
+        param,
+        p[param],
+        memberCount(nodes, { initialMembers: 0 }),
+        'the number of nodes that store data',
+      ),
+    ),
     moveRate <= 0 && { param: 'moveRate', problem: 'a bandwidth above 0, so that copies can finish' },
     nodeTimeout < 2 * heartbeat && {
       param: 'nodeTimeout',

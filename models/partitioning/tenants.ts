@@ -6,6 +6,7 @@
  * tenants that have no other workers. The assignment is random in each run, so that the share of affected tenants can
  * be compared with its theoretical probability. A worker can be any stateless model that responds to requests.
  */
+
 import {
   type Context,
   change,
@@ -19,6 +20,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
+import { nodesIn, withinGroup } from '../kit/rule.js';
 import { measureAffected, measures, type Odds, oddsOf, type TenantStats } from './tenants/harm.js';
 
 const definitions = {
@@ -72,7 +74,8 @@ export const tenants: Model<Tenants> = {
   params,
   callees: ['named'],
   measures,
-  checkParams: ({ upstream }) => [
+  checkParams: ({ upstream, workersPerTenant }, groupsOf) => [
+    withinGroup('workersPerTenant', workersPerTenant, nodesIn(groupsOf('upstream')), 'the number of workers'),
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
   ],
   init(_durable, ctx) {

@@ -4,6 +4,7 @@
  * Responses pass through the dispatcher, so it knows how many requests are outstanding at each server. All balancing is
  * done by `ctx.forward`, which any model can use.
  */
+
 import {
   change,
   choice,
@@ -16,6 +17,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
+import { nodesIn, withinGroup } from '../kit/rule.js';
 
 const definitions = {
   upstream: shared.upstream(),
@@ -62,7 +64,9 @@ export const dispatcher = defineModel({
   traits: [forwards({ to: ['upstream'] }), scalable(true)],
   callees: ['named'],
   appliesWhen: { choices: { balance: ['power-of-d', 'redundant'] }, cancel: { balance: ['redundant'] } },
-  checkParams: ({ upstream, balance, choices }) => [
+  checkParams: ({ upstream, balance, choices }, groupsOf) => [
+    balance === 'redundant' &&
+      withinGroup('choices', choices, nodesIn(groupsOf('upstream')), 'the number of upstream nodes'),
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
     balance === 'redundant' &&
       choices < 2 && {

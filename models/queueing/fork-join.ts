@@ -22,7 +22,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { callOneOf } from '../kit/routing-demand.js';
-import { rule } from '../kit/rule.js';
+import { nodesIn, rule, withinGroup } from '../kit/rule.js';
 
 const definitions = {
   upstream: shared.upstream('The nodes of these groups are the leaf servers, to which each request fans out'),
@@ -97,7 +97,10 @@ export const forkJoin = defineModel({
   params,
   traits: [scalable(true)],
   callees: ['named'],
-  checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }) => [
+  checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }, groupsOf) => [
+    withinGroup('fanOut', fanOut, nodesIn(groupsOf('upstream')), 'the number of leaf servers'),
+    fanOut === 0 &&
+      withinGroup('quorum', quorum, nodesIn(groupsOf('upstream')), 'the number of leaf servers'),
     rule(
       hedgeAfter < Infinity && hedgeAfter >= timeout,
       'hedgeAfter',

@@ -4,7 +4,7 @@
  */
 import { type Context, forwards, type Model, nameService } from '../../src/model/index.js';
 import { routedDemand } from './routing/demand.js';
-import { checkParams, routingParams } from './routing/params.js';
+import { appliesWhen, checkParams, routingParams } from './routing/params.js';
 import { createState, handlers, type Routing, route, type State } from './routing/record.js';
 
 export const anycast: Model<Routing> = {
@@ -17,6 +17,7 @@ export const anycast: Model<Routing> = {
   params: routingParams('latency'),
   follows: ['upstream'],
   callees: ['named'],
+  appliesWhen,
   checkParams,
   traits: [
     forwards({ to: ['upstream'] }),

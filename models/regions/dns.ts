@@ -11,7 +11,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { routedDemand } from './routing/demand.js';
-import { checkParams, routingParams } from './routing/params.js';
+import { appliesWhen, checkParams, routingParams } from './routing/params.js';
 import { createState, handlers, type Routing, route, type State, type Target } from './routing/record.js';
 
 const GDNSD = 'gdnsd@3.8';
@@ -48,6 +48,7 @@ export const dns: Model<Dns> = {
   follows: ['upstream'],
   callees: ['named'],
   like: { [GDNSD]: { check: 'request', checkTimeout: '5s', fall: 10, rise: 20, allDown: 'first' } },
+  appliesWhen,
   checkParams,
   traits: [
     forwards({ to: ['upstream'] }),

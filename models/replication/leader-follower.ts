@@ -23,6 +23,7 @@ import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-
 import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { acksWithinGroup } from '../kit/rule.js';
 import { acksOf, leaderDemand } from '../kit/store-demand.js';
 
 const HEARTBEAT_BYTES = 64;
@@ -53,7 +54,8 @@ const store: Model<LeaderFollower> = {
     electionTimeout: { detector: ['timeout'] },
     phiThreshold: { detector: ['phi'] },
   },
-  checkParams: ({ replication, heartbeat, syncTimeout }) => [
+  checkParams: ({ replication, acks, heartbeat, syncTimeout }, _groupsOf, _changesSize, _duration, nodes) => [
+    acksWithinGroup({ replication, acks }, nodes),
     replication === 'sync' &&
       heartbeat >= syncTimeout && { param: 'heartbeat', problem: 'an interval shorter than syncTimeout' },
   ],

@@ -16,6 +16,7 @@ import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
 import { replayResources } from '../kit/replay.js';
+import { withinGroup } from '../kit/rule.js';
 import { connected, executed, replayed, written } from '../kit/store-demand.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
@@ -55,7 +56,16 @@ const withoutEngine = withCapacityParams<Leaderless>({
   rules: RULES,
   resources: replayResources,
   appliesWhen: { context: { conflicts: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
-  checkParams: ({ replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff }) => [
+  checkParams: (
+    { replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff },
+    _groupsOf,
+    _changesSize,
+    _duration,
+    nodes,
+  ) => [
+    withinGroup('replicas', replicas, nodes, 'the number of nodes'),
+    (replicas === 0 || r <= replicas) && withinGroup('r', r, nodes, 'the number of nodes'),
+    (replicas === 0 || w <= replicas) && withinGroup('w', w, nodes, 'the number of nodes'),
     replicas > 0 && r > replicas && { param: 'r', problem: `at most the number of replicas (${replicas})` },
     replicas > 0 && w > replicas && { param: 'w', problem: `at most the number of replicas (${replicas})` },
     replicaTimeout >= timeout && {

@@ -110,7 +110,11 @@ export const saga: Model<Coordinator> = {
     'parallel steps, branches, failover (the sagas of a crashed node wait for its restart), truncation of the log',
   params,
   callees: ['named', 'peers'],
-  appliesWhen: { events: { style: ['choreographed'] }, stepDeadline: { style: ['orchestrated'] } },
+  appliesWhen: {
+    events: { style: ['choreographed'] },
+    stepDeadline: { style: ['orchestrated'] },
+    onKeyConflict: { reusedKeys: { above: 0 } },
+  },
   checkParams: ({ steps, pivot, style }, groupsOf) => [
     steps.length === 0 && {
       param: 'steps',

@@ -5,6 +5,7 @@
  * runs at one shard is called a branch. Locks and uncommitted writes are kept in the leader's memory. Only prepare
  * records and decisions are written to the shard's log.
  */
+
 import {
   demand,
   type Model,
@@ -18,6 +19,7 @@ import { CAPACITY_APPLIES, capacityResources, servesItemsAt, takeConnection } fr
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
+import { withinGroup } from '../kit/rule.js';
 import { connected, transacted } from '../kit/store-demand.js';
 import { apply, copyOf, type Data, emptyData, type LogRecord } from '../kit/transactions/data.js';
 import { continueWork, engineHandlers, logged, newLeader, resign } from '../kit/transactions/leader.js';
@@ -53,8 +55,17 @@ export const store: Model<Store> = {
   appliesWhen: {
     ...CAPACITY_APPLIES,
     conflicts: { isolation: ['snapshot-isolation', 'serializable-snapshot'] },
+    electionTimeout: { replicas: { above: 1 } },
+    heartbeat: { replicas: { above: 1 } },
   },
-  checkParams: ({ isolation, conflicts, backoff, heartbeat, waitTimeout }) => [
+  checkParams: (
+    { isolation, conflicts, backoff, heartbeat, waitTimeout, replicas },
+    _groupsOf,
+    _changesSize,
+    _duration,
+    nodes,
+  ) => [
+    withinGroup('replicas', replicas, nodes, 'the number of nodes'),
     isolation === 'serializable-snapshot' &&
       conflicts === 'ignored' && {
         param: 'conflicts',

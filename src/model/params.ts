@@ -95,6 +95,8 @@ export interface ParamProblem<Name extends string = string> {
   readonly param: Name;
   readonly problem: string;
   readonly causes?: readonly string[];
+  /** A valid value that replaces the default. The problem is then an error only if the scenario sets `param`. */
+  readonly fitted?: number | boolean;
 }
 
 /** The default maximum of a count parameter. */

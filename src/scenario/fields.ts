@@ -20,6 +20,7 @@ import { versionFields } from '../sim/deployments/defects.js';
 import { lifecycleFields } from '../sim/deployments/lifecycle.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
+import type { Changes, Ignored } from './changes.js';
 import { parseWarmUp } from './expression/warm-up.js';
 import { huntFields } from './hunt-fields.js';
 
@@ -339,10 +340,10 @@ export const allFields = (outside: Outside) => ({
 export type AllFields = ReturnType<typeof allFields>;
 
 /** The parse context of a scenario file, including the field definitions. */
-export interface ScenarioContext extends PlacedContext {
+export interface ScenarioContext extends PlacedContext, Changes {
   readonly fields: AllFields;
-  /** The paths that settings, the sweep or the hunt change. */
-  readonly varied: readonly string[];
+  /** Collects the settings that are accepted without effect. */
+  readonly ignored: Ignored[];
   /** The duration of the run in ns, once it has been read. */
   readonly duration?: number | undefined;
 }

@@ -23,6 +23,7 @@ import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
+import { changesIn, type Ignored } from './changes.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
@@ -36,14 +37,21 @@ import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
 import { checkEmptyKeyClasses, checkKeyClassNames } from './read/key-classes.js';
 import { readNetwork } from './read/network.js';
-import { variedPaths } from './read/no-effect.js';
 import { readNodes, type Sketch, sketchGroups } from './read/nodes.js';
 import { readTrafficPrices } from './read/price.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
 import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
-import { applySettings, groupPathHints, type Placed, put, type Setting, textIn } from './settings.js';
+import {
+  applySettings,
+  groupPathHints,
+  type Placed,
+  put,
+  type Setting,
+  settingText,
+  textIn,
+} from './settings.js';
 import { dailyIn, onOneClock, varies } from './time-of-day.js';
 import { currentPath, type FormerName, upgrade } from './upgrade.js';
 
@@ -77,6 +85,8 @@ export type ParseResult =
       readonly sweep: readonly SweptPath[];
       /** The file's `hunt`, with defaults. */
       readonly hunt: Hunting;
+      /** The settings that were accepted although they have no effect. */
+      readonly ignored: readonly Ignored[];
       /** Uses of deprecated names, sorted by position. */
       readonly warnings: readonly Warning[];
     }
@@ -102,15 +112,21 @@ export function parseScenario(
     const problems = document.problems.map((problem) => ({ ...problem, path: '' }));
     return { ok: false, problems: located(text, [], file, problems) };
   }
-  const { root, problems, placed } = applySettings(document.root, settings, text.length);
+  const { root, problems, placed, replaced } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const current = upgrade(root, options.renames ?? [], options.models);
   const found = [...current.problems];
-  const varied = variedPaths(document.root, settings).concat(variedPaths(root, []), options.varied ?? []);
+  const ignored: Ignored[] = replaced.map(({ setting, by }) => ({
+    path: setting.path,
+    warning: `${settingText(setting)} has no effect, because the later ${settingText(by)} replaces it`,
+  }));
   const context = {
     ...createParseContext(outside, found),
     fields,
-    varied: varied.map((path) => currentPathIn(root, path, options)),
+    ...changesIn([document.root, root], settings, options.varied ?? [], (path) =>
+      currentPathIn(root, path, options),
+    ),
+    ignored,
     used: [...current.used],
   };
   const scenario = readScenario(context, current.root, options);
@@ -126,7 +142,7 @@ export function parseScenario(
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0)
     return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, found)) };
-  return { ok: true, scenario, sweep, hunt, warnings: warningsOf(text, placed, file, context.used) };
+  return { ok: true, scenario, sweep, hunt, ignored, warnings: warningsOf(text, placed, file, context.used) };
 }
 
 /** A parse context that also collects the deprecated names used in the values of `sweep` and `hunt.vary`. */
@@ -186,7 +202,7 @@ function readWith(
   context.used.push(...current.used);
   const problems = [...current.problems];
   const scenario = readScenario(
-    { ...context, ...createParseContext(context, problems) },
+    { ...context, ...createParseContext(context, problems), ignored: [] },
     current.root,
     options,
   );

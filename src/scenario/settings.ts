@@ -25,6 +25,8 @@ export interface Setting {
   readonly before?: string;
   /** Whether to take the value as a string without parsing it. Messages then show `before` and the value, but no path. */
   readonly literal?: boolean;
+  /** Set if the user states the value, which must then have an effect. An experiment may set values that have none. */
+  readonly isStated?: boolean;
 }
 
 export interface SettingProblem extends FoundProblem {
@@ -41,6 +43,8 @@ export interface Applied {
   readonly root: Node;
   readonly problems: readonly SettingProblem[];
   readonly placed: readonly Placed[];
+  /** The stated settings that a later stated setting replaces with another value. */
+  readonly replaced: readonly { readonly setting: Setting; readonly by: Setting }[];
 }
 
 /** Maximum number of settings. */
@@ -57,6 +61,8 @@ export function applySettings(root: Node, settings: readonly Setting[], length: 
   const placed: Placed[] = [];
   let offset = length + 1;
   let changed = root;
+  const stated: Setting[] = [];
+  const replaced: Applied['replaced'][number][] = [];
   for (const setting of settings.slice(0, MOST_SETTINGS)) {
     const text = settingText(setting);
     placed.push({ text, offset });
@@ -65,11 +71,24 @@ export function applySettings(root: Node, settings: readonly Setting[], length: 
     const value = setting.literal ? literal(setting.value, valueOffset) : readValue(setting, valueOffset);
     const result = Array.isArray(value) ? value : put(changed, setting.path, value, keyOffset);
     if (Array.isArray(result)) problems.push(...result);
-    else changed = result;
+    else {
+      if (setting.isStated) {
+        for (const earlier of stated)
+          if (replaces(setting, earlier, changed, result)) replaced.push({ setting: earlier, by: setting });
+        stated.push(setting);
+      }
+      changed = result;
+    }
     offset += text.length + 1;
   }
-  return { root: changed, problems, placed };
+  return { root: changed, problems, placed, replaced };
 }
+
+/** Whether `later`, which turns `before` into `after`, discards the single value that `earlier` has set. */
+const replaces = (later: Setting, earlier: Setting, before: Node, after: Node): boolean =>
+  nodeIn(before, earlier.path)?.kind === 'scalar' &&
+  nodeIn(before, earlier.path)?.offset !== nodeIn(after, earlier.path)?.offset &&
+  later.value !== earlier.value;
 
 /** Parses a setting's value as a YAML document that starts at `offset`. Returns the problems if it is invalid. */
 function readValue({ path, value }: Setting, offset: number): Node | SettingProblem[] {

@@ -1,6 +1,8 @@
 /** The interface for loading a scenario file and its models. A file can be reloaded with different settings. */
+
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
+import type { Ignored } from './changes.js';
 import type { Copies } from './places/stacks.js';
 import type { SweptPath } from './read/sweep.js';
 import type { Rename } from './rename.js';
@@ -42,6 +44,8 @@ export interface LoadedScenario {
   readonly sweep: readonly SweptPath[];
   /** The settings under `hunt`. */
   readonly hunting: Hunting;
+  /** The settings that were accepted although they have no effect. */
+  readonly ignored?: readonly Ignored[];
 }
 
 /** A scenario file that can be loaded repeatedly with different settings. */

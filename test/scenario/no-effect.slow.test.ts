@@ -12,7 +12,7 @@ ${rest}`;
 
 const serving = (model: string, params: string, rest = '') => `duration: 1s
 nodes:
-  it: { model: ${model}, params: { ${params} } }
+  it: { model: ${model}, count: 3, params: { ${params} } }
   api: { model: service }
   db: { model: transactions/store }
   task: { model: transactions/task }
@@ -69,6 +69,10 @@ test.each([
   ['traffic/gateway', 'storeTimeout', 'upstream: api, storeTimeout: 1s', 'limiterStore: counters'],
   ['messaging/queue', 'overflow', 'overflow: drop-head', 'queueLimit: 0'],
   ['replication/leader-follower', 'acks', 'acks: 2', 'replication: semi-sync'],
+  ['traffic/load-balancer', 'priorityOffset', 'upstream: api, priorityOffset: 1ms', 'maxConnections: 1'],
+  ['partitioning/hot-keys', 'processes', 'upstream: api, processes: 2', 'mitigation: coalesce'],
+  ['transactions/store', 'heartbeat', 'heartbeat: 10ms', 'replicas: 3'],
+  ['transactions/saga', 'onKeyConflict', 'steps: task, onKeyConflict: replay', 'reusedKeys: 1%'],
 ])('%s: %s has no effect in { %s } without { %s }', (model, param, params, needed) => {
   expect(pathsOf(serving(model, params))).toEqual([`nodes.it.params.${param}`]);
   expect(pathsOf(serving(model, `${params}, ${needed}`))).toEqual([]);
@@ -122,6 +126,9 @@ describe.each([
   ['service', 'discipline: lifo, threads: 2', 'queueLimit', '1', '0'],
   ['caching/cache', 'capacity: 5', 'memory', '0B', '1MB'],
   ['queueing/fork-join', 'hedgeAfter: 1s, upstream: api', 'timeout', '2s', '1s'],
+  ['regions/dns', 'fall: 5, upstream: api', 'check', 'connect', 'none'],
+  ['streaming/log', 'idempotence: true', 'requiredAcks', 'all', '1'],
+  ['messaging/queue', 'preVote: false', 'replication', 'raft', 'mirrors'],
   ['messaging/queue', 'backoffFactor: 2', 'backoff', '1s', '0s'],
   ['messaging/queue', 'prefetch: 5', 'ack', 'manual', 'auto'],
   ['messaging/queue', 'maxDeliveries: 5', 'ack', 'manual', 'auto'],

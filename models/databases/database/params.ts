@@ -16,7 +16,7 @@ import { REPLICATION_CHANGES, params as replicationParams } from '../../kit/lead
 import { measures as replicationMeasures } from '../../kit/leader-follower/types.js';
 import { FASTER_FAILOVER, shared } from '../../kit/params.js';
 import { applyTime, REPLICATION_LAG } from '../../kit/replay.js';
-import { rule } from '../../kit/rule.js';
+import { acksWithinGroup, rule } from '../../kit/rule.js';
 import {
   conditionsOf,
   type Level,
@@ -138,7 +138,8 @@ export type Params = ParamsOf<typeof params>;
 
 const FAILOVER_MIN = 100_000_000;
 
-export const checkParams = (p: Params) => [
+export const checkParams = (p: Params, nodes: number | undefined) => [
+  acksWithinGroup(p, nodes),
   ...(['pollEvery', 'checkpointEvery', 'backoff', 'waitTimeout', 'backupEvery'] as const).map((param) =>
     rule(p[param] === 0, param, 'more than 0s'),
   ),

@@ -21,7 +21,7 @@ import {
   withoutBound,
   withoutWindow,
 } from '../../../src/plugin.js';
-import { brokerTrait } from '../contract.js';
+import { brokerTrait, pullerTrait } from '../contract.js';
 import {
   type DeliveryCheckOptions,
   type DeliveryName,
@@ -189,14 +189,16 @@ const ofStore = ({ name, model }: Group) =>
     hint: `for the lag of the replicas of ${name}, write p99(${name}.replication-lag) < 1s`,
   };
 
-function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Groups) {
+function misuse({ source }: DeliveryCheckOptions, { name, model }: Group, groups: Groups) {
   const nodes = namesOf(groups, 'nodes');
   if (source !== undefined && !nodes.includes(source))
     return { keyword: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };
   const isBroker = ({ model }: Group) => model === undefined || brokerTrait.of(model) !== undefined;
   const brokers = nodes.filter((each) => isBroker(groups.get(each)!));
   const names = (from: string, to: string) => groups.get(from)!.named?.()?.includes(to) ?? true;
-  if (brokers.some((each) => each === name || names(each, name) || names(name, each))) return undefined;
+  // A group that only publishes to a broker also names it.
+  const pulls = (broker: string) => pullerTrait.of(model) !== undefined && names(name, broker);
+  if (brokers.some((each) => each === name || names(each, name) || pulls(each))) return undefined;
   return {
     keyword: name,
     expected: SUBJECT,

@@ -396,6 +396,8 @@ const checkAcknowledgement = (p: Params) => [
   rule(p.ack === 'auto' && p.onFailure !== 'requeue', 'onFailure', NEEDS_ACK, 'ack'),
 ];
 
+const WITH_RAFT = { replication: ['raft'] };
+
 export const appliesWhen: AppliesWhen<typeof params> = {
   backoffMax: { backoff: { above: 0 } },
   checkEvery: { onTimeout: ['disconnect', 'stall'] },
@@ -403,4 +405,8 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   deduplicateBy: { deduplicate: { above: 0 } },
   overflow: { queueLimit: 'limited' },
   retryDeadLetters: { deadLetters: 'named' },
+  electionTimeout: WITH_RAFT,
+  electionAfterCrash: WITH_RAFT,
+  heartbeat: WITH_RAFT,
+  preVote: WITH_RAFT,
 };

@@ -32,7 +32,7 @@ const definitions = {
   ),
   replicas: shared.replicas(
     1,
-    'If there are fewer members than this, every member stores every key. If the group has a placement, the replicas of a slot are in different zones where possible',
+    'While there are fewer members than this, every member stores every key. If the group has a placement, the replicas of a slot are in different zones where possible',
   ),
   moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node copies its slots to new replicas'),
   chunk: count(

@@ -69,6 +69,15 @@ export const routingParams = (routing: 'failover' | 'latency') =>
 export type Params = ParamsOf<ReturnType<typeof routingParams>>;
 
 /** Here, `upstream` has one entry for each group. */
+const WITH_CHECKS = { check: ['connect', 'request'] };
+
+export const appliesWhen = {
+  checkInterval: WITH_CHECKS,
+  checkTimeout: WITH_CHECKS,
+  fall: WITH_CHECKS,
+  rise: WITH_CHECKS,
+};
+
 export const checkParams = (p: Params, groupsOf: (param: string) => readonly NamedGroup[]) => [
   rule(p.upstream.length === 0, 'upstream', 'at least one node group'),
   rule(

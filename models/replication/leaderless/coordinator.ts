@@ -9,14 +9,14 @@ import type { NodeId, Request } from '../../../src/model/index.js';
 import { successor } from '../../clocks/version-vector.js';
 import { enter, putNodes, respond, sendToNodes } from './operation.js';
 import { repairBeforeResponding, repairStaleReplicas } from './repair.js';
-import { preference, replicasOf } from './ring.js';
+import { preference } from './ring.js';
 import { lookUp, nextNumber } from './store.js';
 import type { Arrived, Ctx, Operation, Slot, State, Versions } from './types.js';
 import { mergeAll, rankOf, sameVersions, type Version } from './versions.js';
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   const { f, key = null } = request;
-  const problem = problemWith(request, ctx);
+  const problem = problemWith(request);
   if (problem !== undefined) ctx.fail(request, problem);
   else if (f === 'read') beginRead(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
   else {
@@ -27,16 +27,12 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
   }
 }
 
-function problemWith({ f }: Request, { params, members }: Ctx): string | undefined {
+function problemWith({ f }: Request): string | undefined {
   if (f === 'cas')
     return 'cas needs a total order of writes, which a leaderless store does not have; use consensus/raft';
   if (f !== 'read' && f !== 'write' && f !== 'delete')
     return `${f} is not supported; use read, write or delete`;
-  const most = Math.max(params.r, params.w);
-  const replicas = replicasOf(members.length, params.replicas);
-  return most > replicas
-    ? `${most} replicas must respond, but there are only ${replicas}; lower r or w`
-    : undefined;
+  return undefined;
 }
 
 type Requester = Pick<Operation, 'request' | 'probedAfter'>;

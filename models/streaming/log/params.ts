@@ -1,4 +1,5 @@
 /** The parameters of `streaming/log`. The defaults are those of Apache Kafka 4.0, unless a description says otherwise. */
+
 import {
   bandwidth,
   change,
@@ -15,6 +16,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { FASTER_DETECTION, shared } from '../../kit/params.js';
+import { withinGroup } from '../../kit/rule.js';
 import { GROUP_OPERATIONS } from '../coordinator/operations.js';
 
 const PARTITIONS_MAX = 10_000;
@@ -48,7 +50,7 @@ const definitions = {
   ),
   replicas: shared.replicas(
     3,
-    'This is the replication factor. A smaller group stores each partition on all its nodes',
+    'This is the replication factor. A smaller group lowers the default to its size',
   ),
   requiredAcks: choice(
     ['0', '1', 'all'],
@@ -147,15 +149,18 @@ export const checkParams: NonNullable<Model<{ params: typeof params; state: unkn
   _duration,
   nodes = Infinity,
 ) => [
-  given.minInsyncReplicas <= given.replicas &&
-    given.minInsyncReplicas > nodes && {
-      param: 'minInsyncReplicas',
-      problem: `at most the number of brokers (${nodes}), because no record could be committed otherwise`,
-    },
+  withinGroup('replicas', given.replicas, nodes, 'the number of brokers'),
   given.minInsyncReplicas > given.replicas && {
     param: 'minInsyncReplicas',
     problem: `at most replicas (${given.replicas}), because no record could be committed otherwise`,
   },
+  given.idempotence &&
+    given.requiredAcks !== 'all' && {
+      param: 'idempotence',
+      problem: 'false, because idempotence requires requiredAcks: all',
+      causes: ['requiredAcks'],
+      fitted: false,
+    },
   given.topics !== undefined &&
     given.partitions !== 1 && {
       param: 'partitions',

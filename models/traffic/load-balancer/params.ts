@@ -399,6 +399,7 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   keepAliveTimeout: { balancePer: ['connection', 'cookie'] },
   backups: { backup: 'named' },
   queueLimit: { maxConnections: 'limited', queueScope: ['common', 'per-server'] },
+  priorityOffset: { maxConnections: 'limited' },
   retryResets: { attempts: { above: 1 } },
   retryTimeouts: { attempts: { above: 1 } },
   retryErrors: { attempts: { above: 1 } },

@@ -15,8 +15,16 @@ export function settingOf(text: string, option = '--set'): Setting {
   throw new UsageError(`${option} takes a path and a value, such as nodes.db.count=3, not "${text}"`);
 }
 
+/** Parses the values that the user states with `--set`. Throws {@link UsageError}. */
 export const settingsOf = (texts: readonly string[] = []): readonly Setting[] =>
-  texts.map((text) => settingOf(text));
+  texts.map((text) => {
+    const setting = settingOf(text);
+    if (/^sweep($|[.[])/.test(setting.path))
+      throw new UsageError(
+        `--set ${setting.path} has no effect, because settings replace the file's sweep; set the swept path itself, as in --set nodes.db.count=3`,
+      );
+    return { ...setting, isStated: true };
+  });
 
 /** Parses `path=values`, each a list or a range. Throws {@link UsageError}. */
 export function sweptOf(texts: readonly string[]): readonly SweptPath[] {

@@ -107,10 +107,10 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
   source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
   // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
   let from = whole ? varied.from : lastValid(inside, varied.from, isValid);
-  while (whole && open && !isValid(from)) from++;
+  while (whole && from < to && !isValid(from)) from++;
   const note = () =>
     `The search began at ${textOf(varied, from)}, because ${textOf(varied, varied.from)} is not valid${whyInvalid(source, at(varied.from))}`;
-  const notes = open || from === varied.from ? [] : [note()];
+  const notes = (open && !whole) || from === varied.from ? [] : [note()];
   return { ...axisOf({ ...varied, from, to }, source.loadAgain(fixed).scenario.nodes), notes };
 }
 

@@ -23,7 +23,7 @@ import { problemOfFamily } from './family-problems.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
-import { printWarning } from './warnings.js';
+import { printNoEffect, printWarning } from './warnings.js';
 
 /** The maximum size of a scenario file. The parser has the same limit; checking it here avoids reading a huge file. */
 const MAX_SCENARIO_BYTES = 2 ** 20;
@@ -86,9 +86,10 @@ export function openScenario(file: string, warn: (warning: Warning) => void = pr
     }
     const parsed = parseScenario(text, options, prepared.get(families));
     if (!parsed.ok) throw new ScenarioError(parsed.problems, text);
-    const { scenario, sweep, hunt, warnings } = parsed;
+    const { scenario, sweep, hunt, warnings, ignored } = parsed;
     for (const warning of warnings) warn(warning);
-    return { scenario, models, modelFiles, sweep, hunting: hunt };
+    for (const { warning } of ignored) if (warning !== undefined) printNoEffect(file, warning);
+    return { scenario, models, modelFiles, sweep, hunting: hunt, ignored };
   };
   return {
     file,

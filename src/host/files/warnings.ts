@@ -1,4 +1,4 @@
-/** Prints deprecation warnings on stderr. A command may load a file many times, so each warning is printed once. */
+/** Prints warnings about a scenario file on stderr. A command may load a file many times, so each warning is printed once. */
 import { formatWarning, type Warning } from '../../scenario/rename.js';
 
 const printed = new Set<string>();
@@ -10,4 +10,11 @@ export function printWarning(warning: Warning): void {
   if (printed.has(warning.setting === undefined ? line : name)) return;
   printed.add(line).add(name);
   process.stderr.write(`${line}\n`);
+}
+
+/** Prints why a setting has no effect. */
+export function printNoEffect(file: string, reason: string): void {
+  const line = `${file}: warning: ${reason}.`;
+  if (!printed.has(line)) process.stderr.write(`${line}\n`);
+  printed.add(line);
 }

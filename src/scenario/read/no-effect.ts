@@ -2,13 +2,13 @@
  * Reports a written setting that has no effect because of other settings.
  *
  * This is not an error if an experiment varies one of the other settings. For example, a sweep over `attempts: [1, 3]`
- * needs `backoff` at only one of its points.
+ * needs `backoff` at only one of its points. `--set` is not such an experiment: what the user states with it must have
+ * an effect. It may leave a setting of the file without effect, which gives a warning.
  */
 import type { Node } from '../../language/document.js';
 import { isNull, received } from '../../language/section.js';
-import { settingsOf } from '../alternatives.js';
+import type { Changes } from '../changes.js';
 import type { ScenarioContext } from '../fields.js';
-import type { Setting } from '../settings.js';
 
 export interface NoEffect {
   /** What the setting needs to take effect, such as `stampede: xfetch`. */
@@ -25,31 +25,51 @@ export function reportNoEffect(
   path: string,
   { needs, hint, causes }: NoEffect,
 ): void {
-  if (node === undefined || isNull(node) || isCauseVaried(context, path, causes)) return;
+  if (node === undefined || isNull(node)) return;
   const expected = `${needs}; otherwise this setting has no effect`;
-  context.report(node, path, { expected, received: received(node), hint });
+  if (isTolerated(context, path, causes)) tolerate(context, path, causes, needs);
+  else context.report(node, path, { expected, received: received(node), hint });
 }
 
-/** Whether an experiment varies one of the `causes`. Varied paths that contain `path` itself are ignored. */
-export const isCauseVaried = (
-  { varied }: ScenarioContext,
+/** Whether the setting at `path` may be without effect, because something changes one of the `causes`. */
+export function isTolerated(changes: Changes, path: string, causes: readonly string[]): boolean {
+  const { varied, searched, hunted } = changes;
+  return changesCause(isStated(changes, path) ? [...searched, ...hunted] : varied, path, causes);
+}
+
+/** Records that a setting is accepted without effect. `expected` describes what would give it one. */
+export function tolerate(
+  context: ScenarioContext,
   path: string,
   causes: readonly string[],
-): boolean =>
-  varied.some(
+  expected: string,
+): void {
+  const isUsers = isStated(context, path) || changesCause(context.stated, path, causes);
+  const isWarned = isUsers && !changesCause(context.searched, path, causes);
+  context.ignored.push({
+    path,
+    warning: isWarned ? `${path} has no effect; expected ${expected}` : undefined,
+  });
+}
+
+/** A parameter that was reset to its default counts as changed by whatever changed its `causes`. */
+export function afterReset(
+  context: ScenarioContext,
+  path: string,
+  causes: readonly string[],
+): ScenarioContext {
+  const passedOn = (paths: readonly string[]) =>
+    changesCause(paths, path, causes) ? [...paths, path] : paths;
+  const { varied, searched, hunted } = context;
+  return { ...context, varied: [...varied, path], searched: passedOn(searched), hunted: passedOn(hunted) };
+}
+
+const isStated = ({ stated }: Changes, path: string): boolean => stated.some((each) => contains(each, path));
+
+/** Changed paths that contain `path` itself are ignored. */
+const changesCause = (changed: readonly string[], path: string, causes: readonly string[]): boolean =>
+  changed.some(
     (each) => !contains(each, path) && causes.some((cause) => contains(each, cause) || contains(cause, each)),
   );
 
 const contains = (outer: string, path: string): boolean => path === outer || path.startsWith(`${outer}.`);
-
-/** Returns every path that a setting, `sweep`, a named alternative or `hunt.vary` changes. */
-export function variedPaths(root: Node, settings: readonly Setting[]): readonly string[] {
-  const below = (entries: ReturnType<typeof settingsOf>, name: string) =>
-    entries.flatMap(({ key, value }) => (key === name ? settingsOf(value) : []));
-  const sweep = below(settingsOf(root), 'sweep');
-  const alternatives = sweep
-    .flatMap(({ value }) => settingsOf(value))
-    .flatMap(({ value }) => settingsOf(value));
-  const listed = [...sweep, ...alternatives, ...below(below(settingsOf(root), 'hunt'), 'vary')];
-  return [...settings.map(({ path }) => path), ...listed.map(({ key }) => key)];
-}

@@ -36,7 +36,7 @@ import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
 import type { ScenarioContext } from '../fields.js';
 import type { ParamSetting } from '../scenario.js';
-import { isCauseVaried, reportNoEffect } from './no-effect.js';
+import { afterReset, isTolerated, reportNoEffect, tolerate } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 import { NO_STRUCTURE, readStructured } from './params/structured.js';
 
@@ -93,36 +93,71 @@ export function readParams(
     if (setting === undefined) isValid = false;
     else settings[name] = setting;
   }
-  if (!isValid) return undefined;
+  return isValid ? reconciled(context, settings, { model, groups, own, given, path, at }) : undefined;
+}
+
+interface Written {
+  readonly model: AnyModel;
+  readonly groups: Groups;
+  readonly own: string;
+  readonly given: ReadonlyMap<string, { readonly value: Node }>;
+  readonly path: string;
+  readonly at: number;
+}
+
+/** Checks the parameters against each other, and adapts defaults. Returns `undefined` after an error. */
+function reconciled(
+  context: ScenarioContext,
+  settings: Record<string, ParamSetting>,
+  { model, groups, own, given, path, at }: Written,
+): Settings | undefined {
+  const spec: ParamsSpec = model.params;
+  const isStated = (param: string) => given.has(param) && !isNull(given.get(param)!.value);
   const named = [...groups.values()].map((group) => ({
     ...group,
     known: { isQueue: enqueues.of(group.model) === true, operations: group.operations, model: group.model },
   }));
+  const problemsOf = () => settingProblems(model, settings, own, named, context.duration);
+  let problems = problemsOf();
+  const fitted = fittedValues(problems.filter(({ param }) => !isStated(param)));
+  if (Object.keys(fitted).length > 0) {
+    Object.assign(settings, fitted);
+    problems = problemsOf();
+  }
   const pathsOf = (causes: readonly string[]) => [...causes, 'like'].map((name) => join(path, name));
   // If a parameter conflicts with another one, reset it to its default in two cases: the user did not set it, or an
-  // experiment varies the other parameter. A reset parameter counts as varied, so its dependants can be reset too.
-  const reset: string[] = [];
-  const after = () => ({ ...context, varied: [...context.varied, ...reset] });
+  // experiment varies the other parameter.
+  const reset = new Set<string>();
+  let current = context;
   const canReset = ({ param, causes }: ParamProblem) =>
     causes !== undefined &&
-    !reset.includes(join(path, param)) &&
-    (!given.has(param) || isCauseVaried(after(), join(path, param), pathsOf(causes)));
-  let problems = settingProblems(model, settings, own, named, context.duration);
+    !reset.has(param) &&
+    (!given.has(param) || isTolerated(current, join(path, param), pathsOf(causes)));
   for (let next = problems.find(canReset); next !== undefined; next = problems.find(canReset)) {
-    settings[next.param] = defaultOf(spec[next.param]!, context, groups)!;
-    reset.push(join(path, next.param));
-    problems = settingProblems(model, settings, own, named, context.duration);
+    const { param, problem } = next;
+    const causes = pathsOf(next.causes!);
+    if (isStated(param)) tolerate(current, join(path, param), causes, problem);
+    settings[param] = next.fitted ?? defaultOf(spec[param]!, context, groups)!;
+    reset.add(param);
+    current = afterReset(current, join(path, param), causes);
+    problems = problemsOf();
   }
   reportProblems(context, problems, given, path, at);
   if (problems.length > 0) return undefined;
   for (const { param, needs, causes, hint } of unusedParams(model, settings))
-    reportNoEffect(after(), given.get(param)?.value, join(path, param), {
+    reportNoEffect(current, given.get(param)?.value, join(path, param), {
       needs,
       hint,
       causes: pathsOf(causes),
     });
   return settings;
 }
+
+/** The values that would resolve these problems, for those that have one. */
+export const fittedValues = (problems: readonly ParamProblem[]): Settings =>
+  Object.fromEntries(
+    problems.flatMap(({ param, fitted }) => (fitted === undefined ? [] : [[param, fitted]])),
+  );
 
 /** Adds the version to a name, as in `nginx@1.22` for `nginx`. Other names are returned unchanged. */
 const withVersion = (word: string, options: readonly string[]): string =>

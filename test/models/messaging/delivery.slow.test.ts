@@ -145,6 +145,11 @@ test.each<[string, Settings, string]>([
   ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'add a node group with a broker model'],
   ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'is not a broker'],
   ['designs/notifications.yaml', { expect: '[ at-least-once(mail-provider) ]' }, 'no broker delivers to'],
+  [
+    'messaging/outbox.yaml',
+    { 'nodes.shop.params.operations': '[ publish orders ]', expect: '[ at-least-once(shop) ]' },
+    'no broker delivers to',
+  ],
   ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
 ])('%s with %j is refused: %s', (file, settings, problem) => {
   expect(JSON.stringify(load(file, settings))).toContain(problem);

@@ -75,10 +75,6 @@ describe('responses', () => {
     },
   );
 
-  test('an impossible quorum is refused', () => {
-    expect(run({ count: 2, params: 'replicas: 0, r: 3' }).operations[0]!.error).toContain('there are only 2');
-  });
-
   test('a read returns what was written, and nothing once it is deleted', () => {
     const { operations } = run({ operations: '{ read: 60%, write: 20%, delete: 20% }', rate: '20/s' });
     const reads = operations.filter(({ f }) => f === 'read');

@@ -5,7 +5,7 @@
 
 import { formatCount } from '../../../analysis/format.js';
 import type { AnyModel } from '../../../model/model.js';
-import { defaultSettings, settingProblems } from '../../../scenario/read/params.js';
+import { defaultSettings, fittedValues, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { changedParams } from './measure.js';
 import { hasNamedNodes, isSound, withNodes, withoutGroups } from './parts.js';
@@ -29,10 +29,20 @@ export function* fewerNodes(scenario: Scenario, models: Models): Iterable<Shrink
       if (named === undefined || addressed.some(({ to }) => Math.max(...to) > fewer)) continue;
       const renamed = renumbered(scenario, name, named);
       const what = `${name}: ${formatCount(fewer, 'node')}, not ${count}`;
-      const smaller = withNodes(renamed, { ...group, count: fewer }, models);
+      const smaller = fitted(withNodes(renamed, { ...group, count: fewer }, models), models);
       if (isSound(smaller, models)) yield { scenario: smaller, what };
     }
   }
+}
+
+/** Lowers the replica counts and quorums that the groups can no longer meet. */
+function fitted(scenario: Scenario, models: Models): Scenario {
+  const nodes = scenario.nodes.map((group) => {
+    const model = models.get(group.model);
+    const problems = model ? settingProblems(model, group.params, group.name, scenario.nodes) : [];
+    return { ...group, params: { ...group.params, ...fittedValues(problems) } };
+  });
+  return { ...scenario, nodes };
 }
 
 /**
@@ -65,7 +75,8 @@ function* simplificationsOf(
   yield [{ ...group, clock: { ...clock, offset: ZERO } }, 'no clock offset'];
   yield [{ ...group, clock: { ...clock, drift: ZERO } }, 'no clock drift'];
   if (model === undefined) return;
-  const defaults = defaultSettings(model);
+  const declared = defaultSettings(model);
+  const defaults = { ...declared, ...fittedValues(settingProblems(model, declared, group.name, nodes)) };
   const names = changedParams(group, defaults);
   const sound = (settings: NodeGroup['params']) =>
     settingProblems(model, settings, group.name, nodes).length === 0;

@@ -74,11 +74,16 @@ export async function planSweep(
   const parameters = parametersOf(swept, scenario.nodes);
   const parse = async (index: number): Promise<PlannedPoint> => {
     const at = placeOf(swept, index);
-    const settings = swept.map(({ path, values }, i) => ({ path, value: values[at[i]!]! }));
+    const settings = swept.map(({ path, values }, i) => ({
+      path,
+      value: values[at[i]!]!,
+      ...(values.length === 1 && given.includes(swept[i]!) && { isStated: true }),
+    }));
     return { at, settings, loaded: await source.load(settings) };
   };
   const parsed = new Map<number, PlannedPoint>();
   for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
+  refuseIneffective(file, given, [...parsed.values()]);
   const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = request;
   const seeds = seedsRequested(request, scenario);
@@ -94,6 +99,15 @@ export function combined(sweep: readonly SweptPath[], given: readonly SweptPath[
   if (given.some(({ values }) => values.length > 1)) return given;
   const kept = sweep.map((own) => given.find(({ path }) => path === own.path) ?? own);
   return [...kept, ...given.filter((each) => !kept.includes(each))];
+}
+
+/** A value may have no effect at some points, but a path from the command line must have one somewhere. */
+function refuseIneffective(file: string, given: readonly SweptPath[], points: readonly PlannedPoint[]): void {
+  for (const { path } of given)
+    if (points.every(({ loaded }) => loaded.ignored?.some((each) => each.path === path)))
+      throw new UsageError(
+        `${file}: --set ${path} has no effect at any point of the sweep; foretell run with one of its values names the setting that it needs`,
+      );
 }
 
 /** Checks each value alone, so that a wrong one is reported once and not for every point. */

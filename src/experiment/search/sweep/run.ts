@@ -18,7 +18,7 @@ import { POINTS_HELD } from './grid.js';
 import type { PlannedPoint, SweepPlan } from './plan.js';
 import { createPointRuns, type PointRuns } from './point.js';
 
-interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'> {}
+interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'>, Pick<PlannedPoint['loaded'], 'ignored'> {}
 
 /** The completed points, including those from before `--resume`. Iterates in the order of the grid. */
 export interface PointStore extends Iterable<SweepPoint> {
@@ -56,8 +56,10 @@ async function runPoints(
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
-  const collect = ({ scenario, models, settings }: GridPoint): PointRuns => {
-    const flags = { settings: settings.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
+  const collect = ({ scenario, models, settings, ignored }: GridPoint): PointRuns => {
+    // `foretell run` would refuse a value that has no effect at this point.
+    const effective = settings.filter(({ path }) => !ignored?.some((each) => each.path === path));
+    const flags = { settings: effective.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
     const replay = (seed: string) => runCommand(file, seed, 1, flags);
     const theory = theoryOf(scenario, models, ROW_QUANTILES);
     return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });

@@ -1,0 +1,46 @@
+/** Which paths of a scenario file the user and the experiments change. */
+import type { Node } from '../language/document.js';
+import { settingsOf } from './alternatives.js';
+import type { Setting } from './settings.js';
+
+/** The paths that something changes after the file was written. */
+export interface Changes {
+  /** Every path that a setting, `sweep`, a named alternative or `hunt.vary` changes. */
+  readonly varied: readonly string[];
+  /** The paths that the user has set on the command line. */
+  readonly stated: readonly string[];
+  /** The paths that the current experiment has set. */
+  readonly searched: readonly string[];
+  /** The paths under `hunt.vary`. A hunt sets them only after it has read the file with the user's settings. */
+  readonly hunted: readonly string[];
+}
+
+/** A written setting that has no effect, and is accepted all the same. */
+export interface Ignored {
+  readonly path: string;
+  /** What to tell the user, if it is the user's own setting that has this consequence. */
+  readonly warning: string | undefined;
+}
+
+/** Finds the changed paths. `roots` holds the document before and after the settings. `edited` were changed in its text. */
+export function changesIn(
+  roots: readonly Node[],
+  settings: readonly Setting[],
+  edited: readonly string[],
+  currentPath: (path: string) => string,
+): Changes {
+  const below = (entries: ReturnType<typeof settingsOf>, name: string) =>
+    entries.flatMap(({ key, value }) => (key === name ? settingsOf(value) : []));
+  const keysOf = (entries: ReturnType<typeof settingsOf>) => entries.map(({ key }) => currentPath(key));
+  const top = roots.flatMap((root) => settingsOf(root));
+  const sweep = below(top, 'sweep');
+  const alternativesIn = (entries: typeof sweep) =>
+    entries.flatMap(({ value }) => settingsOf(value)).flatMap(({ value }) => settingsOf(value));
+  const stated = settings.flatMap(({ path, isStated }) => (isStated ? currentPath(path) : []));
+  const set = settings.flatMap(({ path, isStated }) => (isStated ? [] : path));
+  const chosen = alternativesIn(sweep.filter(({ key }) => set.includes(key)));
+  const searched = [...[...set, ...edited].map(currentPath), ...keysOf(chosen)];
+  const hunted = keysOf(below(below(top, 'hunt'), 'vary'));
+  const varied = [...stated, ...searched, ...hunted, ...keysOf([...sweep, ...alternativesIn(sweep)])];
+  return { varied, stated, searched, hunted };
+}
