@@ -30,7 +30,7 @@ interface Candidate extends Place {
   readonly node: NodeGroup;
   /** The names of all node groups. */
   readonly groups: readonly string[];
-  /** The paths that the file or its sweep states, each followed by a dot. */
+  /** The paths that the file states, each followed by a dot. */
   readonly stated: readonly string[];
   /** The values of the file's sweep, by path. */
   readonly swept: ReadonlyMap<string, readonly string[]>;
@@ -80,19 +80,20 @@ function candidatesIn(models: Models, file: string): readonly Candidate[] {
     const { nodes, duration } = parsed.scenario;
     const set = Object.entries(settings).map(([path, value]) => ({ path, value }));
     const values = valuesIn(readOrUndefined(file)!, set);
-    const stated = [...values.map(({ path }) => path), ...swept.keys()].map((path) => `${path}.`);
+    const stated = values.map(({ path }) => `${path}.`);
     const cost = duration * nodes.reduce((sum, { count }) => sum + count, 0);
     const groups = nodes.map(({ name }) => name);
     return nodes.map((node) => ({ file, group: node.name, settings, node, groups, stated, swept, cost }));
   });
 }
 
-/** A scenario that states a parameter probably depends on it. Among equals, the cheapest comes first. */
+/** A scenario that sweeps or states a parameter probably depends on it. Among equals, the cheapest comes first. */
 function ranked(candidates: readonly Candidate[], parameter: Parameter): readonly Candidate[] {
   const rank = (candidate: Candidate) => {
     const path = pathOf(candidate, parameter.name);
-    if (candidate.stated.some((each) => each.startsWith(`${path}.`))) return 0;
-    return applies(candidate, parameter) ? 1 : 2;
+    if (candidate.swept.has(path)) return 0;
+    if (candidate.stated.some((each) => each.startsWith(`${path}.`))) return 1;
+    return applies(candidate, parameter) ? 2 : 3;
   };
   return candidates
     .map((candidate) => ({ candidate, rank: rank(candidate) }))
@@ -140,10 +141,10 @@ function differingValues(
   return second === undefined ? undefined : [first, second];
 }
 
-/** A count of 0 often stands for all or for no limit, so the next valid count is an extreme too. */
+/** Zero often stands for all or for no limit, so the next valid value is an extreme too. */
 function extremesOf(scale: readonly string[], isValid: (value: string) => boolean): readonly string[] {
   const lowest = scale.find(isValid);
-  const next = lowest === '0' ? scale.slice(1).find(isValid) : undefined;
+  const next = lowest === '0' || lowest === '0s' ? scale.slice(1).find(isValid) : undefined;
   return [lowest, scale.findLast(isValid), next].filter((value) => value !== undefined);
 }
 

@@ -28,7 +28,9 @@ export function scaleOf(spec: ParamSpec): readonly string[] | undefined {
       return ['1kB/s', '1MB/s', '100GB/s'];
     case 'count': {
       const { min = 0, max = Infinity } = spec;
-      const counts = [min, ...COUNTS, min * 10].filter((count) => count >= min && count <= max);
+      const counts = [min, ...COUNTS, min * 10, Math.min(max, COUNTS.at(-1)!)].filter(
+        (count) => count >= min && count <= max,
+      );
       return [...new Set(counts)].sort((a, b) => a - b).map(String);
     }
     case 'flag':

@@ -37,6 +37,9 @@ export const AS_WRITTEN = 'as written';
 /** Parameters that cannot change a run, by their id, with the reason. */
 export const PRESENTATION_ONLY: Readonly<Record<string, string>> = {
   'service kind': 'It selects the icon and the colour of the group in the system diagram.',
+  'releases/monitoring like': 'It has one value, which names the program that the model always reproduces.',
+  'scaling/node-controller like':
+    'It has one value, which names the program that the model always reproduces.',
 };
 
 export const parametersOf = (models: Models): readonly Parameter[] =>
@@ -84,7 +87,7 @@ export function parse(models: Models, file: string, values: Place['settings']) {
 }
 
 /** These sections do not shape a run, and may refer to something that an extreme value removes. */
-const WITHOUT_CHECKS = { expect: 'null', observe: 'null', hunt: 'null' };
+const WITHOUT_CHECKS = { expect: 'null', hunt: 'null' };
 
 /** The scenario with the parameter set to `value`, or `undefined` if the parser refuses it. */
 export function scenarioWith(models: Models, place: Place, param: string, value: string) {
@@ -101,7 +104,8 @@ export function outcomeOf(models: Models, scenario: Scenario, maxEvents: number)
   const { record } = simulate({ ...scenario, maxEvents }, models, { seed: scenario.seed, isShown: false });
   const { digest, counters, series, violations, costs, deployments } = record;
   const measures = record.measures.map((measure) => ({ ...measure, theory: undefined }));
-  return JSON.stringify([digest, measures, counters, series, violations, costs, deployments]);
+  const observed = [...record.observed];
+  return JSON.stringify([digest, measures, counters, series, violations, costs, deployments, observed]);
 }
 
 /** Whether both values are valid, and give different runs. */

@@ -24,9 +24,12 @@ sweep:
       nodes.it.params.attempts: 3
       nodes.it.params.redispatch: true
       nodes.it.params.retryErrors: true
-      nodes.it.params.resend: idempotent
       nodes.it.params.idempotent: [ write ]
       nodes.it.params.maxFails: 5
+    resend:
+      nodes.it.params.attempts: 3
+      nodes.it.params.retryErrors: true
+      nodes.it.params.resend: idempotent
     bounded:
       nodes.it.params.balance: consistent-hash
       nodes.it.params.loadBound: 125

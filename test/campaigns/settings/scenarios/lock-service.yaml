@@ -19,7 +19,7 @@ sweep:
       nodes.it.params.replication: independent
       nodes.it.params.persistence: true
     kubernetes:
-      nodes.it.params: { like: kubernetes@1.34, lease: 2s, renewDeadline: 1.5s, retryPeriod: 200ms }
+      nodes.it.params: { like: kubernetes@1.34, lease: 2s, renewDeadline: 1.5s, retryPeriod: 50ms }
       nodes.workers.params.operations: [ { if leader(it): [ wait 100ms ] } ]
       faults: [ { at: 2s, for: 3s, pause: it } ]
     shutdown:

@@ -28,4 +28,5 @@ sweep:
     processor:
       nodes.it.model: streaming/processor
       nodes.it.params: { upstream: log, windowSize: 500ms, watermarkDelay: 100ms, checkpointInterval: 3s, sink: plain }
+      observe: [ exact-windows(it) ]
       faults: [ { at: 5s, for: 500ms, crash: it } ]

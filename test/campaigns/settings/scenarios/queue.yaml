@@ -72,6 +72,7 @@ sweep:
       nodes.it.params.maxDeliveries: 1
       nodes.it.params.deadLetters: dead
       nodes.it.params.retryDeadLetters: true
+      duration: 4s
       nodes.dead: { model: messaging/queue }
       faults: [ { at: 200ms, for: 1s, crash: dead } ]
     slow-disk:

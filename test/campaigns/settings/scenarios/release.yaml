@@ -14,7 +14,7 @@ nodes:
       initialised: true
       buckets: [ 1s, 10s ]
       alerts: { burn: { when: burn-rate(a) > 2, window: 4s }, slow: { when: p99(a) > 100ms, window: 4s } }
-  spare: { model: releases/monitoring, params: { targets: a, scrapeInterval: 7s } }
+  spare: { model: releases/monitoring, params: { targets: a, scrapeInterval: 2s } }
 clients:
   app: { target: a, balance: round-robin, arrivals: poisson(5/s) }
 sweep:
@@ -23,4 +23,8 @@ sweep:
       nodes.it.params: { group: a, version: v2, at: 2s, like: none, progressDeadline: 3s }
       nodes.a.lifecycle: { start: 10s }
   nodes.it.params.version: [ v2, v3 ]
+  nodes.it.params.gateInterval: [ 4s, none ]
+  nodes.prom.params.slo: [ 60%, 99% ]
+  nodes.prom.params.evaluationOffset: [ 0s, 500ms ]
+  nodes.prom.params.buckets: [ [ 10ms, 1s ], [ 1s, 10s ] ]
   nodes.spare.params.targets: [ a, app ]

@@ -29,6 +29,9 @@ sweep:
       nodes.it.model: partitioning/tablets
       nodes.it.params.splitAbove: 5
       nodes.it.params.window: 200ms
+    tenants:
+      nodes.it.model: partitioning/tenants
+      nodes.it.params.workersPerTenant: 2
     frontend:
       nodes.it.model: examples/frontend
       nodes.it.params: { profiles: a, recommendations: b }

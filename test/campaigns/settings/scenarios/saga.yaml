@@ -11,6 +11,10 @@ faults:
   - { at: 1s, for: 200ms, crash: last }
 sweep:
   variant:
+    funded:
+      nodes.it.params.available: unlimited
+      nodes.it.params.expiresAfter: 50ms
+      clients.auditor: { target: it, arrivals: poisson(20/s), operations: { read: 100% }, keys: uniform(2) }
     ledger:
       nodes.it.model: transactions/ledger
     ledger-events:
