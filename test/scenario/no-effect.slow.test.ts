@@ -168,7 +168,7 @@ test('the problem has a position, says what is needed, and has a hint', () => {
       {
         path: 'nodes.it.calls.api.backoff',
         line: 3,
-        column: 86,
+        column: 96,
         expected: 'more than one attempt; otherwise this setting has no effect',
         hint: 'set attempts to 2 or more, or remove backoff',
       },

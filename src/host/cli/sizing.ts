@@ -107,22 +107,32 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
   source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
   // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
   let from = whole ? varied.from : lastValid(inside, varied.from, isValid);
-  while (whole && from < to && !isValid(from)) from++;
-  const note = () =>
-    `The search began at ${textOf(varied, from)}, because ${textOf(varied, varied.from)} is not valid${whyInvalid(source, at(varied.from))}`;
-  const notes = (open && !whole) || from === varied.from ? [] : [note()];
+  // In a stated range, a value that is wrong in itself, such as zero servers, is the user's mistake.
+  const isSkipped = (number: number) =>
+    !isValid(number) && (open || problemWith(source, at(number))?.path !== varied.path);
+  while (whole && from < to && isSkipped(from)) from++;
+  const problem = from === varied.from ? undefined : problemWith(source, at(varied.from));
+  const isNoted = problem !== undefined && (!open || (whole && problem.path !== varied.path));
+  const notes = isNoted
+    ? [
+        `The search began at ${textOf(varied, from)}, because ${textOf(varied, varied.from)} is not valid: ${problem.text}`,
+      ]
+    : [];
   return { ...axisOf({ ...varied, from, to }, source.loadAgain(fixed).scenario.nodes), notes };
 }
 
-/** Describes the first error that these settings cause in the file, as a suffix for a sentence. */
-function whyInvalid(source: ScenarioFile, settings: readonly Setting[]): string {
+/** The first error that these settings cause in the file. */
+function problemWith(source: ScenarioFile, settings: readonly Setting[]) {
   try {
     source.loadAgain(settings);
-    return '';
+    return undefined;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const [problem] = error instanceof ScenarioError ? error.problems : [];
-    return problem === undefined ? `: ${error.message}` : `: ${problem.path} expects ${problem.expected}`;
+    return {
+      path: problem?.path,
+      text: problem ? `${problem.path} expects ${problem.expected}` : error.message,
+    };
   }
 }
 
