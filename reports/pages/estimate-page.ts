@@ -77,6 +77,7 @@ export function estimateText(
   const missing = steps.flatMap(([, lines, how]) => (lines.length === 0 && how) || []);
   return `${[
     ...wrap(headline(result, reached), width).map(bold),
+    ...(result.warnings ?? []).flatMap((text) => wrap(`Warning: ${text}.`, width)),
     '',
     ...steps.flatMap(([title, lines]) => (lines.length === 0 ? [] : [bold(title), ...aligned(lines, width)])),
     '',

@@ -11,6 +11,10 @@ export interface Measurement {
   /** The load in requests per second, and the spacing of the requests, if known. */
   readonly rate: number | undefined;
   readonly spacing: 'constant' | 'poisson' | undefined;
+  /** Set if the load changed during the test. `rate` is then its mean. */
+  readonly profile?: readonly RatePoint[] | undefined;
+  /** Set if only totals are known, so that the course of the load is assumed. */
+  readonly isSummary?: boolean;
   readonly requests: number;
   readonly failed: number | undefined;
   /** Whether the latencies include the durations of failed requests. */
@@ -22,6 +26,20 @@ export interface Measurement {
   readonly sample?: readonly Duration[];
   /** Set if a fixed number of clients each waited for a response before sending the next request. */
   readonly closed?: { readonly clients: number; readonly think: Duration };
+}
+
+/** The rate of requests per second at a time since the start of a test. It is linear between two such points. */
+export interface RatePoint {
+  readonly seconds: number;
+  readonly rate: number;
+}
+
+/** A measured mean latency, and that of the imported scenario. `simulated` is absent if nothing succeeded. */
+export interface Comparison {
+  readonly name: string;
+  readonly samples: number;
+  readonly measured: Duration;
+  readonly simulated: Duration | undefined;
 }
 
 export interface Quantile {
@@ -39,6 +57,9 @@ export class Found {
     [];
   /** Sentences that explain why the data may be misleading. */
   readonly warnings: string[] = [];
+  /** The sentences that say what became of the spans, and the results of the import's brief run. */
+  readonly account: string[] = [];
+  readonly comparisons: Comparison[] = [];
 }
 
 /** Reads one file, item by item. An exception in `add` is reported with the line, and reading goes on. */

@@ -1,5 +1,4 @@
 /** Writes a scenario from the measurements that were found in a user's files. */
-import { formatCount, formatRatio } from '../analysis/format.js';
 import { listed } from '../kernel/text.js';
 import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
@@ -7,9 +6,9 @@ import { Draft } from './draft.js';
 import type { Found } from './found.js';
 import { applyLoadTests } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
+import { type MeanOf, reconcile } from './reconcile.js';
+import { accountOf, hasWork, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
-import { type MeanOf, reconcile } from './traces/reconcile.js';
-import { MISCELLANEOUS, type System } from './traces/system.js';
 import { writeGroups } from './traces/write-groups.js';
 import { writeSteps } from './traces/write-steps.js';
 
@@ -23,8 +22,6 @@ export const STATED = {
   attempts: { of: 'call', path: ['attempts'] },
 } as const;
 
-const TRACES_MIN = 30;
-
 export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly string[] } & {
   readonly name: string;
   /** The share of the requests that were traced. */
@@ -33,58 +30,51 @@ export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly str
   readonly simulate?: (text: string) => MeanOf | undefined;
 };
 
-/** Adds warnings to `found`. Throws `UsageError` if an option names something that the measurements do not have. */
+/**
+ * Adds warnings and comparisons to `found`. Throws `UsageError` if the traces hold no work, or if an option names
+ * something that the measurements do not have.
+ */
 export function draftOf(found: Found, options: ImportOptions): Draft {
   const draft = new Draft();
-  const system = analyse(found.spans);
+  const system = analyse(found.spans, options.sampling);
   draft.set(['name'], options.name);
   draft.set(['question'], 'What latency does the measured system have at this load?');
   draft.set(['runs'], 5);
   if (system.traces > 0) {
+    const account = accountOf(found.spans, system);
+    if (!hasWork(system))
+      throw new UsageError(
+        `the scenario would have no work, because no usable span of a service has a duration. ${account} Export whole traces after their spans have ended`,
+      );
     draft.preface.push(
-      `Imported from ${formatCount(system.traces, 'trace')} with ${formatCount(found.spans.count, 'span')}. The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
+      `${account} The numbers after "n=" and "of" are sample sizes. A timeout is assumed to be unlimited if none was seen. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
-    found.warnings.push(...lossesIn(system), ...doubtsAbout(system));
+    found.account.push(account);
+    found.warnings.push(...warningsAbout(system));
+    writeGroups(draft, system);
   }
-  if (system.entries.size > 0) writeGroups(draft, system, options.sampling ?? found.spans.sampling);
   applyManifests(draft, found);
-  applyLoadTests(draft, found);
+  const loadTest = applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
   writeSteps(draft, system);
-  const differences = reconcile(system, () => options.simulate?.(draft.text()));
-  if (differences.length > 0) writeSteps(draft, system);
-  found.warnings.push(...differences);
+  guessCounts(draft);
+  reconcile(draft, found, system, loadTest, () => options.simulate?.(draft.text()));
   const unread = [...new Set(found.problems.map(({ file }) => file.replace(/.*[\\/]/, '')))];
   if (unread.length > 0) found.warnings.push(`${listed(unread, 3)} could not be read in full.`);
   draft.preface.push(...found.warnings.map((warning) => `Warning: ${warning}`));
   return draft;
 }
 
-function lossesIn({ traces, incomplete, lostServerSpans }: System): readonly string[] {
-  const effect = 'Where spans are lost, the arrival rate and the shares of calls may be too low.';
-  if (incomplete > 0)
-    return [
-      `${formatCount(incomplete, 'trace')} (${formatRatio(incomplete / traces)}) lacked a parent span, so no times were taken from them. ${effect}`,
-    ];
-  return lostServerSpans > 0
-    ? [`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`]
-    : [];
-}
-
-function doubtsAbout({ traces, services }: System): readonly string[] {
-  const merged = [...services.values()].flatMap(({ name, operations }) =>
-    operations.has(MISCELLANEOUS) ? name : [],
-  );
-  return [
-    ...(traces < TRACES_MIN
-      ? [`${formatCount(traces, 'trace')} cannot show the rate, the branches or the tail of the latency.`]
-      : []),
-    ...merged.map(
-      (name) =>
-        `${name} has many rare operations, whose names may contain ids. They are merged as ${MISCELLANEOUS}.`,
-    ),
-  ];
+/** The number of nodes matters only if a node has a limit. */
+function guessCounts(draft: Draft): void {
+  for (const group of draft.keys(['nodes'])) {
+    const isLimited = draft
+      .keys(['nodes', group, 'params'])
+      .some((key) => key === 'cores' || key === 'threads');
+    if (isLimited && draft.get(['nodes', group, 'count']) === undefined)
+      draft.guess(['nodes', group, 'count'], `The files show no more than one node of ${group}.`);
+  }
 }
 
 function applyStated(draft: Draft, option: keyof typeof STATED, text: string): void {

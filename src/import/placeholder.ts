@@ -20,6 +20,10 @@ export function addPlaceholder(draft: Draft, name: string): void {
     'a placeholder: replace it with the real work',
   );
   draft.set(['nodes', name], { model: 'service', params: { operations } });
+  draft.guess(
+    ['nodes', name, 'params', 'operations'],
+    'The files hold no traces, so the work is a placeholder.',
+  );
   if (draft.keys(['clients']).length > 0) return;
   draft.set(['clients', 'users'], {
     target: name,
@@ -29,4 +33,5 @@ export function addPlaceholder(draft: Draft, name: string): void {
     timeout: '60s',
     history: false,
   });
+  draft.guess(['clients', 'users', 'arrivals'], 'The files hold no rate.');
 }

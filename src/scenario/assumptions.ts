@@ -49,6 +49,10 @@ export function assumptionsOf(
         lines: linesOf({ ...Object.fromEntries(changed), ...rest }, lead),
       };
     }),
+    ...(scenario.guesses ?? []).map(({ setting, reason }) => ({
+      topic: 'Guess',
+      lines: [`${setting}: ${reason}`],
+    })),
     ...regionsOf(scenario),
     networkOf(scenario),
     { topic: 'Faults', lines: [faultsText(scenario)] },

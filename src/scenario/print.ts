@@ -95,6 +95,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
 function unknownTree({ nodes, clients, unknown = [], guesses = [] }: Scenario, tree: Tree) {
   const groups = [
     'network.',
+    'expect',
     ...nodes.map(({ name }) => `nodes.${name}.`),
     ...clients.map(({ name }) => `clients.${name}.`),
   ];

@@ -144,6 +144,7 @@ export const estimateResult = record('Output of foretell estimate.', {
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
   availability: list('One entry for each client group.', availability),
   ignored: texts('What the estimate leaves out.'),
+  warnings: texts('Present if the scenario has unknown or guessed settings.').exactOptional(),
 });
 
 export type EstimateResult = TypeOf<typeof estimateResult>;

@@ -1,5 +1,6 @@
 /** Writes load test results into a draft. They supply the arrivals and, if there are no traces, a service. */
 import { formatCount, formatRate } from '../../analysis/format.js';
+import { UsageError } from '../../kernel/thrown.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { Commented, type Draft } from '../draft.js';
 import { fitDistribution } from '../fit.js';
@@ -10,14 +11,16 @@ import { latencyText, sampleFrom } from './latencies.js';
 const rounded = (value: number): number => Number(value.toPrecision(3));
 const nameOf = ({ source, tool }: Measurement): string => `${source.split(/[\\/]/).at(-1)} (${tool})`;
 
-export function applyLoadTests(draft: Draft, found: Found): void {
+/** Returns the measurement that was used, if there is any. */
+export function applyLoadTests(draft: Draft, found: Found): Measurement | undefined {
   const { measurements } = found;
-  if (measurements.length === 0) return;
+  if (measurements.length === 0) return undefined;
   draft.preface.push(...measurements.map(described));
-  // Prefer the lowest load, because its latencies include the least queueing.
+  // Prefer the lowest steady load, because its latencies include the least queueing.
   const load = ({ rate }: Measurement) => rounded(rate ?? Number.MAX_SAFE_INTEGER);
+  const varies = ({ profile }: Measurement) => Number(profile !== undefined);
   const [lowest] = measurements.toSorted(
-    (a, b) => load(a) - load(b) || b.quantiles.length - a.quantiles.length,
+    (a, b) => varies(a) - varies(b) || load(a) - load(b) || b.quantiles.length - a.quantiles.length,
   );
   if (!hasTraces(found)) addService(draft, entryName(found), lowest!);
   if (lowest!.rate !== undefined) setArrivals(draft, lowest!, lowest!.rate);
@@ -25,6 +28,7 @@ export function applyLoadTests(draft: Draft, found: Found): void {
     draft.preface.push(
       'The arrivals are those of the lowest load. Use foretell calibrate to compare with the other loads.',
     );
+  return lowest;
 }
 
 function described(measurement: Measurement): string {
@@ -40,6 +44,10 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
   addPlaceholder(draft, name);
   const known = quantiles.length > 0 || mean === undefined ? quantiles : [{ quantile: 0.5, value: mean }];
   if (known.length === 0) return;
+  if (known.every(({ value }) => value === 0))
+    throw new UsageError(
+      `the scenario would have no work, because every latency in ${nameOf(measurement)} is 0`,
+    );
   const time = fitDistribution(measurement.sample ?? sampleFrom(known, requests));
   const wait = new Commented(
     `wait measured(${time}, n=${requests})`,
@@ -47,6 +55,11 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
   );
   const fail = failed > 0 ? [`fail ${rounded((100 * failed) / requests)}% of ${requests}`] : [];
   draft.set(['nodes', name, 'params', 'operations'], [wait, ...fail]);
+  if (measurement.profile !== undefined)
+    draft.guess(
+      ['nodes', name, 'params', 'operations', '0'],
+      `The load of ${nameOf(measurement)} was not steady, so this latency mixes all of its loads.`,
+    );
   const path = `nodes.${name}.params.threads`;
   if (draft.get(path.split('.')) === undefined)
     draft.unknown.set(path, {
@@ -60,7 +73,7 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
 
 /** Sets the arrivals. If there are several client groups, each keeps its share of the load. */
 function setArrivals(draft: Draft, measurement: Measurement, rate: number): void {
-  const { spacing, closed } = measurement;
+  const { spacing, closed, profile, isSummary } = measurement;
   const groups = draft.keys(['clients']).map((name) => {
     const [, kind = 'poisson', own = 1] =
       /^(poisson|constant)\(\D*([\d.]+)\/s/.exec(String(draft.get(['clients', name, 'arrivals']))) ?? [];
@@ -75,11 +88,27 @@ function setArrivals(draft: Draft, measurement: Measurement, rate: number): void
       draft.set([...path, 'arrivals'], `closed(think=${think})`, `a closed loop, as in ${from}`);
       continue;
     }
+    if (profile !== undefined) {
+      const points = profile.map(
+        (each) => `${rounded(each.seconds)}s ${rounded((each.rate * own) / total)}/s`,
+      );
+      draft.set([...path, 'arrivals'], `profile(${points.join(', ')})`, `the changing load of ${from}`);
+      draft.set(['duration'], `${rounded(profile.at(-1)!.seconds)}s`);
+      draft.set(['warmUp'], '0s');
+      if (isSummary)
+        draft.guess(
+          [...path, 'arrivals'],
+          `The course of the ramp is inferred from the range of the users in ${from}.`,
+        );
+      continue;
+    }
     const comment = {
       constant: `evenly spaced, as in ${from}; for independent users, use poisson(…), which increases waiting`,
       poisson: `the rate and the random spacing of ${from}`,
       assumed: `the rate of ${from}; the spacing is assumed`,
     }[spacing ?? 'assumed'];
     draft.set([...path, 'arrivals'], `${spacing ?? kind}(${rounded((rate * own) / total)}/s)`, comment);
+    if (isSummary)
+      draft.guess([...path, 'arrivals'], `${from} holds only a mean rate, which is assumed to be steady.`);
   }
 }

@@ -38,7 +38,14 @@ export const hdrLog: Format<string> = {
       end() {
         const summary = latencies.summary();
         const rate = to > from ? summary.requests / (to - from) : undefined;
-        found.measurements.push({ source: file, tool: 'HdrHistogram log', rate, ...UNKNOWN, ...summary });
+        found.measurements.push({
+          source: file,
+          tool: 'HdrHistogram log',
+          rate,
+          isSummary: true,
+          ...UNKNOWN,
+          ...summary,
+        });
         const merged = tags.size > 1 ? ` The tags ${listed([...tags], 5)} are added up.` : '';
         found.warnings.push(
           `${file}: the column Interval_Max is assumed to be in milliseconds.${merged} ${OMISSION}`,

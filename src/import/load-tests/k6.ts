@@ -1,7 +1,7 @@
 /** Reads the results of k6: the summary, and the points that `--out csv` and `--out json` write. */
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
-import type { Format, Found, Measurement } from '../found.js';
+import type { Format, Found, Measurement, RatePoint } from '../found.js';
 import { arrivalsOf, fieldsOf, Latencies, sampleFrom, unsteady } from './latencies.js';
 
 type Values = Readonly<Record<string, number | undefined>>;
@@ -15,6 +15,9 @@ interface Iterations {
   dropped: number;
   usersMax: number;
   usersAtEnd: number;
+  /** The fewest active users, and the number that k6 had allocated. Only the summary needs them. */
+  usersMin?: number | undefined;
+  allocated?: number | undefined;
 }
 
 const TIMEOUT_CODE = '1050';
@@ -60,6 +63,7 @@ export const k6Summary: Format<unknown> = {
           tool: 'k6 summary',
           rate,
           spacing: 'constant',
+          isSummary: true,
           requests,
           failed,
           includesFailures: true,
@@ -73,6 +77,8 @@ export const k6Summary: Format<unknown> = {
           dropped: of('dropped_iterations').count ?? 0,
           usersMax: of('vus').max ?? 0,
           usersAtEnd: of('vus').value ?? 0,
+          usersMin: of('vus').min,
+          allocated: of('vus_max').max,
         },
       );
       const warn = (text: string) => found.warnings.push(`${file}: ${text}`);
@@ -188,9 +194,7 @@ class Points {
     const summary = this.latencies.summary();
     // Timestamps in whole seconds do not show the spacing, but k6 has no executor with random arrivals.
     const isCoarse = this.ends.every(Number.isInteger);
-    const { isSteady, rate, spacing } = arrivalsOf(
-      isCoarse ? starts.map((time) => Math.round(time)) : starts,
-    );
+    const { profile, rate, spacing } = arrivalsOf(isCoarse ? starts.map((time) => Math.round(time)) : starts);
     add(
       found,
       {
@@ -198,13 +202,13 @@ class Points {
         tool,
         rate,
         spacing: isCoarse ? 'constant' : spacing,
+        profile,
         failed,
         includesFailures: true,
         ...summary,
       },
       this.iterations,
     );
-    if (!isSteady) found.warnings.push(unsteady(file));
     if (timeouts > 0)
       found.warnings.push(
         `${file}: ${formatCount(timeouts, 'request')} timed out. k6 records the timeout as their latency, so the real latencies are longer.`,
@@ -219,9 +223,13 @@ function add(found: Found, measurement: Measurement, iterations: Iterations): vo
   const warn = (text: string) => found.warnings.push(`${source}: ${text}`);
   // By Little's law, this is the mean number of busy users.
   const busy = rate === undefined ? 0 : (busySeconds * rate) / requests;
-  const isClosed = usersMax > 0 && busy > 0.9 * usersMax;
+  const profile = measurement.profile ?? rampOf(measurement, iterations, busy);
+  const isClosed = profile === undefined && usersMax > 0 && busy > 0.9 * usersMax;
   const closed = { clients: usersMax, think: Math.max(0, (usersMax / rate!) * SECOND - mean) };
-  found.measurements.push(isClosed ? { ...measurement, spacing: undefined, closed } : measurement);
+  found.measurements.push(
+    isClosed ? { ...measurement, spacing: undefined, closed } : { ...measurement, profile },
+  );
+  if (profile !== undefined) found.warnings.push(unsteady(source));
   if (dropped > 0)
     warn(
       `k6 dropped ${formatCount(dropped)} of ${formatCount(count + dropped, 'iteration')} for lack of a free VU. Latencies and error rates exclude them, so the results are too good. Raise preAllocatedVUs.`,
@@ -230,8 +238,32 @@ function add(found: Found, measurement: Measurement, iterations: Iterations): vo
     warn(
       `all ${formatCount(usersMax, 'VU')} were always busy, so the test was a closed loop, which sends less when responses are slow.`,
     );
-  else if (usersAtEnd > busy + 4 * Math.sqrt(busy) + 2)
+  else if (profile === undefined && usersAtEnd > busy + 4 * Math.sqrt(busy) + 2)
     warn(
       `${formatCount(usersAtEnd, 'VU')} were still busy at the end. The metrics exclude requests that are open after gracefulStop, so the slowest may be missing.`,
     );
+}
+
+/**
+ * Infers a ramp from the range of the users in a summary. The rate is taken as proportional to the users. It rises
+ * linearly, and stays at its lowest or its highest value for as long as the mean rate requires.
+ */
+function rampOf(
+  { rate = 0, requests }: Measurement,
+  iterations: Iterations,
+  busy: number,
+): RatePoint[] | undefined {
+  const { usersMax: most, usersMin: fewest = most, allocated, dropped } = iterations;
+  // At a steady arrival rate, the users vary randomly around their mean. If they run out, k6 drops iterations.
+  const isBeyondChance = fewest < busy - 2 * Math.sqrt(busy) && most > busy + 4 * Math.sqrt(busy);
+  const isScheduled = most === allocated && dropped === 0 && fewest < 0.8 * most && busy > 0.2 * most;
+  if (!(isBeyondChance || isScheduled) || busy <= fewest || busy > 0.9 * most) return undefined;
+  const [low, high, seconds] = [(rate * fewest) / busy, (rate * most) / busy, requests / rate];
+  const level = (busy - fewest) / (most - fewest);
+  const turn = level < 0.5 ? { share: 1 - 2 * level, rate: low } : { share: 2 * (1 - level), rate: high };
+  return [
+    { seconds: 0, rate: low },
+    ...(turn.share > 0.02 && turn.share < 0.98 ? [{ seconds: turn.share * seconds, rate: turn.rate }] : []),
+    { seconds, rate: high },
+  ];
 }

@@ -3,7 +3,7 @@ import { formatDuration, formatQuantile } from '../../analysis/format.js';
 import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { exp, log, normalQuantile } from '../../kernel/math.js';
 import type { Duration } from '../../kernel/time.js';
-import type { Measurement, Quantile } from '../found.js';
+import type { Measurement, Quantile, RatePoint } from '../found.js';
 
 const QUANTILES = [0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999];
 const SAMPLE_MAX = 2000;
@@ -68,13 +68,11 @@ export const sampleFrom = (known: readonly Quantile[], requests: number): Durati
  * by their squared mean, is 0 for even spacing and 1 for a Poisson process. If the times are whole seconds, the
  * variance of the counts per second, divided by their mean, is used in the same way.
  */
-export function arrivalsOf(
-  times: readonly number[],
-): Pick<Measurement, 'rate' | 'spacing'> & { isSteady: boolean } {
+export function arrivalsOf(times: readonly number[]): Pick<Measurement, 'rate' | 'spacing' | 'profile'> {
   const sorted = Float64Array.from(times).sort();
   const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
   const isCoarse = sorted.every(Number.isInteger);
-  if (last - first < (isCoarse ? 3 : 1e-9)) return { rate: undefined, spacing: undefined, isSteady: true };
+  if (last - first < (isCoarse ? 3 : 1e-9)) return { rate: undefined, spacing: undefined };
   // The first and the last second are incomplete.
   const values = isCoarse
     ? countsOf(sorted, (time) => time - first).slice(1, -1)
@@ -82,13 +80,36 @@ export function arrivalsOf(
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   const variance = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / values.length;
   const dispersion = variance / (isCoarse ? mean : mean * mean);
-  const fifths = countsOf(sorted, (time) => Math.min(4, Math.floor((5 * (time - first)) / (last - first))));
-  const expected = sorted.length / 5;
   return {
     rate: isCoarse ? mean : 1 / mean,
     spacing: dispersion < 0.4 ? 'constant' : dispersion < 2 ? 'poisson' : undefined,
-    isSteady: fifths.every((count) => Math.abs(count - expected) < 0.25 * expected + 4 * Math.sqrt(expected)),
+    profile: isSteadyLoad(sorted) ? undefined : profileOf(sorted),
   };
+}
+
+/** Whether each fifth of the period has about the same number of these ascending times. */
+export function isSteadyLoad(times: ArrayLike<number>): boolean {
+  const expected = times.length / 5;
+  return countsInParts(Float64Array.from(times), 5).every(
+    (count) => Math.abs(count - expected) < 0.25 * expected + 4 * Math.sqrt(expected),
+  );
+}
+
+function countsInParts(sorted: Float64Array, parts: number): number[] {
+  const [first, last] = [sorted[0]!, sorted.at(-1)!];
+  return countsOf(sorted, (time) =>
+    Math.min(parts - 1, Math.floor((parts * (time - first)) / (last - first))),
+  );
+}
+
+/** The mean rate of each tenth of the test is placed at its middle, which keeps the number of requests. */
+function profileOf(sorted: Float64Array): RatePoint[] {
+  const length = (sorted.at(-1)! - sorted[0]!) / 10;
+  const points = countsInParts(sorted, 10).map((count, i) => ({
+    seconds: (i + 0.5) * length,
+    rate: count / length,
+  }));
+  return [{ ...points[0]!, seconds: 0 }, ...points, { ...points.at(-1)!, seconds: 10 * length }];
 }
 
 function countsOf(sorted: Float64Array, binOf: (time: number) => number): number[] {

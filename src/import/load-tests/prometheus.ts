@@ -122,6 +122,7 @@ function measure(name: string, last: Scrape, first: Scrape, source: string, foun
     spacing: undefined,
     includesFailures: true,
     rate: seconds > 0 ? requests / seconds : undefined,
+    isSummary: true,
     failed: last.failed === undefined ? undefined : last.failed - (first.failed ?? 0),
     mean: last.sum > 0 ? ((last.sum - first.sum) * unit) / requests : undefined,
   });

@@ -42,7 +42,7 @@ export const requestsCsv: Format<string> = {
       },
       end() {
         const [latency, , status] = columns!;
-        const { isSteady, ...arrivals } = arrivalsOf(starts);
+        const arrivals = arrivalsOf(starts);
         found.measurements.push({
           source: file,
           tool: 'CSV of requests',
@@ -51,7 +51,7 @@ export const requestsCsv: Format<string> = {
           includesFailures: true,
           ...latencies.summary(),
         });
-        if (!isSteady) found.warnings.push(unsteady(file));
+        if (arrivals.profile !== undefined) found.warnings.push(unsteady(file));
         if (latency!.unit === undefined)
           found.warnings.push(`${file}: the column ${latency!.title} is assumed to be in milliseconds.`);
       },

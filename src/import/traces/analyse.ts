@@ -1,8 +1,11 @@
 /** Collects the statistics of a system from its traces. */
-import { greatest, pushTo, put, sumOf } from '../../kernel/collect.js';
-import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
+import { greatest, pushTo, put } from '../../kernel/collect.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import { endOf, type Interval, linked } from './link.js';
 import type { Site, Span, SpanStore } from './spans.js';
 import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
+import { Topics } from './topics.js';
+import { type Attempt, coveredBy, type Delivery, slackOf, spansIn, type Visit, Visits } from './visits.js';
 
 /** The number of traces used to learn which servers the client spans call, and where requests enter the system. */
 const SURVEYED = 5000;
@@ -17,19 +20,63 @@ interface Call extends Interval {
   readonly attempts: readonly Attempt[];
 }
 
-const hasFailed = ({ client, callee }: Attempt): boolean => (client ?? callee!.span).outcome !== 'ok';
+/** A root span belongs to a client, such as a load generator, if a single call takes this share of its time. */
+const CALLING_MIN = 0.8;
 
-export function analyse(store: SpanStore): System {
-  const analysis = new Analysis();
+const hasFailed = ({ client, callee }: Attempt): boolean =>
+  ((client ?? callee)?.span.outcome ?? 'ok') !== 'ok';
+
+/** @param sampling the share of the requests that were traced. It overrides the shares that the traces state. */
+export function analyse(store: SpanStore, sampling?: number): System {
   const step = Math.ceil(store.traces.size / SURVEYED);
-  let index = 0;
-  for (const spans of store.traces.values()) if (index++ % step === 0) analysis.survey(treesOf(spans));
-  for (const spans of store.traces.values()) analysis.add(treesOf(spans));
-  breakCycles(analysis.system);
-  return analysis.system;
+  const surveyed = [...store.traces.values()].filter((_, i) => i % step === 0);
+  const isDetached = detachedIn(surveyed);
+  const analysis = new Analysis();
+  const { system } = analysis;
+  for (const spans of surveyed) analysis.survey(new Visits(linked(spans, isDetached).tops, store));
+  let requests = 0;
+  for (const [trace, spans] of store.traces) {
+    const { tops, adopted, duplicates, unreachable } = linked(spans, isDetached);
+    const isRoot = (span: Span) => span.parent === 0 || isDetached(span);
+    const isComplete = tops.length > 0 && tops.every(({ span }) => isRoot(span));
+    const weight = 1 / (sampling ?? store.sampling.get(trace) ?? 1);
+    analysis.add(new Visits(tops, store), isRoot, isComplete, weight);
+    system.spans.duplicate += duplicates;
+    system.spans.unreachable += unreachable;
+    // A single top is an ordinary root, and a consumer is connected by its topic.
+    const loose = tops.filter(({ span }) => span.parent !== 0 && span.site.kind !== 'consumer');
+    if (isComplete) system.detached += adopted + (tops.length > 1 ? loose.length : 0);
+    requests += weight;
+  }
+  if (sampling !== undefined || store.sampling.size > 0) system.sampling = system.traces / requests;
+  analysis.topics.finish();
+  breakCycles(system);
+  return system;
 }
 
-function breakCycles({ entries }: System): void {
+/**
+ * Returns whether the parents of such a span are probably never exported, as with a proxy, because most of them are
+ * missing. A few traces cannot show this, and are too few to discard any.
+ */
+function detachedIn(traces: readonly (readonly Span[])[]): (span: Span) => boolean {
+  const counts = new Map<Site | string, { all: number; orphans: number }>();
+  const similar = ({ service, kind }: Site) => `${kind} ${service}`;
+  const countsOf = (key: Site | string) => counts.get(key) ?? put(counts, key, { all: 0, orphans: 0 });
+  for (const spans of traces) {
+    for (const { site } of spans) countsOf(site).all++;
+    for (const { span } of linked(spans).tops) countsOf(span.site).orphans += Number(span.parent !== 0);
+  }
+  for (const [site, { all, orphans }] of [...counts]) {
+    countsOf(similar(site as Site)).all += all;
+    countsOf(similar(site as Site)).orphans += orphans;
+  }
+  return ({ site }) => {
+    const { all, orphans } = countsOf(countsOf(site).all >= FEW ? site : similar(site));
+    return traces.length < FEW || 2 * orphans > all;
+  };
+}
+
+function breakCycles({ entries, topics }: System): void {
   const [done, open] = [new Set<Operation>(), new Set<Operation>()];
   const search = (operation: Operation): void => {
     if (done.has(operation)) return;
@@ -43,96 +90,141 @@ function breakCycles({ entries }: System): void {
     done.add(operation);
   };
   for (const { mix } of entries.values()) for (const operation of mix.keys()) search(operation);
+  for (const { subscriptions } of topics.values())
+    for (const { operation } of subscriptions.values()) search(operation);
 }
 
 class Analysis {
   readonly system = new System();
+  readonly topics = new Topics(this.system);
   private readonly operations = new Map<Site, Operation>();
   /**
    * For each client site, how often each server site was the child of its spans. `undefined` counts spans without a
    * server.
    */
   private readonly servers = new Map<Site, Map<Site | undefined, number>>();
-  /**
-   * For each service and site, the number of visits, and how many of them had a parent that is missing from the trace.
-   */
-  private readonly visits = new Map<string, Map<Site, { all: number; orphans: number }>>();
+  /** For each service and site, the number of visits. */
+  private readonly visits = new Map<string, Map<Site, number>>();
 
-  survey(trees: readonly Visit[], isTop = true): void {
-    for (const { span } of trees) {
-      const sites = this.visits.get(span.site.service) ?? put(this.visits, span.site.service, new Map());
-      const counts = sites.get(span.site) ?? put(sites, span.site, { all: 0, orphans: 0 });
-      counts.all++;
-      if (isTop && span.parent !== 0) counts.orphans++;
-    }
-    for (const { attempts } of trees)
-      for (const { client, callee } of attempts) {
-        if (callee !== undefined) this.survey([callee], false);
-        if (client === undefined) continue;
-        const counts = this.servers.get(client.site) ?? put(this.servers, client.site, new Map());
+  survey({ requests, deliveries }: Visits): void {
+    for (const delivery of deliveries) this.topics.survey(delivery);
+    const survey = ({ span: { site }, attempts }: Visit): void => {
+      const sites = this.visits.get(site.service) ?? put(this.visits, site.service, new Map());
+      sites.set(site, (sites.get(site) ?? 0) + 1);
+      for (const { client, callee, publisher } of attempts) {
+        if (callee !== undefined) survey(callee);
+        if (client === undefined || publisher !== undefined) continue;
+        const counts = this.servers.get(client.span.site) ?? put(this.servers, client.span.site, new Map());
         counts.set(callee?.span.site, (counts.get(callee?.span.site) ?? 0) + 1);
       }
-  }
-
-  /**
-   * Whether a request enters the system at this visit. A server span with a missing parent counts as a root if most
-   * such spans lack their parent. The parents were then probably never exported, as with a proxy.
-   */
-  private isRoot({ span: { parent, site } }: Visit): boolean {
-    if (parent === 0 || site.kind !== 'server') return parent === 0;
-    const sites = this.visits.get(site.service);
-    const own = sites?.get(site);
-    const counts = (own?.all ?? 0) >= FEW ? [own!] : [...(sites?.values() ?? [])];
-    return 2 * sumOf(counts, ({ orphans }) => orphans) > sumOf(counts, ({ all }) => all);
+    };
+    for (const visit of [...requests, ...deliveries.map(({ visit }) => visit)]) survey(visit);
   }
 
   private nameOf(site: Site): string {
     const sites = this.visits.get(site.service);
-    const isRare = sites !== undefined && sites.size > OPERATIONS_MAX && (sites.get(site)?.all ?? 0) < FEW;
+    const isRare = sites !== undefined && sites.size > OPERATIONS_MAX && (sites.get(site) ?? 0) < FEW;
     return isRare && site.peer === undefined ? MISCELLANEOUS : site.name;
   }
 
-  add(trees: readonly Visit[]): void {
-    const roots = trees.filter((each) => this.isRoot(each));
-    const isComplete = roots.length > 0 && roots.length === trees.length;
-    this.system.traces++;
-    if (!isComplete) this.system.incomplete++;
-    for (const root of roots) {
-      const { site, start, duration, outcome } = root.span;
-      const calls = site.kind === 'server' || site.kind === 'consumer' ? [] : this.callsOf(root);
-      // A root span that only makes a single call belongs to a client, such as a load generator.
-      const ofClient =
-        calls.length === 1 && calls[0]!.attempts[0]!.client !== undefined ? calls[0] : undefined;
-      const operation = ofClient?.callee ?? this.operationOf(site);
-      const entry = this.system.entry(operation.service);
-      entry.arrivals.push(start);
-      entry.mix.set(operation, (entry.mix.get(operation) ?? 0) + 1);
-      if (outcome === 'ok') entry.latencies.push(duration);
-      else entry.failed++;
-      if (outcome === 'ok') pushTo(entry.byOperation, operation, duration);
-      if (!isComplete) continue;
-      if (ofClient === undefined) this.addVisit(root);
-      else this.addCall(entry.edge, ofClient);
+  /** Adds a trace, which stands for `weight` requests. An incomplete trace gives arrivals, but no times. */
+  add(
+    { requests, deliveries, polls }: Visits,
+    isRoot: (span: Span) => boolean,
+    isComplete: boolean,
+    weight: number,
+  ): void {
+    const { system } = this;
+    system.traces++;
+    system.spans.polling += polls;
+    if (!isComplete) system.incomplete++;
+    for (const visit of [...requests, ...deliveries.map(({ visit }) => visit)])
+      this.countMessages(visit, weight);
+    for (const visit of requests) {
+      if (isRoot(visit.span)) this.addRequest(visit, isComplete, weight);
+      if (!isComplete) system.spans.incomplete += spansIn(visit);
+    }
+    for (const delivery of deliveries)
+      if (this.topics.isPoll(delivery)) system.spans.polling += spansIn(delivery.visit);
+      else this.addDelivery(delivery, isComplete, weight);
+  }
+
+  private countMessages({ attempts }: Visit, weight: number): void {
+    for (const { publisher, callee, client } of attempts) {
+      if (callee !== undefined) this.countMessages(callee, weight);
+      if (publisher === undefined) continue;
+      const topic = this.topics.ofPublisher(publisher);
+      topic.published += weight;
+      topic.partitions = Math.max(topic.partitions, 1 + (client?.span.partition ?? -1));
     }
   }
 
-  private operationOf(site: Site, service = site.service): Operation {
+  private addRequest(root: Visit, isComplete: boolean, weight: number): void {
+    const { span, start, duration, timing } = root;
+    const [call, ...others] = span.site.kind === 'server' ? [] : this.callsOf(root);
+    const isCalling = call?.attempts[0]?.client !== undefined && call.duration >= CALLING_MIN * duration;
+    const ofClient = isCalling && others.length === 0 ? call : undefined;
+    const operation = ofClient?.callee ?? this.operationOf(span.site);
+    const entry = this.system.entry(operation.service);
+    entry.arrivals.push(start);
+    entry.mix.set(operation, (entry.mix.get(operation) ?? 0) + weight);
+    if (span.outcome !== 'ok') entry.failed++;
+    else if (timing !== 'none') {
+      entry.latencies.push(duration);
+      pushTo(entry.byOperation, operation, duration);
+    }
+    if (!isComplete) return;
+    if (ofClient === undefined) this.addVisit(root);
+    else {
+      this.system.spans.used += root.spans;
+      this.addCall(entry.edge, ofClient);
+    }
+  }
+
+  private addDelivery(delivery: Delivery, isComplete: boolean, weight: number): void {
+    const { visit, receiver, producers, messages, isBare } = delivery;
+    const topic = this.topics.ofDelivery(delivery);
+    const subscription = topic.subscription(this.system.service(receiver.site.service));
+    const { unmatched } = subscription;
+    topic.partitions = Math.max(topic.partitions, 1 + (receiver.partition ?? -1));
+    subscription.messages += weight * messages;
+    subscription.deliveries += weight;
+    subscription.isProcessed ||= !isBare;
+    const received = Number.isNaN(receiver.start) ? visit.start : receiver.start;
+    if (messages > producers.length)
+      unmatched.set(received, (unmatched.get(received) ?? 0) + weight * (messages - producers.length));
+    // The clocks of the two services may be skewed, but processing cannot begin before publishing.
+    const published = (producers[0]?.start ?? Number.NaN) < visit.start ? producers[0]!.start : visit.start;
+    if (visit.span.outcome !== 'ok') subscription.failed++;
+    else if (visit.timing !== 'none') subscription.done.push(endOf(visit) - published);
+    if (isComplete) this.addVisit(visit, subscription.operation);
+    else this.system.spans.incomplete += spansIn(visit);
+  }
+
+  private operationOf(site: Site): Operation {
     return (
       this.operations.get(site) ??
-      put(this.operations, site, this.system.service(service).operation(this.nameOf(site)))
+      put(this.operations, site, this.system.service(site.service).operation(this.nameOf(site)))
     );
   }
 
-  /** The server that this client site calls most often, or `undefined` if its spans hardly ever have a server span. */
+  /**
+   * The server that this client site calls most often. It is `undefined` if its spans hardly ever have a server span,
+   * or if the site calls several services, so that a span without a server may be a call to yet another one.
+   */
   private serverOf(client: Site): Site | undefined {
-    const counts = this.servers.get(client) ?? [];
+    const counts = [...(this.servers.get(client) ?? [])];
+    if (new Set(counts.flatMap(([site]) => site?.service ?? [])).size > 1) return undefined;
     return greatest(counts, ([site, count]) => (site === undefined ? count / 10 : count))?.[0];
   }
 
-  private calleeOf({ client, callee }: Attempt): Operation {
-    const server = callee?.span.site ?? this.serverOf(client!.site);
+  private calleeOf({ client, callee, publisher }: Attempt): Operation {
+    if (publisher !== undefined) return this.topics.ofPublisher(publisher).operation;
+    if (callee !== undefined) return this.operationOf(callee.span.site);
+    const { site } = client!.span;
+    const server = this.serverOf(site);
     if (server !== undefined) return this.operationOf(server);
-    return this.operationOf(client!.site, client!.site.peer ?? `${client!.site.service} dependency`);
+    return this.system.service(site.peer ?? `${site.service} dependency`).operation(this.nameOf(site));
   }
 
   /** Groups attempts into calls. An attempt is a retry if it follows a failed attempt at the same operation. */
@@ -160,42 +252,59 @@ class Analysis {
       Object.assign(edge, { attempts: attempts.length, isExhausted: false });
     edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);
     for (const [i, attempt] of attempts.entries()) {
-      const { client, callee, waited, isAsync } = attempt;
+      const { client, callee, publisher, waited, isAsync } = attempt;
       const [time, isFailed] = [attempt.duration - waited, hasFailed(attempt)];
       if (i > 0) edge.retries++;
       edge.pauses[i - 1]?.push(attempt.start - endOf(attempts[i - 1]!));
       edge.hasPool ||= waited > 0;
       this.system.waited += waited;
-      if (!isFailed) edge.succeeded.push(time);
-      else if (callee?.span.outcome !== 'error') edge.unanswered.push(time);
-      if (callee === undefined) {
-        if (this.serverOf(client!.site) !== undefined) this.system.lostServerSpans += Number(!isFailed);
-        else operation.seen[isFailed ? 'failed' : 'ok'].push(time);
+      const isMeasured = (client ?? callee)?.timing === 'measured';
+      if (isMeasured && !isFailed) edge.succeeded.push(time);
+      else if (isMeasured && callee?.span.outcome !== 'error') edge.unanswered.push(time);
+      if (publisher !== undefined) {
+        if (isMeasured && !isFailed && !isAsync) edge.overheads.push(time);
         continue;
       }
-      const overhead = time - callee.span.duration;
-      if (client !== undefined && !isFailed && !isAsync) edge.overheads.push(Math.max(0, overhead));
+      if (callee === undefined) {
+        if (this.serverOf(client!.span.site) !== undefined) this.system.lostServerSpans += Number(!isFailed);
+        else if (isMeasured) operation.seen[isFailed ? 'failed' : 'ok'].push(time);
+        continue;
+      }
+      const overhead = time - callee.duration;
+      if (client !== undefined && isMeasured && !isFailed && !isAsync)
+        edge.overheads.push(Math.max(0, overhead));
       // Some servers end their span without an error when the caller closes the connection.
       const isCutShort =
         isFailed && callee.span.outcome === 'ok' && Math.abs(overhead) < 2 * MILLISECOND + 0.02 * time;
       if (!isCutShort) this.addVisit(callee);
-      else if (callee.attempts.length === 0) operation.censored.push(callee.span.duration);
+      else if (callee.attempts.length > 0) this.system.spans.abandoned += spansIn(callee);
+      else {
+        this.system.spans.used += callee.spans;
+        operation.censored.push(callee.duration);
+      }
     }
   }
 
-  private addVisit(visit: Visit): void {
-    const { span, waits } = visit;
-    const operation = this.operationOf(span.site);
+  private addVisit(visit: Visit, operation = this.operationOf(visit.span.site)): void {
+    const { span, waits, timing } = visit;
     const { service } = operation;
     const calls = this.callsOf(visit);
     const awaited = calls.filter(({ attempts }) => !attempts[0]!.isAsync);
     const isFailed = span.outcome !== 'ok';
     service.instances.add(span.instance);
-    operation.selfTimes.push(Math.max(0, span.duration - coveredBy([...awaited, ...waits])));
-    operation.starts.push(span.start);
-    operation.durations.push(span.duration);
-    operation.instances.push(span.instance);
-    for (const { site, duration } of waits) {
+    this.system.spans.used += visit.spans;
+    const selfTime = Math.max(0, visit.duration - visit.idle - coveredBy([...awaited, ...waits]));
+    if (timing === 'inferred') operation.inferred.push(selfTime);
+    if (timing === 'measured') {
+      operation.selfTimes.push(selfTime);
+      operation.starts.push(visit.start);
+      operation.durations.push(visit.duration);
+      operation.instances.push(span.instance);
+    }
+    for (const {
+      span: { site },
+      duration,
+    } of waits) {
       this.system.waited += duration;
       if (site.peer !== undefined) service.edgeTo(this.system.service(site.peer)).hasPool = true;
       service.hasThreads ||= /thread|worker/i.test(site.name);
@@ -213,8 +322,9 @@ class Analysis {
       slot.failed++;
       if (!isFailed) slot.tolerated++;
     }
-    if (!isHarmed) operation.unharmed++;
-    if (!isHarmed && isFailed) operation.failed.add(operation.selfTimes.length - 1);
+    const isSample = timing === 'measured' && !isHarmed;
+    if (isSample) operation.unharmed++;
+    if (isSample && isFailed) operation.failed.add(operation.selfTimes.length - 1);
     if (isFailed && calls.length === 0) operation.failedAtOnce++;
     // Ignore the call pattern of a failed visit, because the failure may have ended the visit early.
     if (!isFailed) addPattern(operation, slots);
@@ -241,133 +351,4 @@ function addOrder(calls: readonly Call[], slots: readonly Slot[]): void {
         count(slots[i]!.during, slots[k]!);
       else if (first.start < second.start) count(slots[i]!.before, slots[k]!);
     }
-}
-
-interface Interval {
-  readonly start: Instant;
-  readonly duration: Duration;
-}
-
-/** The work of one service for one request. Internal spans are dropped, unless they represent a call or a wait. */
-interface Visit {
-  readonly span: Span;
-  readonly attempts: Attempt[];
-  /** Spans in which the request waited for a pool or in a queue. */
-  readonly waits: Span[];
-}
-
-/** One request to another service. Its times are on the caller's clock. */
-interface Attempt extends Interval {
-  /**
-   * Either the client span or the callee may be missing: databases have no server spans, and some tracers write no
-   * client spans.
-   */
-  readonly client: Span | undefined;
-  readonly callee: Visit | undefined;
-  /** The part of the attempt's duration that was spent waiting for a connection. */
-  readonly waited: Duration;
-  /** Whether the caller continued without waiting for the response. */
-  readonly isAsync: boolean;
-}
-
-const WAITING =
-  /^(queue|wait) for |pool[ ._-]?(connect|acquire|checkout|wait)|(get|acquire)[ ._-]?connection/i;
-const waiting = new WeakMap<Site, boolean>();
-
-function isWaiting({ site }: Span): boolean {
-  if (!waiting.has(site)) waiting.set(site, site.kind !== 'server' && WAITING.test(site.name));
-  return waiting.get(site)!;
-}
-
-/**
- * The uncertainty of a span's start time. Some tracers round the start, but not the duration, to whole milliseconds.
- */
-const slackOf = ({ start }: Interval): Duration => (start % MILLISECOND === 0 ? 1.05 * MILLISECOND : 2000);
-
-const endOf = ({ start, duration }: Interval): Instant => start + duration;
-
-/** Deeper spans are ignored. */
-const DEPTH_MAX = 200;
-
-/** Returns a tree for each span whose parent is not in the trace. A complete trace has one, whose `parent` is 0. */
-function treesOf(spans: readonly Span[]): readonly Visit[] {
-  const byId = new Map<number, Span>();
-  const children = new Map<Span | undefined, Span[]>();
-  const kept: Span[] = [];
-  // In Zipkin, a server span may have the id of its client span. The spans below that id then belong to the server.
-  const clientOf = new Map<Span, Span>();
-  for (const span of spans) {
-    const twin = byId.get(span.id);
-    if (twin?.site === span.site || (twin && clientOf.has(twin))) continue;
-    const isServer = span.site.kind === 'server' || span.site.kind === 'consumer';
-    if (twin !== undefined) clientOf.set(isServer ? span : twin, isServer ? twin : span);
-    if (twin === undefined || isServer) byId.set(span.id, span);
-    kept.push(span);
-  }
-  for (const span of kept)
-    pushTo(
-      children,
-      clientOf.get(span) ?? (span.parent === span.id ? undefined : byId.get(span.parent)),
-      span,
-    );
-  const isEntry = ({ site }: Span, service: string) =>
-    site.service !== service || site.kind === 'server' || site.kind === 'consumer';
-  const visitOf = (span: Span, depth: number): Visit => {
-    const visit: Visit = { span, attempts: [], waits: [] };
-    const add = (child: Span, level: number): void => {
-      if (level > DEPTH_MAX) return;
-      const { kind, service } = child.site;
-      const below = children.get(child) ?? [];
-      if (isEntry(child, span.site.service)) visit.attempts.push(withoutClient(visitOf(child, level), span));
-      else if (isWaiting(child)) visit.waits.push(child);
-      else if (kind !== 'client' && kind !== 'producer') for (const each of below) add(each, level + 1);
-      // A client library may wrap the spans of its attempts in a client span of its own.
-      else if (
-        below.some((each) => each.site.kind === 'client' && !isWaiting(each) && !isEntry(each, service))
-      )
-        for (const each of below) add(each, level + 1);
-      else {
-        const callees = below
-          .filter((each) => isEntry(each, service))
-          .map((each) => visitOf(each, level + 1));
-        const waited = below.reduce((sum, each) => sum + (isWaiting(each) ? each.duration : 0), 0);
-        const isAsync =
-          kind === 'producer'
-            ? callees.length > 0
-            : endOf(child) > endOf(span) + 2 * slackOf(child) + 0.1 * child.duration;
-        const { start, duration } = child;
-        for (const callee of callees.length === 0 ? [undefined] : callees)
-          visit.attempts.push({ start, duration, client: child, callee, waited, isAsync });
-      }
-    };
-    if (span.site.kind === 'client' && depth === 0) add(span, 1);
-    else for (const child of children.get(span) ?? []) add(child, depth + 1);
-    visit.attempts.sort((a, b) => a.start - b.start || a.duration - b.duration);
-    return visit;
-  };
-  return (children.get(undefined) ?? []).map((span) => visitOf(span, 0));
-}
-
-/**
- * Creates an attempt for a visit without a client span. The callee's clock may be skewed, so the visit is shifted into
- * the caller's span if it fits.
- */
-function withoutClient(callee: Visit, caller: Span): Attempt {
-  const { start, duration, site } = callee.span;
-  const isAsync = site.kind === 'consumer' || duration > caller.duration + slackOf(caller);
-  const moved = Math.max(caller.start, isAsync ? start : Math.min(start, endOf(caller) - duration));
-  return { start: moved, duration, client: undefined, callee, waited: 0, isAsync };
-}
-
-/**
- * The total time that the intervals cover. Intervals count as sequential if rounded start times explain their overlap.
- */
-function coveredBy(intervals: Interval[]): Duration {
-  let [covered, end] = [0, -Infinity];
-  for (const each of intervals.sort((a, b) => a.start - b.start)) {
-    const overlap = Math.min(end, endOf(each)) - each.start;
-    covered += each.duration - (overlap > slackOf(each) ? overlap : 0);
-    end = Math.max(end, endOf(each));
-  }
-  return covered;
 }

@@ -2,6 +2,7 @@
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
 import type { Found, Measurement } from '../found.js';
+import { isSteadyLoad } from '../load-tests/latencies.js';
 import { analyse } from './analyse.js';
 import type { Entry } from './system.js';
 
@@ -23,20 +24,23 @@ export function arrivalsOf(times: readonly Instant[]) {
   const mean = time / gaps.length;
   const variation = Math.sqrt(sumOf(gaps, (gap) => (gap - mean) * (gap - mean)) / gaps.length) / mean;
   const spacing: Measurement['spacing'] = variation < 0.4 && gaps.length >= 20 ? 'constant' : 'poisson';
-  return { rate: SECOND / mean, time, variation, spacing, pauses: all.length - gaps.length };
+  let elapsed = 0;
+  const isSteady = isSteadyLoad([0, ...gaps].map((gap) => (elapsed += gap)));
+  return { rate: SECOND / mean, time, variation, spacing, isSteady, pauses: all.length - gaps.length };
 }
 
-export function measurementOf(
-  { arrivals, latencies, failed }: Entry,
-  source: string,
-  sampling = 1,
-): Measurement {
+/** The number of requests that the average arrival of an entry stands for. */
+export const weightOf = ({ arrivals, mix }: Entry): number =>
+  sumOf([...mix.values()], (count) => count) / arrivals.length;
+
+function measurementOf(entry: Entry, source: string): Measurement {
+  const { arrivals, latencies, failed } = entry;
   const load = arrivalsOf(arrivals);
   const known = QUANTILES.filter((quantile) => latencies.length * (1 - quantile) >= 5);
   return {
     source,
     tool: 'traces',
-    rate: load && load.rate / sampling,
+    rate: load && load.rate * weightOf(entry),
     spacing: load?.spacing,
     requests: arrivals.length,
     failed,
@@ -49,5 +53,5 @@ export function measurementOf(
 /** Describes the service at which most traces begin. Returns `undefined` if there are no traces. */
 export function measurementOfTraces({ spans }: Found, source: string): Measurement | undefined {
   const entry = greatest(analyse(spans).entries.values(), ({ arrivals }) => arrivals.length);
-  return entry && measurementOf(entry, source, spans.sampling);
+  return entry && measurementOf(entry, source);
 }

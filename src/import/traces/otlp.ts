@@ -1,6 +1,6 @@
 /** OTLP JSON: one export request, or one per line (OpenTelemetry Protocol Specification, "JSON Protobuf Encoding"). */
 import type { Format } from '../found.js';
-import { Attributes, INSTANCE_KEYS, kindOf, readEach, type SpanStore } from './spans.js';
+import { Attributes, INSTANCE_KEYS, kindOf, type Reading, readEach, type SpanStore } from './spans.js';
 
 interface KeyValue {
   readonly key: string;
@@ -19,8 +19,9 @@ interface OtlpSpan {
   readonly traceState?: string;
   readonly name?: string;
   readonly kind?: number | string;
-  readonly startTimeUnixNano: string | number;
-  readonly endTimeUnixNano: string | number;
+  readonly startTimeUnixNano?: string | number;
+  readonly endTimeUnixNano?: string | number;
+  readonly links?: readonly { readonly traceId?: string; readonly spanId?: string }[];
   readonly attributes?: readonly KeyValue[];
   readonly status?: { readonly code?: number | string };
 }
@@ -33,10 +34,19 @@ interface ResourceSpans {
   readonly instrumentationLibrarySpans?: Scopes;
 }
 
-/** Tempo calls the list `batches`. */
-type Export = { readonly resourceSpans?: ResourceSpans[]; readonly batches?: ResourceSpans[] } | null;
+/** Tempo calls the list `batches`. Its API version 2 wraps the export in `trace`, and Jaeger's API v3 in `result`. */
+interface Export {
+  readonly resourceSpans?: readonly ResourceSpans[];
+  readonly batches?: readonly ResourceSpans[];
+  readonly result?: Export;
+  readonly trace?: Export;
+}
 
-const resourcesOf = (value: unknown) => (value as Export)?.resourceSpans ?? (value as Export)?.batches;
+function resourcesOf(value: unknown) {
+  const outer = (value ?? {}) as Export;
+  const inner = outer.result ?? outer.trace ?? outer;
+  return inner.resourceSpans ?? inner.batches;
+}
 
 export const otlp: Format<unknown> = {
   name: 'OTLP JSON',
@@ -54,11 +64,11 @@ function readResource(
   const service = textOf('service.name') ?? 'unknown service';
   const instance = INSTANCE_KEYS.map(textOf).find((each) => each !== undefined) ?? '';
   readEach(scopeSpans ?? instrumentationLibrarySpans, ({ spans }) =>
-    readEach(spans, (span) => readSpan(span, service, instance, store)),
+    store.addEach(spans, (span) => readSpan(span, service, instance)),
   );
 }
 
-function readSpan(span: OtlpSpan, service: string, instance: string, store: SpanStore): void {
+function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
   const attributes = new Attributes();
   for (const { key, value } of span.attributes ?? [])
     attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.doubleValue ?? value?.boolValue);
@@ -68,9 +78,13 @@ function readSpan(span: OtlpSpan, service: string, instance: string, store: Span
   const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
   if (threshold) attributes.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
   // A double cannot hold the nanoseconds since 1970.
-  const [start, end] = [String(span.startTimeUnixNano), String(span.endTimeUnixNano)];
+  const [start, end] = [timeOf(span.startTimeUnixNano), timeOf(span.endTimeUnixNano)];
   const [seconds, nanos] = [Number(start.slice(0, -9)), Number(start.slice(-9))];
   const duration = (Number(end.slice(0, -9)) - seconds) * 1e9 + Number(end.slice(-9)) - nanos;
   const { traceId: trace, spanId: id, parentSpanId: parent, name = '' } = span;
-  store.add({ trace, id, parent, service, instance, name, seconds, nanos, duration, attributes });
+  const links = span.links?.map(({ traceId = '', spanId = '' }) => ({ trace: traceId, id: spanId }));
+  return { trace, id, parent, links, service, instance, name, seconds, nanos, duration, attributes };
 }
+
+/** Protobuf writes a time that is not set as 0, or omits it. */
+const timeOf = (time: string | number | undefined): string => (Number(time) > 0 ? String(time) : 'NaN');

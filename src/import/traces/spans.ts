@@ -12,6 +12,17 @@ export interface Site {
   readonly kind: SpanKind;
   /** For a span that calls another system, the name of that system, if the span has it. */
   readonly peer: string | undefined;
+  /** For a producer or a consumer: the messaging system, and the queue or topic, if the span has them. */
+  readonly broker: string | undefined;
+  readonly destination: string | undefined;
+  /** Whether a consumer's span fetches messages, and does not process them. */
+  readonly isReceive: boolean;
+}
+
+/** A reference to a span, which may be in another trace. */
+interface Link<Id> {
+  readonly trace: string;
+  readonly id: Id;
 }
 
 export interface Span {
@@ -20,11 +31,17 @@ export interface Span {
   readonly parent: number;
   readonly site: Site;
   readonly instance: number;
-  /** The start time, relative to the first whole second that was read. */
+  /** The start time, relative to the first whole second that was read. A time that the span lacks is NaN. */
   readonly start: Instant;
   readonly duration: Duration;
   /** `aborted` is an HTTP request without an error and without a status code. */
   readonly outcome: 'ok' | 'error' | 'aborted';
+  /** Whether the parent did not wait for this span. */
+  readonly isFollowUp: boolean;
+  readonly links: readonly Link<number>[] | undefined;
+  /** The number of messages and their partition, if the span states them. */
+  readonly batch: number | undefined;
+  readonly partition: number | undefined;
 }
 
 /**
@@ -38,6 +55,9 @@ export class Attributes {
   peer: string | undefined;
   host: string | undefined;
   sampling: number | undefined;
+  /** The attributes of messages, by their keys in {@link MESSAGING}. */
+  messaging: Partial<Record<keyof typeof MESSAGING, string>> | undefined;
+  isFollowUp = false;
   isHttp = false;
   hasStatusCode = false;
   isError = false;
@@ -62,7 +82,6 @@ export class Attributes {
         this.database = String(value);
         break;
       case 'peer.service':
-      case 'messaging.system':
         this.peer = String(value);
         break;
       case 'server.address':
@@ -88,9 +107,64 @@ export class Attributes {
       case 'foretell.sampling':
         this.sampling = Number(value);
         break;
+      default: {
+        const field = MESSAGING_FIELDS.get(key);
+        if (field !== undefined && value !== '' && value !== undefined)
+          this.messaging = { ...this.messaging, [field]: String(value) };
+        if (key === 'kafka.topic') this.peer ??= 'kafka';
+      }
     }
   }
 }
+
+/** The keys of the OpenTelemetry semantic conventions for messaging (old and new), of OpenTracing and of Brave. */
+const MESSAGING = {
+  system: ['messaging.system'],
+  operation: ['messaging.operation', 'messaging.operation.type'],
+  destination: [
+    'messaging.destination.name',
+    'messaging.destination',
+    'messaging.source.name',
+    'message_bus.destination',
+    'kafka.topic',
+    'rabbit.exchange',
+    'jms.queue',
+    'jms.topic',
+  ],
+  routingKey: [
+    'messaging.rabbitmq.destination.routing_key',
+    'messaging.rabbitmq.routing_key',
+    'rabbit.routing_key',
+  ],
+  queue: ['rabbit.queue'],
+  batch: ['messaging.batch.message_count'],
+  partition: [
+    'messaging.destination.partition.id',
+    'messaging.kafka.destination.partition',
+    'messaging.kafka.partition',
+  ],
+} as const;
+
+const MESSAGING_FIELDS = new Map<string, string>(
+  Object.entries(MESSAGING).flatMap(([field, keys]) => keys.map((key) => [key, field] as const)),
+);
+
+/** The conventions give the kind `client` to spans that receive, and to spans that send messages created earlier. */
+function roleOf({ kind = 'internal', database, messaging }: Attributes, hasLinks: boolean): SpanKind {
+  const operation = kind === 'client' || kind === 'internal' ? messaging?.operation : undefined;
+  if (operation === 'receive' || operation === 'process') return 'consumer';
+  if (operation === 'publish' || operation === 'send') return hasLinks ? 'internal' : 'producer';
+  return kind === 'internal' && database !== undefined ? 'client' : kind;
+}
+
+/** A message of RabbitMQ goes where its exchange and its routing key lead together. */
+function destinationOf({ destination, routingKey, queue }: NonNullable<Attributes['messaging']>) {
+  const named = /^(<default>|amq\.default)$/.test(destination ?? '') ? undefined : destination;
+  return withoutIds([...new Set([named, routingKey])].join(' ').trim() || (queue ?? '')) || undefined;
+}
+
+const wholeOf = (text: string | undefined): number | undefined =>
+  /^\d{1,4}$/.test(text ?? '') ? Number(text) : undefined;
 
 const KINDS: readonly SpanKind[] = ['internal', 'server', 'client', 'producer', 'consumer'];
 
@@ -116,15 +190,19 @@ export interface Reading {
   readonly service: string;
   readonly instance: string;
   readonly name: string;
-  /** The start as whole seconds since 1970, and the ns after them. */
+  readonly links?: readonly Link<string>[] | undefined;
+  /** The start as whole seconds since 1970, and the ns after them. A time that the span lacks is NaN. */
   readonly seconds: number;
   readonly nanos: number;
   readonly duration: Duration;
   readonly attributes: Attributes;
 }
 
+/** Jaeger omits the leading zeros of ids, and the other formats keep them. */
+const plainId = (text: string): string => (text[0] === '0' ? text.replace(/^0+/, '') : text);
+
 /** Hashes an id to a small integer, which V8 stores without an allocation. */
-const idOf = (text: string): number => hashOf(text) >>> 2 || 1;
+const idOf = (text: string): number => hashOf(plainId(text)) >>> 2 || 1;
 
 /** Replaces numbers, hexadecimal ids and path segments that contain two digits. Keeps versions such as `v10`. */
 const withoutIds = (name: string): string =>
@@ -132,60 +210,94 @@ const withoutIds = (name: string): string =>
     .replace(/\?.*/, '')
     .replace(/(?<=\/)(?!v\d+\b)[^/\s]*\d[^/\s]*\d[^/\s]*|\b(?=[a-f-]*\d)[\da-f-]{8,}\b|\b\d+\b/gi, 'id');
 
+const RECEIVE = /\b(receive|poll|next-message)\b/i;
+/** Larger times come from the overflow of an unsigned number. The longest duration is about 100 days. */
+const [SECONDS_MAX, DURATION_MAX] = [1e10, 2 ** 53];
+
 export class SpanStore {
   readonly traces = new Map<string, Span[]>();
   count = 0;
-  /** The share of the requests that were traced, if spans state it. */
-  sampling: number | undefined;
+  /** The number of spans that could not be read. They are not in `count`. */
+  unreadable = 0;
+  /** The share of the requests that were traced, for each trace that states it. */
+  readonly sampling = new Map<string, number>();
   private readonly sites = new Map<string, Site[]>();
   private readonly instances = new Map<string, number>();
   private firstSecond: number | undefined;
 
-  /** Throws if the span has no id, or if its times or names are invalid. */
-  add({ trace, id, parent, service, instance, name, seconds, nanos, duration, attributes }: Reading): void {
-    if (
-      typeof trace !== 'string' ||
-      typeof id !== 'string' ||
-      !(seconds + nanos >= 0 && duration >= 0 && Number.isFinite(seconds + nanos + duration))
-    )
-      throw new Error('a span has no id, or no valid start and duration');
+  /** Adds the span that `read` returns for each item. Throws the first error after the last item. */
+  addEach<T>(items: readonly T[] | undefined | null, read: (item: T) => Reading): void {
+    readEach(items, (item) => {
+      this.unreadable++;
+      this.add(read(item));
+      this.unreadable--;
+    });
+  }
+
+  /** The producer spans that a span links to, as far as they were read. */
+  producersOf({ links = [] }: Span): readonly Span[] {
+    return links.flatMap(
+      ({ trace, id }) =>
+        this.traces.get(trace)?.find((span) => span.id === id && span.site.kind === 'producer') ?? [],
+    );
+  }
+
+  private add(reading: Reading): void {
+    const { id, parent, service, instance, name, seconds, nanos, duration, attributes, links = [] } = reading;
+    if (typeof reading.trace !== 'string' || typeof id !== 'string') throw new Error('a span has no id');
     if (
       typeof service !== 'string' ||
       typeof name !== 'string' ||
       typeof (attributes.peer ?? '') !== 'string'
     )
       throw new Error('the name of a span or of its service is not a string');
-    const { kind = 'internal', route, operation, database, isError, isHttp, hasStatusCode } = attributes;
-    const isCall =
-      kind === 'client' || kind === 'producer' || (kind === 'internal' && database !== undefined);
-    const peer = isCall ? (attributes.peer ?? database ?? attributes.host) : undefined;
-    const full = operation ?? (route === undefined || name.includes(route) ? name : `${name} ${route}`);
-    const site = this.siteOf(service, full, isCall && kind === 'internal' ? 'client' : kind, peer);
-    this.firstSecond ??= seconds;
-    if (attributes.sampling !== undefined && attributes.sampling > 0) this.sampling = attributes.sampling;
-    (this.traces.get(trace) ?? put(this.traces, trace, [])).push({
+    const { isError, isHttp, hasStatusCode, isFollowUp, sampling = 0, messaging } = attributes;
+    const [trace, site] = [plainId(reading.trace), this.siteOf(reading)];
+    const hasStart = seconds + nanos >= 0 && seconds < SECONDS_MAX;
+    if (hasStart) this.firstSecond ??= seconds;
+    const isAborted = site.kind === 'client' && isHttp && !hasStatusCode;
+    const span: Span = {
       id: idOf(id),
-      parent: parent === undefined || /^0*$/.test(parent) ? 0 : idOf(parent),
+      parent: /^0*$/.test(parent ?? '') ? 0 : idOf(parent!),
       site,
       instance: this.instances.get(instance) ?? put(this.instances, instance, this.instances.size),
-      start: (seconds - this.firstSecond) * 1e9 + nanos,
-      duration,
-      outcome:
-        isError && !attributes.isAnswer
-          ? 'error'
-          : kind === 'client' && isHttp && !hasStatusCode
-            ? 'aborted'
-            : 'ok',
-    });
+      start: hasStart ? (seconds - this.firstSecond!) * 1e9 + nanos : Number.NaN,
+      duration: duration >= 0 && duration < DURATION_MAX ? duration : Number.NaN,
+      outcome: isError && !attributes.isAnswer ? 'error' : isAborted ? 'aborted' : 'ok',
+      isFollowUp,
+      links:
+        links.length === 0
+          ? undefined
+          : links.map((each) => ({ trace: plainId(each.trace), id: idOf(each.id) })),
+      batch: wholeOf(messaging?.batch),
+      partition: wholeOf(messaging?.partition),
+    };
+    if (sampling > 0 && sampling <= 1) this.sampling.set(trace, sampling);
+    (this.traces.get(trace) ?? put(this.traces, trace, [])).push(span);
     this.count++;
   }
 
-  private siteOf(service: string, given: string, kind: SpanKind, peer: string | undefined): Site {
-    const name = this.sites.has(given) ? given : withoutIds(given);
+  private siteOf({ service, name: given, attributes, links = [] }: Reading): Site {
+    const { route, operation, database, host, messaging } = attributes;
+    const full = operation ?? (route === undefined || given.includes(route) ? given : `${given} ${route}`);
+    const name = this.sites.has(full) ? full : withoutIds(full);
+    const kind = roleOf(attributes, links.length > 0);
+    const isMessage = kind === 'producer' || kind === 'consumer';
+    const peer = kind === 'client' ? (attributes.peer ?? messaging?.system ?? database ?? host) : undefined;
+    const broker = isMessage ? (messaging?.system ?? attributes.peer) : undefined;
+    const destination = isMessage && messaging !== undefined ? destinationOf(messaging) : undefined;
+    const isReceive = kind === 'consumer' && RECEIVE.test(messaging?.operation ?? name);
     const named = this.sites.get(name) ?? put(this.sites, name, []);
-    for (const site of named)
-      if (site.service === service && site.kind === kind && site.peer === peer) return site;
-    return named[named.push({ service, name, kind, peer }) - 1]!;
+    const known = named.find(
+      (site) =>
+        site.service === service &&
+        site.kind === kind &&
+        site.peer === peer &&
+        site.broker === broker &&
+        site.destination === destination &&
+        site.isReceive === isReceive,
+    );
+    return known ?? named[named.push({ service, name, kind, peer, broker, destination, isReceive }) - 1]!;
   }
 }
 

@@ -15,7 +15,11 @@ export class Service {
   /** Whether requests were seen to wait for a thread. */
   hasThreads = false;
 
-  constructor(readonly name: string) {}
+  /** The operations of a broker are its topics. A broker is renamed if a service has its name. */
+  constructor(
+    public name: string,
+    readonly broker?: 'queue' | 'log',
+  ) {}
 
   operation(text: string): Operation {
     const name = toScenarioName(text);
@@ -34,6 +38,8 @@ export class Operation {
   readonly starts: Instant[] = [];
   readonly durations: Duration[] = [];
   readonly instances: number[] = [];
+  /** The self times of visits whose spans had no duration. They follow from the spans around them. */
+  readonly inferred: Duration[] = [];
   /** The times of visits whose spans ended when the caller gave up. */
   readonly censored: Duration[] = [];
   /** For an operation that only its callers traced, the durations of their attempts, by outcome. */
@@ -104,10 +110,42 @@ export class Edge {
   hasPool = false;
 }
 
+/** A queue, or a topic of a log. Like `Entry.mix`, its counts of messages include those that sampling left out. */
+export class Topic {
+  published = 0;
+  /** The highest partition that a span named, plus 1. */
+  partitions = 0;
+  readonly subscriptions = new Map<Service, Subscription>();
+
+  constructor(readonly operation: Operation) {}
+
+  subscription(service: Service): Subscription {
+    const operation = service.operation(this.operation.name);
+    return this.subscriptions.get(service) ?? put(this.subscriptions, service, new Subscription(operation));
+  }
+}
+
+/** The messages of a topic that one service consumed. */
+export class Subscription {
+  messages = 0;
+  /** A delivery holds one message or one batch. */
+  deliveries = 0;
+  /** The number of messages without a traced producer, by the time at which they were received. */
+  readonly unmatched = new Map<Instant, number>();
+  /** The times from publishing to the end of successful processing, and the number of other deliveries. */
+  readonly done: Duration[] = [];
+  failed = 0;
+  /** Whether any delivery had more than a receive span. */
+  isProcessed = false;
+
+  constructor(readonly operation: Operation) {}
+}
+
 /** The requests that entered the system at one service. */
 export interface Entry {
   readonly edge: Edge;
   readonly arrivals: Instant[];
+  /** The number of requests of each operation, including those that sampling left out. */
   readonly mix: Map<Operation, number>;
   /** The durations of the requests that succeeded. */
   readonly latencies: Duration[];
@@ -118,7 +156,14 @@ export interface Entry {
 export class System {
   readonly services = new Map<string, Service>();
   readonly entries = new Map<Service, Entry>();
+  readonly topics = new Map<string, Topic>();
   traces = 0;
+  /** The mean share of the requests that were traced, if it is known. */
+  sampling: number | undefined;
+  /** The number of spans by what became of them. Every span that was read is in exactly one of these counts. */
+  readonly spans = { used: 0, duplicate: 0, incomplete: 0, abandoned: 0, polling: 0, unreachable: 0 };
+  /** The number of spans whose parent is never exported. */
+  detached = 0;
   /** Counts of traces that lack their root or another parent span, and of client spans that lack their server span. */
   incomplete = 0;
   lostServerSpans = 0;

@@ -4,13 +4,16 @@ import { sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
-import { arrivalsOf, quantileOf } from './measurement.js';
+import { arrivalsOf, quantileOf, weightOf } from './measurement.js';
 import type { Edge, Entry, Service, System } from './system.js';
+import { completionsOf, topicsAt, writeBroker } from './write-messaging.js';
 
 /** A run has about this many requests, and lasts from 1 to 10 minutes. */
 const REQUESTS = 10_000;
+/** The least bound on the time of a message, which includes the broker's own delays. */
+const DONE_MIN = 10 * MILLISECOND;
 
-export function writeGroups(draft: Draft, system: System, sampling: number | undefined): void {
+export function writeGroups(draft: Draft, system: System): void {
   const links: Written[] = [];
   const addLink = (from: string, to: string, { overheads }: Edge) => {
     if (overheads.length === 0) return;
@@ -20,16 +23,25 @@ export function writeGroups(draft: Draft, system: System, sampling: number | und
     );
     links.push({ from, to, latency });
   };
-  for (const service of servicesOf(system)) {
-    writeGroup(draft, service);
+  const services = servicesOf(system);
+  for (const service of services) {
+    if (service.broker === undefined) writeGroup(draft, service);
     for (const [callee, edge] of edgesOf(service)) addLink(service.name, callee.name, edge);
   }
+  for (const service of services) if (service.broker !== undefined) writeBroker(draft, system, service);
   let rate = 0;
+  const bounds: string[] = [];
   for (const [service, entry] of system.entries) {
-    const plain = system.entries.size === 1 ? 'users' : `${service.name}-users`;
-    const name = system.services.has(plain) ? `${plain}-clients` : plain;
-    rate += writeClients(draft, name, service, entry, sampling);
+    const name = clientsNameOf(system, service);
+    rate += writeClients(draft, name, service, entry, system);
     addLink(name, service.name, entry.edge);
+    bounds.push(...boundOf(name, entry.latencies, entry.failed));
+  }
+  for (const { group, times, failed } of completionsOf(system))
+    if (3 * failed < times.length) bounds.push(...boundOf(`${group}.done`, times, failed, DONE_MIN));
+  if (bounds.length > 0) {
+    draft.set(['expect'], bounds);
+    draft.guess(['expect'], 'Each bound is twice the traced latency, and not your SLO.');
   }
   draft.set(
     ['network', 'latency'],
@@ -46,10 +58,28 @@ export function writeGroups(draft: Draft, system: System, sampling: number | und
 /**
  * Lists the services, callers before callees. Omits systems that a pool span names but that received no traced call.
  */
-export function servicesOf({ entries }: System): readonly Service[] {
-  const reached = new Set(entries.keys());
-  for (const service of reached) for (const [callee] of edgesOf(service)) reached.add(callee);
+export function servicesOf(system: System): readonly Service[] {
+  const reached = new Set(system.entries.keys());
+  for (const service of reached) {
+    for (const [callee] of edgesOf(service)) reached.add(callee);
+    for (const { subscriptions } of topicsAt(system, service))
+      for (const consumer of subscriptions.keys()) reached.add(consumer);
+  }
   return [...reached];
+}
+
+export function clientsNameOf({ entries, services, topics }: System, target: Service): string {
+  const isOnly = [...entries.keys()].filter(({ broker }) => broker === undefined).length === 1;
+  const plain = target.broker ? `${target.name}-producers` : isOnly ? 'users' : `${target.name}-users`;
+  return services.has(plain) || topics.has(plain) ? `${plain}-clients` : plain;
+}
+
+function boundOf(subject: string, times: readonly Duration[], failed: number, least = 0): readonly string[] {
+  // Choose a percentile that lies safely below the failed requests, which rank as slowest.
+  const percentile =
+    [99, 90, 50].find((each) => failed / (times.length + failed) < (1 - each / 100) / 2) ?? 50;
+  const bound = Math.max(least, 2 * quantileOf(times, percentile / 100));
+  return bound >= 1000 ? [`p${percentile}(${subject}) < ${timeText(bound, 1)}`] : [];
 }
 
 const edgesOf = ({ edges }: Service) => [...edges].filter(([, { calls }]) => calls > 0);
@@ -81,7 +111,7 @@ function writeGroup(draft: Draft, service: Service): void {
         `the pool of each node of ${name} for ${callee.name}`,
         `--pool ${name}.${callee.name}=N`,
       );
-    else if (callee.instances.size === 0)
+    else if (callee.instances.size === 0 && callee.broker === undefined)
       need(
         `${callee.name}.params.threads`,
         `the requests that ${callee.name} serves at once`,
@@ -130,21 +160,24 @@ function writeClients(
   name: string,
   target: Service,
   entry: Entry,
-  sampling: number | undefined,
+  { sampling, topics }: System,
 ): number {
   const { arrivals, latencies, mix, edge, failed } = entry;
   const load = arrivalsOf(arrivals);
-  const rate = (load?.rate ?? 1) / (sampling ?? 1);
+  const rate = (load?.rate ?? 1) * weightOf(entry);
   const remarks = load && [
     `${formatCount(arrivals.length, 'trace')} in ${formatDuration(load.time)}`,
     ...(load.pauses > 0 ? [`without ${formatCount(load.pauses, 'pause')}`] : []),
-    sampling === undefined ? 'assumed to be all requests' : `sampled at ${formatRatio(sampling)}`,
+    ...(sampling === undefined ? [] : [`sampled at ${formatRatio(sampling)}`]),
     ...(load.variation > 1.5 ? ['burstier than Poisson arrivals'] : []),
   ];
   const shares = Array.from(
     mix,
     ([{ name }, count]) =>
-      [name, Math.max(1, Math.round((1e4 * count) / arrivals.length))] as [string, number],
+      [name, Math.max(1, Math.round((1e4 * count) / (arrivals.length * weightOf(entry))))] as [
+        string,
+        number,
+      ],
   );
   shares.sort((a, b) => b[1] - a[1])[0]![1] += 1e4 - sumOf(shares, ([, share]) => share);
   draft.set(['clients', name], {
@@ -156,20 +189,19 @@ function writeClients(
     operations: Object.fromEntries(shares.map(([operation, share]) => [operation, `${share / 100}%`])),
     ...policyOf(edge, new Commented('60s', 'assumed; no timeout was seen')),
     balance: new Commented('round-robin', 'assumed'),
+    keys: topics.size === 0 ? undefined : new Commented('uniform(1000)', 'assumed; keys select partitions'),
     history: false,
   });
+  const guess = (reason: string) => draft.guess(['clients', name, 'arrivals'], reason);
+  if (load === undefined) guess('The traces show no rate.');
+  else if (sampling === undefined)
+    guess('The traces state no sampling rate, so they are assumed to be all requests.');
+  if (load?.isSteady === false)
+    guess('The load changed while the traces were recorded, and this rate is its mean.');
   if (latencies.length === 0) return rate;
   const [mean, p99] = [sumOf(latencies, (each) => each) / latencies.length, quantileOf(latencies, 0.99)];
   draft.preface.push(
     `At the root spans of ${target.name}, ${formatCount(failed)} of ${formatCount(arrivals.length, 'request')} failed. The others had a mean latency of ${formatDuration(mean)}, a median of ${formatDuration(quantileOf(latencies, 0.5))} and a p99 of ${formatDuration(p99)}.`,
-  );
-  // Choose a percentile that lies safely below the failed requests, which rank as slowest.
-  const percentile = [99, 90, 50].find((each) => failed / arrivals.length < (1 - each / 100) / 2) ?? 50;
-  const bound = `p${percentile}(${name}) < ${timeText(2 * quantileOf(latencies, percentile / 100), 1)}`;
-  draft.set(
-    ['expect'],
-    [...((draft.get(['expect']) as string[] | undefined) ?? []), bound],
-    'assumed to be twice the measured latency; replace it with your SLO',
   );
   return rate;
 }

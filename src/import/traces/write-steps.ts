@@ -2,29 +2,75 @@
  * Writes the steps of the traced operations. A service's cores in the draft decide whether its time is work or waiting.
  */
 import { formatCount, formatDuration } from '../../analysis/format.js';
-import { groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { greatest, groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
 import { callSteps } from './structure.js';
 import type { Operation, Slot, System } from './system.js';
 import { servicesOf, timeoutOf, toleranceOf } from './write-groups.js';
+import { runsPerMessage } from './write-messaging.js';
 
 const meanOf = (values: readonly number[]) => sumOf(values, (value) => value) / values.length;
 
 export function writeSteps(draft: Draft, system: System): void {
-  for (const service of servicesOf(system)) {
-    const cores = Number(draft.get(['nodes', service.name, 'params', 'cores']));
-    const all = Array.from(service.operations.values(), (operation) => {
-      const isTraced = operation.selfTimes.length + operation.censored.length > 0;
-      const steps = isTraced ? tracedSteps(operation, cores, system) : untracedSteps(operation, system);
-      return [operation.name, steps] as const;
+  for (const service of servicesOf(system).filter(({ broker }) => broker === undefined)) {
+    const { name } = service;
+    const cores = Number(draft.get(['nodes', name, 'params', 'cores']));
+    const operations = [...service.operations.values()];
+    const all = operations.map((operation) => {
+      const steps = isTraced(operation)
+        ? tracedSteps(operation, cores, system)
+        : untracedSteps(operation, system);
+      return [operation.name, repeated(steps, runsPerMessage(system, operation))] as const;
     });
     draft.set(
-      ['nodes', service.name, 'params', 'operations'],
+      ['nodes', name, 'params', 'operations'],
       all.length === 1 ? all[0]![1] : Object.fromEntries(all),
     );
+    for (const operation of operations)
+      for (const reason of guessesAbout(operation, system)) draft.guess(firstStepOf(operation), reason);
+    if (!(cores > 0)) continue;
+    const computing = operations.filter((each) => isTraced(each) && !isWaiting(each, cores));
+    const main = greatest(computing, ({ selfTimes }) => sumOf(selfTimes, (time) => time));
+    if (main !== undefined)
+      draft.guess(firstStepOf(main), `The time of ${name} outside its calls is assumed to be CPU time.`);
   }
+}
+
+/** A guess about an operation is recorded for its first step. */
+export const firstStepOf = ({ service, name }: Operation): readonly string[] => [
+  ...['nodes', service.name, 'params', 'operations'],
+  ...(service.operations.size === 1 ? [] : [name]),
+  '0',
+];
+
+const isTraced = ({ selfTimes, censored, inferred, slots }: Operation): boolean =>
+  selfTimes.length + censored.length + inferred.length + slots.length > 0;
+
+function guessesAbout(operation: Operation, { topics }: System): readonly string[] {
+  const { service, name, selfTimes, censored, inferred, seen, slots } = operation;
+  const subject = `${service.name}.${name}`;
+  const reasons: string[] = [];
+  if (selfTimes.length + censored.length + seen.ok.length + seen.failed.length === 0)
+    reasons.push(
+      `No usable span of ${subject} has a duration, so its time is ${inferred.length > 0 ? 'that of the spans around it' : 'taken as 0 s'}.`,
+    );
+  if (topics.get(name)?.subscriptions.get(service)?.isProcessed === false)
+    reasons.push(`${subject} has only receive spans, which may not include the processing of a message.`);
+  if (slots.some(({ isRecursive }) => isRecursive))
+    reasons.push(`A recursive call of ${subject} is replaced by a wait, which uses no resources.`);
+  return reasons;
+}
+
+/** Runs the steps `times` times on average, which keeps the total work of a consumer. */
+function repeated(steps: readonly Written[], times: number): readonly Written[] {
+  const [whole, percent] = [Math.floor(times), Number((100 * (times % 1)).toPrecision(3))];
+  const why = `${Number(times.toPrecision(3))} deliveries were traced for each published message`;
+  return [
+    ...(whole === 0 ? [] : whole === 1 ? steps : [new Commented({ [`repeat ${whole}`]: steps }, why)]),
+    ...(percent === 0 ? [] : [new Commented({ 'by chance': { [`${percent}%`]: steps } }, why)]),
+  ];
 }
 
 const failing = (failed: number, total: number): readonly string[] =>
@@ -61,7 +107,9 @@ function timeSteps(step: string, remark: string, { ok, failed, censored }: Times
 }
 
 function tracedSteps(operation: Operation, cores: number, system: System): Written[] {
-  const { selfTimes, censored, failed, failedAtOnce, unharmed, slots, unexplained } = operation;
+  const { censored, inferred, failed, failedAtOnce, unharmed, slots, unexplained } = operation;
+  const isMeasured = operation.selfTimes.length + censored.length > 0;
+  const selfTimes = isMeasured ? operation.selfTimes : inferred.length > 0 ? inferred : [0];
   const [step, why] = isWaiting(operation, cores)
     ? ['wait', 'it does not slow down when all cores are taken']
     : ['compute', 'assumed to be CPU time'];
@@ -79,7 +127,7 @@ function tracedSteps(operation: Operation, cores: number, system: System): Writt
   const isTolerant = ({ failed, tolerated }: Slot) => 2 * tolerated > failed;
   const stepsOf = (slot: Slot): readonly Written[] => {
     const { service, name } = slot.callee;
-    const call = `call ${service.name}${service.operations.size > 1 ? `.${name}` : ''}`;
+    const call = `call ${service.name}${service.operations.size > 1 || service.broker ? `.${name}` : ''}`;
     if (slot.isRecursive)
       return [new Commented(`wait ${timeText(slot.time / slot.calls)}`, `in place of the recursive ${call}`)];
     if (2 * slot.unawaited > slot.calls)
@@ -107,8 +155,7 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
   const timeout = Math.min(...edges.map((edge) => timeoutOf(edge)?.time ?? Infinity));
   const censored = seen.failed.filter((time) => time >= 0.95 * timeout);
   const errors = seen.failed.filter((time) => time < 0.95 * timeout);
-  if (seen.ok.length + seen.failed.length === 0)
-    return [new Commented('wait 0s', 'assumed; no visit was traced to its end')];
+  if (seen.ok.length + seen.failed.length === 0) return ['wait 0s'];
   const { first, rest } = timeSteps(
     'wait',
     'client spans',
@@ -122,7 +169,7 @@ function untracedSteps({ seen, service }: Operation, system: System): Written[] 
  * Whether the operation's time is waiting rather than CPU work, because it does not slow down when all cores are busy.
  */
 function isWaiting({ selfTimes, starts, durations, instances }: Operation, cores: number): boolean {
-  if (!(cores > 0) || 2 * meanOf(selfTimes) < meanOf(durations)) return false;
+  if (!(cores > 0) || selfTimes.length === 0 || 2 * meanOf(selfTimes) < meanOf(durations)) return false;
   const [crowded, alone]: [number[], number[]] = [[], []];
   for (const visits of groupedBy(numbersFrom(0, starts.length), (i) => instances[i]).values()) {
     let ends: number[] = [];

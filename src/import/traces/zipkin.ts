@@ -1,6 +1,6 @@
 /** Zipkin v2 JSON: a list of spans, or a list of traces. Times are in µs. */
 import type { Format } from '../found.js';
-import { Attributes, kindOf, readEach, type SpanStore } from './spans.js';
+import { Attributes, kindOf, type Reading } from './spans.js';
 
 interface Endpoint {
   readonly serviceName?: string;
@@ -14,9 +14,10 @@ interface ZipkinSpan {
   readonly parentId?: string;
   readonly name?: string;
   readonly kind?: string;
-  readonly timestamp: number;
-  readonly duration: number;
-  readonly shared?: boolean;
+  readonly timestamp?: number | null;
+  readonly duration?: number | null;
+  /** Only version 1 of the format has this key. */
+  readonly binaryAnnotations?: unknown;
   readonly localEndpoint?: Endpoint;
   readonly remoteEndpoint?: Endpoint;
   readonly tags?: Readonly<Record<string, string>>;
@@ -30,26 +31,28 @@ export const zipkin: Format<unknown> = {
     const [span] = spansOf(first);
     return span?.traceId !== undefined && span.id !== undefined;
   },
-  start: (_, { spans }) => ({ add: (value) => readEach(spansOf(value), (span) => readSpan(span, spans)) }),
+  start: (_, { spans }) => ({ add: (value) => spans.addEach(spansOf(value), readSpan) }),
 };
 
-/** A shared server span keeps the id of its client span, and names that id as its parent. See `treesOf`. */
-function readSpan(span: ZipkinSpan, store: SpanStore): void {
-  const { traceId: trace, id, name = '', timestamp, localEndpoint: local, tags = {} } = span;
+function readSpan(span: ZipkinSpan): Reading {
+  const { traceId: trace, id, name = '', localEndpoint: local, tags = {} } = span;
+  if (span.binaryAnnotations !== undefined)
+    throw new Error('the spans are in the Zipkin v1 format; export them from /api/v2/traces');
+  const timestamp = span.timestamp ?? Number.NaN;
   const attributes = new Attributes();
   for (const key in tags) attributes.set(key, key === 'error' || tags[key]);
   attributes.kind = kindOf(span.kind ?? '');
   attributes.peer ??= span.remoteEndpoint?.serviceName || undefined;
-  store.add({
+  return {
     trace,
     id,
     name,
     attributes,
-    parent: span.shared === true ? id : span.parentId,
+    parent: span.parentId,
     service: local?.serviceName ?? 'unknown service',
     instance: tags['service.instance.id'] ?? local?.ipv4 ?? local?.ipv6 ?? '',
     seconds: Math.floor(timestamp / 1e6),
     nanos: (timestamp % 1e6) * 1e3,
-    duration: span.duration * 1e3,
-  });
+    duration: (span.duration ?? Number.NaN) * 1e3,
+  };
 }

@@ -6,7 +6,7 @@ import { nodeIn, type Setting, textIn } from '../settings.js';
 import type { Check } from './sweep.js';
 
 const EXAMPLE = 'nodes.api.params.cores';
-const PATH = /^((nodes|clients)\.[^.]+|network)\.\S+$/;
+const PATH = /^(((nodes|clients)\.[^.]+|network)\.\S+|expect)$/;
 const GUESS_KEYS = ['setting', 'guess', 'reason'];
 const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exact: false };
 

@@ -1,23 +1,37 @@
-/** Warnings about what an answer leaves out: settings that are unknown, and the sampling error of measured inputs. */
+/** Warnings about what an answer leaves out: settings that are unknown or guessed, and the sampling error of measured inputs. */
+import { groupedBy } from '../../../kernel/collect.js';
+import { listed } from '../../../kernel/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { measuredInputs } from './inputs.js';
 
+/** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
+const REASONS_MAX = 4;
+
 /** @param varied the paths that the command sets itself */
-export function unknownNotes(
-  { unknown = [], guesses = [] }: Scenario,
-  varied: readonly string[] = [],
-): readonly string[] {
-  const paths = unknown.filter((path) => !varied.includes(path));
+export function unknownNotes(scenario: Scenario, varied: readonly string[] = []): readonly string[] {
+  const paths = (scenario.unknown ?? []).filter((path) => !varied.includes(path));
   const [subject, it] = paths.length === 1 ? ['value is', 'it'] : ['values are', 'them'];
   const ignored = `This answer ignores ${paths.join(', ')}, whose ${subject} unknown; set ${it} in the file or with --set`;
+  return [...guessNotes(scenario, varied), ...(paths.length === 0 ? [] : [ignored])];
+}
+
+function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): readonly string[] {
+  const open = guesses.filter(({ setting }) => !varied.includes(setting));
+  const notes = Array.from(
+    groupedBy(open, ({ reason }) => reason),
+    ([reason, own]) => ({
+      reason: reason.replace(/\.$/, ''),
+      settings: own.map(({ setting }) => setting),
+    }),
+  );
+  const others = notes.slice(REASONS_MAX).flatMap(({ settings }) => settings);
   return [
-    ...guesses
-      .filter(({ setting }) => !varied.includes(setting))
-      .map(
-        ({ setting, reason }) =>
-          `This answer depends on a guess for ${setting}. ${reason.replace(/\.$/, '')}`,
-      ),
-    ...(paths.length === 0 ? [] : [ignored]),
+    ...notes
+      .slice(0, REASONS_MAX)
+      .map(({ reason, settings }) => `This answer depends on a guess for ${listed(settings, 3)}. ${reason}`),
+    ...(others.length === 0
+      ? []
+      : [`This answer also depends on guesses for ${listed(others, 6)}; see unknown in the file`]),
   ];
 }
 
@@ -35,10 +49,9 @@ export function withInputNotes<R extends { readonly notes?: readonly string[] }>
   result: R,
   scenario: Scenario,
   vary: readonly string[],
+  slo: readonly string[] = [],
 ): R {
-  const notes = inputNotes(
-    scenario,
-    vary.map((text) => text.split('=')[0]!.trim()),
-  );
+  const varied = vary.map((text) => text.split('=')[0]!.trim());
+  const notes = inputNotes(scenario, slo.length === 0 ? varied : [...varied, 'expect']);
   return notes.length === 0 ? result : { ...result, notes: [...notes, ...(result.notes ?? [])] };
 }

@@ -1,26 +1,30 @@
 /** Estimates the mean latencies of a scenario from one short run. */
-import { linearizableObject } from '../../../analysis/check/linearizable-object.js';
 import { meanOf } from '../../../analysis/metrics/histogram.js';
 import { statsOf } from '../../../analysis/metrics/metrics.js';
-import type { MeanOf } from '../../../import/traces/reconcile.js';
-import { sumOf } from '../../../kernel/collect.js';
+import { finishedOf, sampleMean, sizeOf } from '../../../analysis/metrics/sample.js';
+import type { MeanOf } from '../../../import/reconcile.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
-import { rateOf } from '../../run/load.js';
+import { loadOf } from '../../run/load.js';
 import { simulate } from '../../run/simulate.js';
-import { summarise } from '../../run/summary.js';
+import { metricsOfRun } from '../../run/summary.js';
 
 const REQUESTS = 5000;
+/** Ends a run of very large requests, or of messages that multiply. */
+const EVENTS_MAX = 1_000_000;
 
 export function meanLatencies(whole: Scenario, models: Models): MeanOf {
-  const rate = sumOf(whole.clients, ({ arrivals }) => rateOf(arrivals, 0) || 1);
-  const duration = Math.min(whole.duration, Math.ceil((REQUESTS / rate) * SECOND));
-  const scenario = { ...whole, duration, warmUp: 0, expect: [] };
+  const duration = Math.min(whole.duration, Math.ceil((REQUESTS / (loadOf(whole)?.stated ?? 1)) * SECOND));
+  const scenario = { ...whole, duration, warmUp: 0, expect: [], maxEvents: EVENTS_MAX };
   const { record } = simulate(scenario, models, { seed: scenario.seed });
-  const { metrics } = summarise(scenario, record, linearizableObject);
-  return (target, operation) => {
-    const clients = scenario.clients.find((each) => each.target === target);
-    return clients && meanOf(statsOf(metrics, clients.name, operation, 'always').latency);
+  const metrics = metricsOfRun(scenario, record);
+  return (subject) => {
+    if ('done' in subject) {
+      const done = record.measures.find(({ group, key }) => group === subject.done && key === 'done');
+      return done && sizeOf(finishedOf(done)) > 0 ? sampleMean(finishedOf(done)) : undefined;
+    }
+    const clients = scenario.clients.find(({ target }) => target === subject.target);
+    return clients && meanOf(statsOf(metrics, clients.name, subject.operation, 'always').latency);
   };
 }

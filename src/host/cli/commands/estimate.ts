@@ -1,6 +1,7 @@
 /** `foretell estimate`: computes load, utilisation, size, cost and availability from means, without a simulation. */
 import { estimateText } from '../../../../reports/pages/estimate-page.js';
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
+import { unknownNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { estimate as compute } from '../../../experiment/predict/estimate/estimate.js';
 import { loadScenario } from '../../files/scenario-file.js';
 import { print } from '../results.js';
@@ -13,5 +14,11 @@ export type EstimateOptions = EstimateResult['assumed'] & {
 
 export async function estimate(file: string, { set, json, ...assumed }: EstimateOptions): Promise<void> {
   const { scenario, models } = await loadScenario(file, settingsOf(set));
-  print(compute(scenario, models, assumed), estimateText, json);
+  // An estimate checks no expectations.
+  const warnings = [...unknownNotes(scenario, ['expect'])];
+  print(
+    { ...compute(scenario, models, assumed), ...(warnings.length > 0 && { warnings }) },
+    estimateText,
+    json,
+  );
 }

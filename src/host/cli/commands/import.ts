@@ -2,8 +2,9 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
-import { formatCount } from '../../../analysis/format.js';
+import { formatCount, formatDuration } from '../../../analysis/format.js';
 import { meanLatencies } from '../../../experiment/search/calibrate/mean-latencies.js';
+import type { Comparison } from '../../../import/found.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
 import { listed } from '../../../kernel/text.js';
 import { formatProblems } from '../../../scenario/format-problems.js';
@@ -54,7 +55,9 @@ export async function importFiles(
   );
   const report = [
     `Wrote ${file} with ${formatCount(groups.length, 'node group')}: ${listed(groups, 6)}.\n`,
-    linesOf(found.warnings, 'Warning: '),
+    linesOf(found.account, ''),
+    linesOf(found.warnings, 'Warning: ', Infinity),
+    comparisonText(found.comparisons),
     draft.guesses.size === 0
       ? ''
       : '\nThese values are guesses. Later answers say so until you replace them:\n',
@@ -71,10 +74,25 @@ export async function importFiles(
   process.stdout.write(pasteable(report.join('')));
 }
 
-const linesOf = (items: readonly string[], prefix: string): string =>
-  [
-    ...items.slice(0, LISTED_MAX),
-    ...(items.length > LISTED_MAX ? [`and ${items.length - LISTED_MAX} more`] : []),
-  ]
+function comparisonText(comparisons: readonly Comparison[]): string {
+  if (comparisons.length === 0) return '';
+  const rows = [
+    ['Mean latency', 'Samples', 'Measured', 'Simulated'],
+    ...comparisons.map(({ name, samples, measured, simulated }) => [
+      name,
+      formatCount(samples),
+      formatDuration(measured),
+      simulated === undefined ? 'none' : formatDuration(simulated),
+    ]),
+  ];
+  const width = Math.max(...rows.map(([name]) => name!.length));
+  const lines = rows.map(
+    ([name, ...numbers]) => name!.padEnd(width) + numbers.map((each) => each.padStart(11)).join(''),
+  );
+  return `\n${linesOf(lines, '  ', Infinity)}`;
+}
+
+const linesOf = (items: readonly string[], prefix: string, max = LISTED_MAX): string =>
+  [...items.slice(0, max), ...(items.length > max ? [`and ${items.length - max} more`] : [])]
     .map((item) => `${prefix}${item}\n`)
     .join('');

@@ -45,7 +45,8 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const result = withInputNotes(
     { ...found.result, notes: [...notes, ...found.result.notes!] },
     scenario,
-    vary === undefined ? [] : [vary],
+    vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary],
+    options.slo,
   );
   const assumptions = assumptionsOf(
     await source.load(found.fixed),
