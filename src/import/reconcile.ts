@@ -120,7 +120,7 @@ function warningOf(
   if (isPadded)
     return `${difference} Its calls may depend on each other. A wait step makes up the difference.`;
   if (simulated! > measured)
-    return `${difference} A capacity may be too small, or the measured times may already include queueing for it.`;
+    return `${difference} A capacity may be too small, the measured times may already include queueing, or the time of a callee may depend on its caller.`;
   if ('done' in subject) return `${difference} The messages waited in the broker, or the clocks are skewed.`;
   return hasQueued
     ? `${difference} The traced requests waited for a pool or a thread, whose number may not be set.`

@@ -1,9 +1,11 @@
 /** Imports texts as files, and builds small traces. */
 import { parse } from 'yaml';
+import { meanLatencies } from '../../src/experiment/search/calibrate/mean-latencies.js';
 import { Found } from '../../src/import/found.js';
 import { draftOf, type ImportOptions } from '../../src/import/import.js';
 import { FileReader } from '../../src/import/read-file.js';
 import { parsed } from '../support/evaluated.js';
+import { models } from '../support/small-scenario.js';
 
 export function foundIn(...texts: readonly string[]): Found {
   const found = new Found();
@@ -22,7 +24,15 @@ export function imported(content: string, options: Partial<ImportOptions> = {}) 
   const read = parsed(text);
   if (!read.ok) throw new Error(`${JSON.stringify(read.problems)}\n${text}`);
   const tree = parse(text);
-  return { found, text, tree, stepsOf: (group: string) => tree.nodes[group].params.operations };
+  const guessed = (read.scenario.guesses ?? []).map(({ setting }) => setting);
+  return {
+    found,
+    text,
+    tree,
+    guessed,
+    scenario: read.scenario,
+    stepsOf: (group: string) => tree.nodes[group].params.operations,
+  };
 }
 
 /** A span with its children. Times are in ms, and `at` counts from the start of the trace. */
@@ -31,7 +41,11 @@ export interface Sketch {
   readonly kind?: 'server' | 'client' | 'producer' | 'consumer';
   readonly name?: string;
   readonly at: number;
+  /** NaN is written as a missing duration. */
   readonly ms: number;
+  /** A span with `links` refers to the spans, in any trace, that have these labels. */
+  readonly label?: string;
+  readonly links?: readonly string[];
   readonly tags?: Readonly<Record<string, string | number | boolean>>;
   readonly isLost?: boolean;
   readonly below?: readonly Sketch[];
@@ -52,14 +66,21 @@ function flat(traces: readonly Sketch[]) {
       : [{ ...span, name: span.name ?? 'get', id, trace: `a${trace}`, parent, us }];
     return [...own, ...(span.below ?? []).flatMap((each) => walk(each, trace, id))];
   };
-  return traces.map((root, i) => walk(root, i));
+  const all = traces.map((root, i) => walk(root, i));
+  const labelled = new Map(all.flat().map(({ label, trace, id }) => [label, { trace, id }]));
+  return all.map((spans) =>
+    spans.map((span) => ({
+      ...span,
+      linked: (span.links ?? []).flatMap((label) => labelled.get(label) ?? []),
+    })),
+  );
 }
 
 export const asOtlp = (traces: readonly Sketch[]): string =>
   flat(traces)
     .map((spans) =>
       JSON.stringify({
-        resourceSpans: spans.map(({ service, trace, id, parent, name, kind, us, ms, tags = {} }) => ({
+        resourceSpans: spans.map(({ service, trace, id, parent, name, kind, us, ms, linked, tags = {} }) => ({
           resource: { attributes: [{ key: 'service.name', value: { stringValue: service } }] },
           scopeSpans: [
             {
@@ -71,7 +92,8 @@ export const asOtlp = (traces: readonly Sketch[]): string =>
                   name,
                   kind: `SPAN_KIND_${kind?.toUpperCase()}`,
                   startTimeUnixNano: `${us}000`,
-                  endTimeUnixNano: `${us + Math.round(1000 * ms)}000`,
+                  endTimeUnixNano: Number.isNaN(ms) ? undefined : `${us + Math.round(1000 * ms)}000`,
+                  links: linked.map(({ trace, id }) => ({ traceId: trace, spanId: id })),
                   status: { code: tags.error ? 2 : 0 },
                   attributes: Object.entries(tags).map(([key, value]) => ({
                     key,
@@ -89,14 +111,20 @@ export const asOtlp = (traces: readonly Sketch[]): string =>
 export function asJaeger(traces: readonly Sketch[]): string {
   const data = flat(traces).map((spans) => ({
     processes: Object.fromEntries(spans.map(({ service }) => [service, { serviceName: service }])),
-    spans: spans.map(({ service, trace, id, parent, name, kind, us, ms, tags }) => ({
+    spans: spans.map(({ service, trace, id, parent, name, kind, us, ms, linked, tags }) => ({
       traceID: trace,
       spanID: id,
       operationName: name,
       processID: service,
       startTime: us,
       duration: Math.round(1000 * ms),
-      references: parent === undefined ? null : [{ refType: 'CHILD_OF', spanID: parent }],
+      references:
+        parent === undefined && linked.length === 0
+          ? null
+          : [
+              ...(parent === undefined ? [] : [{ refType: 'CHILD_OF', spanID: parent }]),
+              ...linked.map(({ trace, id }) => ({ refType: 'FOLLOWS_FROM', traceID: trace, spanID: id })),
+            ],
       tags: Object.entries({ ...tags, ...(kind && { 'span.kind': kind }) }).map(([key, value]) => ({
         key,
         value,
@@ -161,3 +189,18 @@ items:
         - { type: Resource, resource: { name: memory, target: { type: Utilization, averageUtilization: 60 } } }
 ---
 kind: [broken`;
+
+export const times = (count: number, make: (i: number) => Sketch) =>
+  Array.from({ length: count }, (_, i) => make(i));
+
+export const FORMATS = [
+  ['OTLP', asOtlp],
+  ['Jaeger', asJaeger],
+  ['Zipkin', asZipkin],
+] as const;
+
+/** The option `simulate` that the command passes. */
+export function simulate(text: string) {
+  const read = parsed(text);
+  return read.ok ? meanLatencies(read.scenario, models) : undefined;
+}

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { parseScenario } from '../../src/host/builtin.js';
 import { readMeasurements } from '../../src/host/files/measurements.js';
 import { Draft } from '../../src/import/draft.js';
@@ -69,6 +70,34 @@ test.each([
 ])('k6 with %j gives a warning that a clean run does not', (metrics, warning) => {
   expect(summaryWith(metrics).warnings.join()).toContain(warning);
   expect(summaryWith({}).warnings.join()).not.toContain(warning);
+});
+
+const RAMP = {
+  http_req_duration: { avg: 500, min: 20, med: 350, max: 4000, 'p(90)': 1100 },
+  http_reqs: { count: 30_000, rate: 100 },
+  iterations: { count: 30_000 },
+  iteration_duration: { avg: 1500 },
+  vus: { value: 2, min: 1, max: 300 },
+  vus_max: { max: 300 },
+};
+
+test.each([
+  ['a ramp from 1 to 300 users', {}, 'profile(0s 0.667/s, 300s 200/s)'],
+  ['a ramp that holds its peak', { vus: { min: 0, max: 200 } }, 'profile(0s 0/s, 150s 133/s, 300s 133/s)'],
+  ['users that vary by chance', { vus: { min: 130, max: 175 } }, 'constant(100/s)'],
+])('a k6 summary of %s gives arrivals with its mean rate', (_, metrics, arrivals) => {
+  const found = summaryWith({ ...RAMP, ...metrics });
+  expect(parse(imported(found)).clients.users.arrivals).toBe(arrivals);
+  expect(found.warnings.some((each) => each.includes('load changed'))).toBe(arrivals.startsWith('profile'));
+});
+
+test('start times that become denser give a rising profile', () => {
+  // The rate is 10 requests per second for each second of the test.
+  const rows = Array.from({ length: 2000 }, (_, i) => `${Math.sqrt(i / 5)},5`);
+  const found = read(['start_s,latency_ms', ...rows].join('\n'));
+  for (const { seconds, rate } of found.measurements[0]!.profile!.slice(1, -1))
+    expect(Math.abs(rate - 10 * seconds)).toBeLessThan(1);
+  expect(parse(imported(found)).clients.users.arrivals).toMatch(/^profile/);
 });
 
 test('an HdrHistogram log decodes to the values that the library prints', async () => {

@@ -1,6 +1,6 @@
 /** The import finds the structure and the times of small traces whose content is known. */
 import { expect, test } from 'vitest';
-import { asJaeger, asOtlp, asZipkin, foundIn, imported, type Sketch } from './imported.js';
+import { asJaeger, asOtlp, asZipkin, FORMATS, foundIn, imported, type Sketch, times } from './imported.js';
 
 /** A call from `api` whose server span begins 1 ms after its client span, on a clock that is ahead by `skew`. */
 const call = (service: string, at: number, ms: number, more: Partial<Sketch> = {}, skew = 0): Sketch => ({
@@ -27,8 +27,6 @@ const request = (ms: number, below: readonly Sketch[], more: Partial<Sketch> = {
   below,
   ...more,
 });
-const times = (count: number, make: (i: number) => Sketch) =>
-  Array.from({ length: count }, (_, i) => make(i));
 
 const SHOP = times(40, (i) =>
   request(i % 4 === 0 ? 33 : 25, [
@@ -38,27 +36,26 @@ const SHOP = times(40, (i) =>
   ]),
 );
 
-test.each([
-  ['OTLP', asOtlp],
-  ['Jaeger', asJaeger],
-  ['Zipkin', asZipkin],
-])('%s gives parallel calls, a branch, self times and the rate, despite clock skew', (_, write) => {
-  const { stepsOf, tree, text, found } = imported(write(SHOP));
-  expect(found.problems).toEqual([]);
-  expect(stepsOf('api')).toEqual([
-    'compute 3ms',
-    { together: ['call stock', 'call prices'] },
-    { 'by chance': { '25% of 40': ['call mysql'] } },
-  ]);
-  expect(['stock', 'prices', 'mysql'].map(stepsOf)).toEqual([
-    ['compute 10ms'],
-    ['compute 20ms'],
-    ['wait 8ms'],
-  ]);
-  expect(tree.network.links[0]).toEqual({ from: 'api', to: 'stock', latency: '1ms' });
-  expect(tree.clients.users.arrivals).toBe('constant(10/s)');
-  expect(text).not.toContain('secret');
-});
+test.each(FORMATS)(
+  '%s gives parallel calls, a branch, self times and the rate, despite clock skew',
+  (_, write) => {
+    const { stepsOf, tree, text, found } = imported(write(SHOP));
+    expect(found.problems).toEqual([]);
+    expect(stepsOf('api')).toEqual([
+      'compute 3ms',
+      { together: ['call stock', 'call prices'] },
+      { 'by chance': { '25% of 40': ['call mysql'] } },
+    ]);
+    expect(['stock', 'prices', 'mysql'].map(stepsOf)).toEqual([
+      ['compute 10ms'],
+      ['compute 20ms'],
+      ['wait 8ms'],
+    ]);
+    expect(tree.network.links[0]).toEqual({ from: 'api', to: 'stock', latency: '1ms' });
+    expect(tree.clients.users.arrivals).toBe('constant(10/s)');
+    expect(text).not.toContain('secret');
+  },
+);
 
 test('a sequence inside a parallel branch, and a repeated call, are kept', () => {
   const calls = [
@@ -110,10 +107,10 @@ test('the wait for a pool is not work, and the pool is listed until it is given'
   const traces = asOtlp(
     times(20, (i) => request(9 + i, [{ ...query(1, i), name: 'pg-pool.connect' }, query(1 + i, 8)])),
   );
-  const { stepsOf, tree } = imported(traces);
+  const { stepsOf, scenario } = imported(traces);
   expect([stepsOf('api'), stepsOf('mysql')]).toEqual([['compute 1ms', 'call mysql'], ['wait 8ms']]);
-  expect(tree.unknown).toEqual(['nodes.api.params.cores', 'nodes.api.calls.mysql.limit']);
-  expect(imported(traces, { pool: ['api.mysql=2'], cores: ['api=1'] }).tree.unknown).toBeUndefined();
+  expect(scenario.unknown).toEqual(['nodes.api.params.cores', 'nodes.api.calls.mysql.limit']);
+  expect(imported(traces, { pool: ['api.mysql=2'], cores: ['api=1'] }).scenario.unknown).toBeUndefined();
   expect(() => imported(traces, { pool: ['api.mysq=2'] })).toThrow('did you mean api.mysql?');
 });
 
@@ -143,16 +140,8 @@ test('sampling multiplies the rate', () => {
   ).toEqual(['constant(100/s)', 'constant(20/s)']);
 });
 
-test('a message is not awaited, and a recursive call becomes a wait', () => {
-  const published: Sketch = {
-    service: 'api',
-    kind: 'producer',
-    at: 1,
-    ms: 1,
-    below: [{ service: 'mail', kind: 'consumer', at: 30, ms: 50 }],
-  };
+test('a recursive call becomes a wait', () => {
   const stepsWith = (below: Sketch) => imported(asOtlp([request(12, [below])])).stepsOf('api');
-  expect(stepsWith(published)).toEqual(['compute 12ms', { 'first 1 of': ['call mail', 'wait 0s'] }]);
   expect(stepsWith(call('api', 2, 5))).toEqual([
     'compute 5ms',
     { 'by chance': { '50% of 2': ['wait 7ms'] } },

@@ -2,8 +2,7 @@
 import { formatCount, formatRatio } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
 import type { SpanStore } from './spans.js';
-import { MISCELLANEOUS, type System } from './system.js';
-import { servicesOf } from './write-groups.js';
+import { MISCELLANEOUS, type System, servicesOf } from './system.js';
 
 const TRACES_MIN = 30;
 
@@ -38,16 +37,16 @@ export function warningsAbout(system: System): readonly string[] {
     warnings.push(`${formatCount(lostServerSpans, 'call')} lacked the server span. ${effect}`);
   if (detached > 0)
     warnings.push(
-      `The parents of ${formatCount(detached, 'span')} were not exported. Each is placed in the span that was open at its start, or else is a request of its own.`,
+      `For ${formatCount(detached, 'span')}, the parent was not exported. Such a span is placed in the span that was open at its start, or else is a request of its own.`,
     );
   if (traces < TRACES_MIN)
     warnings.push(
       `${formatCount(traces, 'trace')} cannot show the rate, the branches or the tail of the latency.`,
     );
   const reached = servicesOf(system);
-  const unreached = [...system.services.values()].filter(
-    (each) => each.instances.size > 0 && !reached.includes(each),
-  );
+  const traced = [...system.services.values()].filter(({ instances }) => instances.size > 0);
+  const brokers = Array.from(system.topics.values(), ({ operation }) => operation.service);
+  const unreached = new Set([...traced, ...brokers].filter((each) => !reached.includes(each)));
   for (const { name } of unreached)
     warnings.push(`${name} is left out, because no imported call leads to it.`);
   for (const { name, operations } of reached)

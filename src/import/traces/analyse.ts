@@ -1,6 +1,6 @@
 /** Collects the statistics of a system from its traces. */
 import { greatest, pushTo, put } from '../../kernel/collect.js';
-import { MILLISECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { endOf, type Interval, linked } from './link.js';
 import type { Site, Span, SpanStore } from './spans.js';
 import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
@@ -20,8 +20,8 @@ interface Call extends Interval {
   readonly attempts: readonly Attempt[];
 }
 
-/** A root span belongs to a client, such as a load generator, if a single call takes this share of its time. */
-const CALLING_MIN = 0.8;
+/** A root span belongs to a client, such as a load generator, if it makes one call and takes at most this share of the time itself. */
+const OWN_TIME_MAX = 0.1;
 
 const hasFailed = ({ client, callee }: Attempt): boolean =>
   ((client ?? callee)?.span.outcome ?? 'ok') !== 'ok';
@@ -106,7 +106,15 @@ class Analysis {
   /** For each service and site, the number of visits. */
   private readonly visits = new Map<string, Map<Site, number>>();
 
+  /** For each site of root spans, their total time, and the part of it before and after their calls. */
+  private readonly roots = new Map<Site, { total: Duration; own: Duration }>();
+
   survey({ requests, deliveries }: Visits): void {
+    for (const { span, duration, attempts } of requests) {
+      const times = this.roots.get(span.site) ?? put(this.roots, span.site, { total: 0, own: 0 });
+      times.total += duration;
+      times.own += duration - (attempts.length === 0 ? 0 : endOf(attempts.at(-1)!) - attempts[0]!.start);
+    }
     for (const delivery of deliveries) this.topics.survey(delivery);
     const survey = ({ span: { site }, attempts }: Visit): void => {
       const sites = this.visits.get(site.service) ?? put(this.visits, site.service, new Map());
@@ -162,7 +170,8 @@ class Analysis {
   private addRequest(root: Visit, isComplete: boolean, weight: number): void {
     const { span, start, duration, timing } = root;
     const [call, ...others] = span.site.kind === 'server' ? [] : this.callsOf(root);
-    const isCalling = call?.attempts[0]?.client !== undefined && call.duration >= CALLING_MIN * duration;
+    const { total = 0, own = 0 } = this.roots.get(span.site) ?? {};
+    const isCalling = call?.attempts[0]?.client !== undefined && own <= OWN_TIME_MAX * total;
     const ofClient = isCalling && others.length === 0 ? call : undefined;
     const operation = ofClient?.callee ?? this.operationOf(span.site);
     const entry = this.system.entry(operation.service);
@@ -292,6 +301,7 @@ class Analysis {
     const awaited = calls.filter(({ attempts }) => !attempts[0]!.isAsync);
     const isFailed = span.outcome !== 'ok';
     service.instances.add(span.instance);
+    operation.visits++;
     this.system.spans.used += visit.spans;
     const selfTime = Math.max(0, visit.duration - visit.idle - coveredBy([...awaited, ...waits]));
     if (timing === 'inferred') operation.inferred.push(selfTime);

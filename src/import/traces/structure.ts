@@ -26,6 +26,23 @@ const RARE = 0.002;
 
 /** `stepsOf` returns the steps of one call. */
 export function callSteps(
+  operation: Operation,
+  stepsOf: (slot: Slot) => readonly Written[],
+): readonly Written[] {
+  const missing = new Set(operation.slots);
+  const usual = usualSteps(operation, (slot) => {
+    missing.delete(slot);
+    return stepsOf(slot);
+  });
+  // Calls that are very rare, or that only failed visits made, are still work for their callee.
+  const rare = Array.from(missing, (slot) => {
+    const percent = Number((100 * Math.min(1, slot.calls / operation.visits)).toPrecision(3));
+    return { 'by chance': { [`${percent}% of ${operation.visits}`]: stepsOf(slot) } };
+  });
+  return [...usual, ...rare];
+}
+
+function usualSteps(
   { slots, patterns }: Operation,
   stepsOf: (slot: Slot) => readonly Written[],
 ): readonly Written[] {

@@ -32,6 +32,7 @@ export class Service {
 }
 
 export class Operation {
+  visits = 0;
   /** The duration of each completed visit, excluding the time in calls and waits. */
   readonly selfTimes: Duration[] = [];
   /** For each of these visits: its start, its duration and its instance. */
@@ -187,3 +188,21 @@ export class System {
     return this.entries.get(service) ?? put(this.entries, service, empty());
   }
 }
+
+/**
+ * Lists the services, callers before callees. Omits systems that a pool span names but that received no traced call.
+ */
+export function servicesOf(system: System): readonly Service[] {
+  const reached = new Set(system.entries.keys());
+  for (const service of reached) {
+    for (const [callee] of edgesOf(service)) reached.add(callee);
+    for (const { subscriptions } of topicsAt(system, service))
+      for (const consumer of subscriptions.keys()) reached.add(consumer);
+  }
+  return [...reached];
+}
+
+export const edgesOf = ({ edges }: Service) => [...edges].filter(([, { calls }]) => calls > 0);
+
+export const topicsAt = ({ topics }: System, broker: Service): readonly Topic[] =>
+  [...topics.values()].filter(({ operation }) => operation.service === broker);

@@ -225,7 +225,8 @@ export class Visits {
     const duration = parts.reduce((most, each) => Math.max(most, endOf(each)), start) - start;
     const visit = this.visitOf(node, { start, duration, timing: 'measured' });
     visit.idle += Math.max(0, duration - coveredBy(parts));
-    return visit;
+    const hasFailed = work.some(({ span }) => span.site.kind === 'internal' && span.outcome === 'error');
+    return hasFailed ? { ...visit, span: { ...visit.span, outcome: 'error' } } : visit;
   }
 }
 

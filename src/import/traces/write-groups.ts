@@ -5,8 +5,8 @@ import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
 import { arrivalsOf, quantileOf, weightOf } from './measurement.js';
-import type { Edge, Entry, Service, System } from './system.js';
-import { completionsOf, topicsAt, writeBroker } from './write-messaging.js';
+import { type Edge, type Entry, edgesOf, type Service, type System, servicesOf } from './system.js';
+import { completionsOf, writeBroker } from './write-messaging.js';
 
 /** A run has about this many requests, and lasts from 1 to 10 minutes. */
 const REQUESTS = 10_000;
@@ -55,20 +55,7 @@ export function writeGroups(draft: Draft, system: System): void {
   draft.set(['warmUp'], `${6 * minutes}s`);
 }
 
-/**
- * Lists the services, callers before callees. Omits systems that a pool span names but that received no traced call.
- */
-export function servicesOf(system: System): readonly Service[] {
-  const reached = new Set(system.entries.keys());
-  for (const service of reached) {
-    for (const [callee] of edgesOf(service)) reached.add(callee);
-    for (const { subscriptions } of topicsAt(system, service))
-      for (const consumer of subscriptions.keys()) reached.add(consumer);
-  }
-  return [...reached];
-}
-
-export function clientsNameOf({ entries, services, topics }: System, target: Service): string {
+function clientsNameOf({ entries, services, topics }: System, target: Service): string {
   const isOnly = [...entries.keys()].filter(({ broker }) => broker === undefined).length === 1;
   const plain = target.broker ? `${target.name}-producers` : isOnly ? 'users' : `${target.name}-users`;
   return services.has(plain) || topics.has(plain) ? `${plain}-clients` : plain;
@@ -81,8 +68,6 @@ function boundOf(subject: string, times: readonly Duration[], failed: number, le
   const bound = Math.max(least, 2 * quantileOf(times, percentile / 100));
   return bound >= 1000 ? [`p${percentile}(${subject}) < ${timeText(bound, 1)}`] : [];
 }
-
-const edgesOf = ({ edges }: Service) => [...edges].filter(([, { calls }]) => calls > 0);
 
 /** The acceptable fitting error of one step, which is 1 % of a typical request's latency. */
 export const toleranceOf = ({ entries }: System): Duration =>

@@ -1,17 +1,22 @@
 /** Writes the queues and the log of a traced system, and connects their consumers. */
-import { formatRatio } from '../../analysis/format.js';
+import { formatCount, formatRatio } from '../../analysis/format.js';
 import { groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft } from '../draft.js';
-import type { Operation, Service, Subscription, System, Topic } from './system.js';
+import {
+  type Operation,
+  type Service,
+  type Subscription,
+  type System,
+  servicesOf,
+  type Topic,
+  topicsAt,
+} from './system.js';
 
 /** The number of partitions of a topic whose spans name none. */
 const PARTITIONS = 12;
 /** Counts of messages that differ by less than this factor are taken as equal, because recordings cut traces off. */
 const SAME = 1.2;
-
-export const topicsAt = ({ topics }: System, broker: Service): readonly Topic[] =>
-  [...topics.values()].filter(({ operation }) => operation.service === broker);
 
 /** Call it after the services have been written. */
 export function writeBroker(draft: Draft, system: System, broker: Service): void {
@@ -64,7 +69,7 @@ function writeLog(draft: Draft, name: string, topics: readonly Topic[]): void {
     draft.set([...params, 'handlers'], handlers);
     draft.guess(
       [...params, 'handlers'],
-      `The number of records that a node of ${service.name} can process at once is taken as ${handlers}, the most that the traces show.`,
+      `A node of ${service.name} processes ${formatCount(handlers, 'record')} at a time, the most that the traces show.`,
     );
   }
   for (const topic of topics) {
@@ -131,8 +136,9 @@ export function runsPerMessage({ topics }: System, operation: Operation): number
 }
 
 /** The node groups that have the measure `done`, with the traced times from publishing to the end of processing. */
-export function completionsOf({ topics }: System) {
-  const all = [...topics.values()].flatMap(({ operation: { service }, subscriptions }) =>
+export function completionsOf(system: System) {
+  const topics = servicesOf(system).flatMap((service) => topicsAt(system, service));
+  const all = topics.flatMap(({ operation: { service }, subscriptions }) =>
     Array.from(subscriptions, ([consumer, each]): [string, Subscription] => [
       service.broker === 'log' ? consumer.name : service.name,
       each,

@@ -7,8 +7,8 @@ import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
 import { callSteps } from './structure.js';
-import type { Operation, Slot, System } from './system.js';
-import { servicesOf, timeoutOf, toleranceOf } from './write-groups.js';
+import { type Operation, type Slot, type System, servicesOf } from './system.js';
+import { timeoutOf, toleranceOf } from './write-groups.js';
 import { runsPerMessage } from './write-messaging.js';
 
 const meanOf = (values: readonly number[]) => sumOf(values, (value) => value) / values.length;

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { measuredInputs } from './inputs.js';
 
 /** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
-const REASONS_MAX = 4;
+const REASONS_MAX = 5;
 
 /** @param varied the paths that the command sets itself */
 export function unknownNotes(scenario: Scenario, varied: readonly string[] = []): readonly string[] {
@@ -15,24 +15,31 @@ export function unknownNotes(scenario: Scenario, varied: readonly string[] = [])
   return [...guessNotes(scenario, varied), ...(paths.length === 0 ? [] : [ignored])];
 }
 
+/** All guesses share one warning, so that they do not push other warnings off the screen. */
 function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): readonly string[] {
   const open = guesses.filter(({ setting }) => !varied.includes(setting));
-  const notes = Array.from(
-    groupedBy(open, ({ reason }) => reason),
-    ([reason, own]) => ({
-      reason: reason.replace(/\.$/, ''),
-      settings: own.map(({ setting }) => setting),
-    }),
-  );
-  const others = notes.slice(REASONS_MAX).flatMap(({ settings }) => settings);
-  return [
-    ...notes
-      .slice(0, REASONS_MAX)
-      .map(({ reason, settings }) => `This answer depends on a guess for ${listed(settings, 3)}. ${reason}`),
-    ...(others.length === 0
-      ? []
-      : [`This answer also depends on guesses for ${listed(others, 6)}; see unknown in the file`]),
+  if (open.length === 0) return [];
+  // The other guesses concern the question, which the reader knows better than the system.
+  const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
+  const all = [
+    ...groupedBy(
+      open.toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),
+      ({ reason }) => reason,
+    ),
   ];
+  const settingsOf = (some: typeof all) =>
+    listed(
+      some.flatMap(([, own]) => own.map(({ setting }) => setting)),
+      3,
+    );
+  const sentences = [
+    `This answer depends on ${open.length === 1 ? 'a guess' : `${open.length} guesses`}`,
+    ...all.slice(0, REASONS_MAX).map((each) => `${each[0].replace(/\.$/, '')} (${settingsOf([each])})`),
+    ...(all.length > REASONS_MAX
+      ? [`For ${settingsOf(all.slice(REASONS_MAX))}, see unknown in the file`]
+      : []),
+  ];
+  return [sentences.join('. ')];
 }
 
 const EXACT =
@@ -44,7 +51,11 @@ export const inputNotes = (scenario: Scenario, varied: readonly string[] = []): 
   ...(measuredInputs(scenario).length > 0 ? [EXACT] : []),
 ];
 
-/** Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes. */
+/**
+ * Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes.
+ *
+ * @param slo the bounds that replace those of the file
+ */
 export function withInputNotes<R extends { readonly notes?: readonly string[] }>(
   result: R,
   scenario: Scenario,

@@ -1,0 +1,43 @@
+/** A guess of the import is repeated by later answers until the user replaces it. */
+import { expect, test } from 'vitest';
+import { unknownNotes } from '../../src/experiment/explain/uncertainty/notes.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { printScenario } from '../../src/scenario/print.js';
+import type { Setting } from '../../src/scenario/settings.js';
+import { models } from '../support/small-scenario.js';
+import { imported } from './imported.js';
+
+const CORES = 'nodes.api.params.cores';
+const { text, scenario } = imported(`apiVersion: apps/v1
+kind: Deployment
+metadata: { name: api }
+spec: { template: { spec: { containers: [{ resources: { limits: { cpu: 200m } } }] } } }`);
+
+const parse = (changed: string, settings: Setting[] = []) =>
+  parseScenario(changed, { file: 'a.yaml', models, readFile: () => undefined, settings });
+
+function guessedIn(changed: string, settings?: Setting[]) {
+  const read = parse(changed, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.scenario.guesses?.map(({ setting }) => setting);
+}
+
+test('a guess ends when the file or a setting replaces its value', () => {
+  expect(guessedIn(text)).toContain(CORES);
+  expect(guessedIn(text, [{ path: 'nodes.api.count', value: '2' }])).toContain(CORES);
+  expect(guessedIn(text.replace('cores: 1', 'cores: 2'))).not.toContain(CORES);
+  expect(guessedIn(text, [{ path: CORES, value: '1' }])).not.toContain(CORES);
+});
+
+test('an answer names a guess, unless its search varies that setting', () => {
+  expect(unknownNotes(scenario).join()).toContain(CORES);
+  expect(unknownNotes(scenario, [CORES]).join()).not.toContain(CORES);
+});
+
+test('guesses survive printing', () => {
+  expect(guessedIn(printScenario(scenario, models))).toEqual(guessedIn(text));
+});
+
+test.each(['guess:', 'reason:', 'setting:'])('a guess whose key %s is misspelt is an error', (key) => {
+  expect(parse(text.replace(key, `x${key}`)).ok).toBe(false);
+});
