@@ -41,8 +41,11 @@ test.each(FORMATS)(
       kafka: { model: 'streaming/log' },
       billing: { model: 'streaming/consumer', params: { log: 'kafka', subscribe: ['orders'] } },
     });
-    const { resources } = estimate(scenario, models, { utilisation: 0.7, nodeAvailability: 0.999 });
-    expect(resources[0]).toMatchObject({ group: 'billing', saturatesAt: expect.closeTo(1000 / 201, 1) });
+    const { resources, load } = estimate(scenario, models, { utilisation: 0.7, nodeAvailability: 0.999 });
+    expect([resources[0]!.group, load * resources[0]!.saturatesAt!]).toEqual([
+      'billing',
+      expect.closeTo(1000 / 201, 2),
+    ]);
   },
 );
 

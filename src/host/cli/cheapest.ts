@@ -20,8 +20,7 @@ type Search = Omit<CheapestSearch, 'axes' | 'varied'>;
 export async function sizeSeveral(
   search: Search,
   varied: readonly string[],
-  options: OutputOptions &
-    RunnerOptions & { readonly sensitivity?: boolean; readonly slo?: readonly string[] },
+  options: OutputOptions & RunnerOptions & { readonly sensitivity?: boolean },
 ): Promise<number> {
   const { source, fixed, request } = search;
   const loaded = await source.load(fixed);
@@ -41,7 +40,7 @@ export async function sizeSeveral(
   tryFolder(home);
   const found = await withRunner(options, (runner) => findCheapest({ ...search, axes, varied }, runner));
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
-  const result = withInputNotes(found, loaded.scenario, varied, options.slo);
+  const result = withInputNotes(found, loaded.scenario, varied);
   const assumptions = assumptionsOf(
     loaded,
     `The search varies ${axes.map(({ parameter }) => parameter.label).join(', ')}`,

@@ -51,18 +51,13 @@ export const inputNotes = (scenario: Scenario, varied: readonly string[] = []): 
   ...(measuredInputs(scenario).length > 0 ? [EXACT] : []),
 ];
 
-/**
- * Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes.
- *
- * @param slo the bounds that replace those of the file
- */
+/** Adds the warnings of {@link inputNotes} to the result of a search, before the result's own notes. */
 export function withInputNotes<R extends { readonly notes?: readonly string[] }>(
   result: R,
   scenario: Scenario,
   vary: readonly string[],
-  slo: readonly string[] = [],
 ): R {
   const varied = vary.map((text) => text.split('=')[0]!.trim());
-  const notes = inputNotes(scenario, slo.length === 0 ? varied : [...varied, 'expect']);
+  const notes = inputNotes(scenario, varied);
   return notes.length === 0 ? result : { ...result, notes: [...notes, ...(result.notes ?? [])] };
 }

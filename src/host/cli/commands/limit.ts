@@ -46,7 +46,6 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     { ...found.result, notes: [...notes, ...found.result.notes!] },
     scenario,
     vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary],
-    options.slo,
   );
   const assumptions = assumptionsOf(
     await source.load(found.fixed),

@@ -53,7 +53,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { undecided, interrupted } = sized;
-  const result = withInputNotes(sized.result, scenario, varied, options.slo);
+  const result = withInputNotes(sized.result, scenario, varied);
   const assumptions = assumptionsOf(
     await source.load(sized.sizing.fixed),
     `The search varies ${result.parameter.label}`,
