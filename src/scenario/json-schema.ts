@@ -176,7 +176,7 @@ function sectionsOf(
     unknown: {
       type: 'array',
       description:
-        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item { setting, guess, reason } records a guessed value instead. The commands print its reason for as long as the setting has that value.',
+        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item with the keys `setting`, `guess` and `reason` records a guessed value instead. The commands print its reason for as long as the setting has that value.',
       items: {
         anyOf: [
           { type: 'string' },

@@ -22,6 +22,8 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/experiment/explain/interventions/remedies.ts': 'the moves of a search',
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/sim/steps/respond.ts': 'the step respond',
+  'src/import/traces/spans.ts': 'the messaging operation publish of OpenTelemetry',
+  'src/import/traces/write-messaging.ts': 'the text of the scenario that the import writes',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
   'src/host/cli/theory/quorums.ts': 'the formula t-visibility',
   'src/analysis/history/counting-names.ts': 'checkers for recorded histories',
