@@ -41,10 +41,7 @@ export function addConsumerPlaceholder(draft: Draft, name: string, partitions: n
     keys: 'uniform(10000)',
     history: false,
   });
-  draft.guess(
-    ['nodes', name, 'params', 'operations'],
-    'The files hold no traces, so the work is a placeholder.',
-  );
+  guessWork(draft, name);
   draft.guess(['clients', `${name}-producers`, 'arrivals'], 'The files hold no rate.');
 }
 
@@ -52,6 +49,7 @@ export function addConsumerPlaceholder(draft: Draft, name: string, partitions: n
 export function addPlaceholder(draft: Draft, name: string): void {
   if (draft.get(['nodes', name]) !== undefined) return;
   draft.set(['nodes', name], { model: 'service', params: { operations: WORK } });
+  guessWork(draft, name);
   if (draft.keys(['clients']).length > 0) return;
   draft.set(['clients', 'users'], {
     target: name,
@@ -61,4 +59,11 @@ export function addPlaceholder(draft: Draft, name: string): void {
     timeout: '60s',
     history: false,
   });
+  draft.guess(['clients', 'users', 'arrivals'], 'The files hold no rate.');
 }
+
+const guessWork = (draft: Draft, name: string): void =>
+  draft.guess(
+    ['nodes', name, 'params', 'operations'],
+    'The files hold no traces, so the work is a placeholder.',
+  );

@@ -1,24 +1,45 @@
-/** Warnings about what an answer leaves out: settings that are unknown, and the sampling error of measured inputs. */
+/** Warnings about what an answer leaves out: settings that are unknown or guessed, and the sampling error of measured inputs. */
+import { groupedBy } from '../../../kernel/collect.js';
+import { listed } from '../../../kernel/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { measuredInputs } from './inputs.js';
 
+/** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
+const REASONS_MAX = 5;
+
 /** @param varied the paths that the command sets itself */
-export function unknownNotes(
-  { unknown = [], guesses = [] }: Scenario,
-  varied: readonly string[] = [],
-): readonly string[] {
-  const paths = unknown.filter((path) => !varied.includes(path));
+export function unknownNotes(scenario: Scenario, varied: readonly string[] = []): readonly string[] {
+  const paths = (scenario.unknown ?? []).filter((path) => !varied.includes(path));
   const [subject, it] = paths.length === 1 ? ['value is', 'it'] : ['values are', 'them'];
   const ignored = `This answer ignores ${paths.join(', ')}, whose ${subject} unknown; set ${it} in the file or with --set`;
-  return [
-    ...guesses
-      .filter(({ setting }) => !varied.includes(setting))
-      .map(
-        ({ setting, reason }) =>
-          `This answer depends on a guess for ${setting}. ${reason.replace(/\.$/, '')}`,
-      ),
-    ...(paths.length === 0 ? [] : [ignored]),
+  return [...guessNotes(scenario, varied), ...(paths.length === 0 ? [] : [ignored])];
+}
+
+/** All guesses share one warning, so that they do not push other warnings off the screen. */
+function guessNotes({ guesses = [] }: Scenario, varied: readonly string[]): readonly string[] {
+  const open = guesses.filter(({ setting }) => !varied.includes(setting));
+  if (open.length === 0) return [];
+  // The other guesses concern the question, which the reader knows better than the system.
+  const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
+  const all = [
+    ...groupedBy(
+      open.toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),
+      ({ reason }) => reason,
+    ),
   ];
+  const settingsOf = (some: typeof all) =>
+    listed(
+      some.flatMap(([, own]) => own.map(({ setting }) => setting)),
+      3,
+    );
+  const sentences = [
+    `This answer depends on ${open.length === 1 ? 'a guess' : `${open.length} guesses`}`,
+    ...all.slice(0, REASONS_MAX).map((each) => `${each[0].replace(/\.$/, '')} (${settingsOf([each])})`),
+    ...(all.length > REASONS_MAX
+      ? [`For ${settingsOf(all.slice(REASONS_MAX))}, see unknown in the file`]
+      : []),
+  ];
+  return [sentences.join('. ')];
 }
 
 const EXACT =
@@ -36,9 +57,7 @@ export function withInputNotes<R extends { readonly notes?: readonly string[] }>
   scenario: Scenario,
   vary: readonly string[],
 ): R {
-  const notes = inputNotes(
-    scenario,
-    vary.map((text) => text.split('=')[0]!.trim()),
-  );
+  const varied = vary.map((text) => text.split('=')[0]!.trim());
+  const notes = inputNotes(scenario, varied);
   return notes.length === 0 ? result : { ...result, notes: [...notes, ...(result.notes ?? [])] };
 }
