@@ -31,6 +31,7 @@ import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
+import { memoryUseFields } from '../sim/pods/memory-use.js';
 import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
@@ -382,7 +383,9 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description: 'The CPU and memory of each node, as in Kubernetes.',
     },
     runtime: {
-      ...section(runtimeFields),
+      ...section(runtimeFields, {
+        memory: { ...section(memoryUseFields), description: 'How much memory the process uses.' },
+      }),
       description: 'How the process of each node uses its CPU and memory.',
     },
     lifecycle: {

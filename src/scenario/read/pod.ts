@@ -15,6 +15,7 @@ import {
 } from '../../sim/pods/resources.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../node-group.js';
+import { readMemoryUse } from './memory.js';
 import { reportNoEffect } from './no-effect.js';
 import { visible } from './params.js';
 
@@ -100,5 +101,9 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner): Runtim
       received: 'time-slicing',
       hint: 'with time slicing, no work waits for a core; remove one of the two settings',
     });
-  return read.values as Runtime;
+  const memory = read.node('memory');
+  return {
+    ...(read.values as Runtime),
+    ...(memory && { memory: readMemoryUse(context, memory, join(path, 'memory')) }),
+  };
 }

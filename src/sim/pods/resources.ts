@@ -1,8 +1,9 @@
 /** The keys `resources` and `runtime` of a node group: what a node is given, and how its process uses it. */
 import * as z from 'zod';
 import { byDefault, field } from '../../language/field.js';
-import { printCpu, printMemory, readCpu, readMemory } from '../../language/pod-quantity.js';
+import { printCpu, printMemory, readCpu } from '../../language/pod-quantity.js';
 import { type MeasuresSpec, overTime, share } from '../../model/params.js';
+import { type MemoryUse, memoryField, printMemoryUse } from './memory-use.js';
 
 /** CPU is in cores, and memory in bytes. */
 export interface Amounts {
@@ -18,6 +19,7 @@ export interface Resources {
 
 export interface Runtime {
   readonly scheduling: 'run-to-completion' | 'time-slicing';
+  readonly memory?: MemoryUse | undefined;
 }
 
 /** The parts of a node group that this folder reads. Each is absent if the file does not state it. */
@@ -43,9 +45,6 @@ export const resourcesFields = { requests: z.unknown().optional(), limits: z.unk
 export const cpuField = (about: string) =>
   field({ is: readCpu, expected: 'an amount of CPU such as 250m', examples: ['250m', '1'], about });
 
-export const memoryField = (about: string) =>
-  field({ is: readMemory, expected: 'an amount of memory such as 512Mi', examples: ['512Mi', '1Gi'], about });
-
 export const amountFields = {
   requests: {
     cpu: cpuField(
@@ -62,6 +61,7 @@ export const amountFields = {
 };
 
 export const runtimeFields = {
+  memory: z.unknown().optional(),
   scheduling: byDefault(
     field({
       is: 'name',
@@ -84,7 +84,10 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
     requests: printAmounts(resources.requests),
     limits: printAmounts(resources.limits),
   },
-  runtime: runtime && { scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined },
+  runtime: runtime && {
+    scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined,
+    memory: runtime.memory && printMemoryUse(runtime.memory),
+  },
 });
 
 /** The measures that a group has because of these keys. */

@@ -110,6 +110,7 @@ export function addNodes(
       clock: clock(() => world.stream(`clock/${name}`)),
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
       cpu: undefined,
+      memory: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,

@@ -118,6 +118,8 @@ export interface Node {
   readonly disk: NodeDisk;
   /** Set if its CPU is limited or shared. */
   cpu: NodeCpu | undefined;
+  /** Set if the scenario states how much memory it uses. */
+  memory: NodeMemory | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -179,6 +181,21 @@ export interface NodeCpu {
   changed(): void;
   /** The process has ended or started. */
   restart(): void;
+}
+
+/** The memory of a node's process, in bytes. Implemented in `sim/pods/memory.ts`. */
+export interface NodeMemory {
+  /** The base, the memory of the work that the node holds, and what has leaked. It is 0 while the node is down. */
+  live(): number;
+  /** The live bytes and the overhead, which together count against the limit. */
+  used(): number;
+  /**
+   * Sets the memory that the process holds beyond its live bytes, such as garbage. A new process begins with none. If the
+   * sum exceeds the limit, the process is killed in a later event at the same instant.
+   */
+  setOverhead(bytes: number): void;
+  /** Ends the process in the same way, because its heap is full. */
+  exhaust(): void;
 }
 
 /** What a CPU tells the jobs that run on it. */

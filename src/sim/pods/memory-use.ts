@@ -1,0 +1,63 @@
+/** The key `runtime.memory` of a node group: how much memory its process uses. */
+import { type Duration, SECOND } from '../../kernel/time.js';
+import { fail, ok } from '../../language/expression.js';
+import { field } from '../../language/field.js';
+import { printMemory, readMemory } from '../../language/pod-quantity.js';
+import type { Read } from '../../language/problem.js';
+
+/** Memory that the process never frees. */
+export interface Leak {
+  readonly bytes: number;
+  /** With `request`, it leaks for each request, record or job that it receives. */
+  readonly per: 'request' | keyof typeof PERIODS;
+}
+
+/** Amounts are in bytes. A process uses `base`, `perRequest` for each piece of work that it holds, and what has leaked. */
+export interface MemoryUse {
+  readonly base: number;
+  readonly perRequest: number;
+  readonly leak: Leak | undefined;
+}
+
+const PERIODS = { s: SECOND, min: 60 * SECOND, h: 3600 * SECOND, d: 86_400 * SECOND } satisfies Record<
+  string,
+  Duration
+>;
+
+/** The bytes that a process leaks per ns, if it receives `requests` per ns. */
+export const leakRate = (leak: Leak | undefined, requests: number): number =>
+  leak === undefined ? 0 : leak.per === 'request' ? leak.bytes * requests : leak.bytes / PERIODS[leak.per];
+
+const LEAK = 'an amount of memory per request or per time, such as 2Ki/request or 10Mi/min';
+
+function readLeak(text: string): Read<Leak> {
+  const [amount = '', per = '', ...rest] = text.split('/').map((part) => part.trim());
+  if (rest.length > 0 || (per !== 'request' && !Object.hasOwn(PERIODS, per)))
+    return fail({ offset: 0 }, LEAK, text, 'end the amount with /request, /s, /min, /h or /d');
+  const bytes = readMemory(amount);
+  if (!bytes.ok) return bytes;
+  if (bytes.value === 0) return fail({ offset: 0 }, LEAK, text, 'remove this setting if nothing leaks');
+  return ok({ bytes: bytes.value, per: per as Leak['per'] });
+}
+
+export const leakField = (about: string) =>
+  field({ is: readLeak, expected: LEAK, examples: ['2Ki/request', '10Mi/min'], about }).optional();
+
+export const memoryField = (about: string) =>
+  field({ is: readMemory, expected: 'an amount of memory such as 512Mi', examples: ['512Mi', '1Gi'], about });
+
+export const memoryUseFields = {
+  base: memoryField('The memory of an idle process.'),
+  perRequest: memoryField(
+    'The memory for each request, record or scheduled job that is in progress or queued at the node. The default is 0.',
+  ).optional(),
+  leak: leakField('Memory that is freed only when the process ends.'),
+};
+
+export const printLeak = (leak: Leak | undefined) => leak && `${printMemory(leak.bytes)}/${leak.per}`;
+
+export const printMemoryUse = ({ base, perRequest, leak }: MemoryUse) => ({
+  base: printMemory(base),
+  perRequest: perRequest === 0 ? undefined : printMemory(perRequest),
+  leak: printLeak(leak),
+});
