@@ -126,6 +126,7 @@ const FORMATS: Readonly<Record<string, (value: number, digits?: number) => strin
   ms: (value, digits) => formatDuration(value * 1e6, digits),
   ratio: formatRatio,
   '1/s': formatRate,
+  MiB: (value, digits) => `${formatNumber(value, digits)} MiB`,
   ...Object.fromEntries(CURRENCIES.map((currency) => [costUnit(currency), formatCost(currency)])),
 };
 

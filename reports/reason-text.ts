@@ -1,6 +1,7 @@
 /** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
 
 import { formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
+import { leakText } from '../src/analysis/pod-text.js';
 import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
@@ -18,6 +19,8 @@ export function reasonText(reason: Reason): string {
       return growingReasonText(reason);
     case 'unclear backlog':
       return unclearTrendText(reason);
+    case 'leak':
+      return `${leakText(reason)}, which is after the end of the run. Increase the duration to see the effect`;
     case 'too short':
       return reason.needs_s === null
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'

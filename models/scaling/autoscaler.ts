@@ -76,7 +76,12 @@ function nextSize(
   const rules = { ...plan, min: Math.max(Number(plan.isKubernetes), minAt(now, plan.min, params)) };
   if (plan.isKubernetes && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
-  const requestOf = ({ kind, group }: Signal) => (kind === 'cpu' ? cpuRequest(group, params, control) : 1);
+  const requestOf = ({ kind, group }: Signal) =>
+    kind === 'memory'
+      ? control.statusOf(control.nodesOf(group)[0]!).memoryRequest!
+      : kind === 'cpu'
+        ? cpuRequest(group, params, control)
+        : 1;
   if (params.adjustments !== undefined) {
     const { value } = samples[0]!;
     const isDue = value !== undefined && now - state.steppedAt >= params.cooldown;
@@ -96,16 +101,17 @@ function nextSize(
   }
   const recommendedBy = ({ signal, target }: Tracked, sample: Sample) => {
     const isCpu = signal.kind === 'cpu';
+    const isOfRequest = isCpu || signal.kind === 'memory';
     // Kubernetes compares whole percentages of the request.
-    const scale = isCpu ? 100 / requestOf(signal) : 1;
+    const scale = isOfRequest ? 100 / requestOf(signal) : 1;
     const goal =
-      isCpu && target.unit === 'ratio' ? Math.round(1e8 * target.value) / 1e6 : target.value * scale;
+      isOfRequest && target.unit === 'ratio' ? Math.round(1e8 * target.value) / 1e6 : target.value * scale;
     const nodes = nodeReadings(live, sample, now, isCpu).map((node) => ({
       ...node,
       value: (isCpu ? inMillicores(node.value) : node.value) * scale,
     }));
     const reading: Reading | undefined = isOfEachNode(signal, plan.group)
-      ? { kind: 'nodes', isCpu, nodes }
+      ? { kind: 'nodes', isOfRequest, nodes }
       : sample.value === undefined
         ? undefined
         : { kind: target.isPerNode ? 'average' : 'value', value: sample.value * scale };
@@ -191,7 +197,7 @@ export const autoscaler: Model<Autoscaler> = {
   source:
     'measurements of the HorizontalPodAutoscaler of Kubernetes 1.34.3; the manual of Amazon EC2 Auto Scaling for step and scheduled scaling; the manual of KEDA 2.15 (ScaledObject specification, Apache Kafka scaler), which was not measured',
   leavesOut:
-    'memory, predictive scaling, vertical scaling, failures of the metrics pipeline, the request limit of the Kubernetes controllers; of KEDA: fallback, idleReplicaCount, scaling modifiers, ScaledJobs, and the consumer that it keeps for a partition without a committed offset',
+    'predictive scaling, vertical scaling, failures of the metrics pipeline, the request limit of the Kubernetes controllers; of KEDA: fallback, idleReplicaCount, scaling modifiers, ScaledJobs, and the consumer that it keeps for a partition without a committed offset',
   operations: { scale: 'sets the size of the group by hand, as kubectl scale does' },
   countMax: 1,
   params,

@@ -42,7 +42,7 @@ export const service: Model<Service> = {
     'Rolia and Sevcik, The Method of Layers, IEEE TSE 21(8), 1995, on software servers that hold one resource ' +
     'while they wait for another',
   leavesOut:
-    'memory, garbage collection, the cost of switching between threads, request content other than the key and the value',
+    'garbage collection, the cost of switching between threads, request content other than the key and the value',
   params,
   kind: ({ kind }) => kind,
   callees: ['named'],

@@ -52,6 +52,12 @@ const measures = {
   blocked: duration('time for which a failing record blocked its partition'),
 };
 
+function buffered({ lanes, busy }: Consumer['state']): number {
+  let unfinished = 0;
+  for (const { chunks } of lanes) for (const { records, done } of chunks) unfinished += records.length - done;
+  return Math.max(0, unfinished - busy);
+}
+
 /** The values that autoscalers and monitoring read. They come from the log, so they exist while any broker is up. */
 const gauges: NonNullable<Model<Consumer>['gauges']> = {
   lag: {
@@ -128,6 +134,7 @@ export const consumer: Model<Consumer> = {
   resources: (p) => ({ handlers: { servers: p.handlers, queueLimit: Infinity }, ...serviceResources(p) }),
   measures,
   gauges,
+  buffered,
   monitor,
   demand: { request: consumerDemand },
   init: (_durable, ctx) => initialState(ctx),

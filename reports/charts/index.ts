@@ -22,6 +22,7 @@ import { latencyPercentiles } from './latency-percentiles.js';
 import { leadership } from './leadership.js';
 import { limit } from './limit.js';
 import { measures } from './measures.js';
+import { memory } from './memory.js';
 import { operations } from './operations.js';
 import { scalability } from './scalability.js';
 import { sensitivity } from './sensitivity.js';
@@ -54,6 +55,7 @@ export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   operations,
   spaceTime,
   autoscaling,
+  memory,
   ...families.flatMap((family) => family.charts),
   worstWindow,
   latencyOverTime,
@@ -170,7 +172,11 @@ export function chooseCharts(
     .slice(0, 1);
   const cause =
     !isExplained && lead.length > 0
-      ? [...(isResized(data) ? [autoscaling] : []), ...(showsSaturation(data) ? [stationsOverTime] : [])]
+      ? [
+          ...(hasKills(data) ? [memory] : []),
+          ...(isResized(data) ? [autoscaling] : []),
+          ...(showsSaturation(data) ? [stationsOverTime] : []),
+        ]
       : [];
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
   const always = [...(isProof ? lead.map(({ name }) => name) : []), ...(failure ? OF_A_FAILURE : [])];
@@ -203,6 +209,9 @@ function showsSaturation({ result: { diagnosis, system } }: ReportData): boolean
   return cause ? isBottleneck(cause) : system?.timeline.some(({ kind }) => kind === 'full') === true;
 }
 
+const hasKills = ({ result }: ReportData): boolean =>
+  result.pods?.some(({ killCount }) => killCount > 0) === true;
+
 /** Whether the desired size of a group changed. */
 const isResized = ({ sizeCourse }: ReportData): boolean =>
   sizeCourse?.groups.some(({ desired }) => new Set(desired).size > 1) === true;
@@ -224,6 +233,7 @@ function proofsOf(
 ): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
+  if (result.reasons[0]?.kind === 'leak') return [memory];
   const proofs = ownProofs(data, all);
   if (proofs.length > 0) return proofs;
   const bound = leadBound(data);

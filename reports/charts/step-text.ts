@@ -54,6 +54,7 @@ export function briefReason(
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
+  if (main.kind === 'leak') return 'runs end before a leak fills the memory';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }
 

@@ -1,6 +1,6 @@
 /** The page of `foretell limit`: the answer, resources, overloads, and the search. */
 
-import { formatCount, formatRate, formatRatio } from '../../src/analysis/format.js';
+import { formatBytes, formatCount, formatRate, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { afterText, loadText, resourceName, timeText } from '../charts/limit-text.js';
 import { limitOverview } from './decision-overviews.js';
@@ -25,7 +25,9 @@ function resources(result: LimitResult): Block[] {
   if (result.resources.length === 0) return [];
   const rows = result.resources.map((each) => [
     resourceName(each),
-    each.size === null ? '–' : each.isRate ? formatRate(each.size) : formatCount(each.size),
+    each.size === null
+      ? '–'
+      : (each.isRate ? formatRate : each.isMemory ? formatBytes : formatCount)(each.size),
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
   ]);

@@ -13,6 +13,7 @@ const ABSENT_CELL: Cell = { text: '–' };
 /** Formats a value, such as `31.2 ms` or `97.3 %`. Rates and counts get no unit, because the column's title states it. */
 export function metricText(value: number, unit: string): string {
   if (unit === 'ms') return formatDuration(value * NS_PER_MS);
+  if (unit === 'MiB') return `${formatNumber(value)} MiB`;
   const currency = currencyOf(unit);
   if (currency !== undefined) return formatCost(currency)(value);
   return unit === 'ratio' ? formatRatio(value) : formatNumber(value);

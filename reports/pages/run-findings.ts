@@ -1,6 +1,7 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery. */
 
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import { killsText } from '../../src/analysis/pod-text.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
 import { firstFew } from '../../src/kernel/text.js';
@@ -54,6 +55,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   ];
   const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Evidence', evidence],
+    ['Restarts', restartsText(result)],
     ['Per year', yearly && yearlyText(yearly)],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
@@ -83,6 +85,20 @@ const withSeed = (text: string | undefined, result: Result) =>
   text && result.seeds.length > 1
     ? `${text.replace(/\.$/, '')} (seed ${result.system!.seed}).`.replace(') (seed', '; seed')
     : text;
+
+/** Describes the group whose processes are killed first, and names the others. */
+function restartsText({ pods = [], seeds }: Result): string | undefined {
+  const [first, ...later] = pods
+    .filter(({ killCount }) => killCount > 0)
+    .sort((a, b) => a.kills[0]!.time_s - b.kills[0]!.time_s);
+  if (first === undefined) return undefined;
+  const when = `At ${seconds(first.kills[0]!.time_s, 1)}${seeds.length > 1 ? ` (seed ${first.seed})` : ''}`;
+  const others = firstFew(
+    later.map(({ group }) => group),
+    PLACES_MAX,
+  );
+  return `${when}, ${killsText(first)}${others && ` Nodes of ${others} restart too.`}`;
+}
 
 const isOfLatency = ({ expectations, rows }: Result): boolean =>
   expectations.length === 0 ||

@@ -102,7 +102,7 @@ const saturatedIn = (timeline: readonly TimelineEvent[]): string[] => [
 export function timelineLines(timeline: readonly TimelineEvent[]): TimelineLine[] {
   return timeline.map(({ time_s, until_s, kind, text }) => {
     if (kind === 'fault' || kind === 'load') return { time_s, text, tone: 'fault' };
-    const until = until_s === undefined ? '' : ` Until ${seconds(until_s, 2)}.`;
+    const until = until_s === undefined || until_s === time_s ? '' : ` Until ${seconds(until_s, 2)}.`;
     const tone = kind === 'not recovered' ? 'failing' : 'plain';
     return { time_s, text: `${text}${until}`, tone };
   });

@@ -29,11 +29,9 @@ nodes:
   gateway:
     model: service
     count: 12
-    params:
-      cores: 1
-      operations:
-        - if concurrency above 50: [ "crash for uniform(10s, 60s)" ]
-        - compute uniform(50ms, 150ms)
+    resources: { limits: { memory: 1Gi } }
+    runtime: { memory: { base: 624Mi, perRequest: 8Mi } }
+    params: { cores: 1, operations: [ "compute uniform(50ms, 150ms)" ] }
 clients:
   users: { target: lb, arrivals: poisson(50/s), operations: { read: 100% }, timeout: 20s }
   page-loads: { target: editor, from: 20s, arrivals: poisson(4/s), operations: { read: 100% }, keys: uniform(1), timeout: 2min }

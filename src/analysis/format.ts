@@ -40,6 +40,12 @@ export function formatBytes(bytes: number): string {
   return `${trimZeros(formatNumber(value))} ${prefix}B`;
 }
 
+export const MEBIBYTE = 1024 * 1024;
+
+/** Formats bytes in the unit in which results state memory: `412 MiB`. */
+export const formatMebibytes = (bytes: number, digits: number = DIGITS): string =>
+  `${formatNumber(bytes / MEBIBYTE, digits)} MiB`;
+
 /** Formats a count, optionally with a noun: `4,820`, `1 run`, `20 runs`. */
 export function formatCount(count: number, noun?: string): string {
   const number = Number.isSafeInteger(count)

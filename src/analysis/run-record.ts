@@ -16,6 +16,7 @@ import type { Sample } from './metrics/sample.js';
 import type { Slices } from './metrics/slices.js';
 import type { StationAudit, StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { PodUse } from './results/pods.js';
 
 export interface RunRecord extends Observed {
   readonly seed: string;
@@ -60,6 +61,8 @@ export interface RunRecord extends Observed {
   readonly audits: readonly StationAudit[];
   /** The groups that change size, if there are any. */
   readonly deployments?: readonly DeploymentRecord[];
+  /** The memory and the restarts of the groups that have any. */
+  readonly pods?: readonly PodUse[];
   /** The items of the bill, if the scenario has prices. */
   readonly costs?: readonly CostRecord[];
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */

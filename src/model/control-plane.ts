@@ -133,7 +133,7 @@ export interface ControlPlane {
   capacityOf(group: string): number | undefined;
   /** `undefined` if the group has a fixed size. */
   deployment(group: string): Deployment | undefined;
-  /** Whether the node is in callers' lists of endpoints. This is always true in a group of fixed size. */
+  /** Whether the node is in callers' lists of endpoints. In a group of fixed size, only a node that waits for its restart after a kill is not. */
   isListed(node: NodeId): boolean;
   isUp(node: NodeId): boolean;
   /** `undefined` if the node has no place. */
@@ -145,6 +145,15 @@ export interface ControlPlane {
   versionOf(node: NodeId): string;
   /** A number that grows whenever the process of the node ends. */
   incarnationOf(node: NodeId): number;
+  /**
+   * What the kubelet reports: the bytes of memory that the node uses and requests, and how often its processes have ended
+   * by themselves. `memory` is `undefined` if the node is down, or if its group has no `runtime.memory`.
+   */
+  statusOf(node: NodeId): {
+    readonly memory: number | undefined;
+    readonly memoryRequest: number | undefined;
+    readonly restarts: number;
+  };
   /** The numbers of client operations that have ended and that have failed since the first call of this method. */
   outcomes(): { readonly ended: number; readonly failed: number };
   /** The number of requests that the node has received or begun itself since the run began. */

@@ -274,6 +274,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
       }
     >
   >;
+  /** The number of records that a node has fetched and not yet begun. They count towards `runtime.memory`. */
+  buffered?(state: T['state']): number;
   /** Resources of each node, by name. */
   readonly resources?: (params: ParamsOf<P>) => Readonly<Record<ResourcesOf<T>, Resource>>;
   /**

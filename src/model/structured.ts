@@ -53,6 +53,8 @@ export interface ScopeGroup {
    * The parameters of a node group, as `checkParams` receives them. If they have errors, this method does not return.
    */
   params(): Readonly<Record<string, unknown>>;
+  /** Set if the scenario states how much memory its nodes use. A limit counts as a request. */
+  readonly memory: { readonly hasRequest: boolean } | undefined;
   /** Whether its model stands for a queue or a log. */
   readonly isQueue: boolean;
   /** Whether its nodes run the user's code. */

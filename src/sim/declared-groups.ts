@@ -18,6 +18,8 @@ export interface Group {
   /** For a group that changes size, this is the highest possible node number. */
   readonly count: number | undefined;
   readonly changesSize?: true;
+  /** Set if it has `runtime.memory`. A limit counts as a request. */
+  readonly memory?: { readonly hasRequest: boolean } | undefined;
   /** The groups whose models change its size. */
   readonly resizers?: readonly {
     readonly name: string;

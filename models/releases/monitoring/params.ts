@@ -42,7 +42,15 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
   const text = when.json === undefined ? when.fail(EXAMPLES) : when.text().trim();
   const [, word = '', group = '', version = null, sign, limit = ''] =
     CONDITION.exec(text) ?? when.fail(EXAMPLES);
-  const named = readMetric(when, word, group, ['burn-rate', 'errors', 'rate', 'up', 'mean']);
+  const named = readMetric(when, word, group, [
+    'burn-rate',
+    'errors',
+    'rate',
+    'up',
+    'mean',
+    'restarts',
+    'memory',
+  ]);
   const metric = named === 'burn-rate' ? 'errors' : named;
   const targets = readTargets(given.param('targets'));
   if (!targets.includes(group)) when.failChoice('a group among the targets', group, targets);
@@ -66,7 +74,8 @@ function readAlert([name, given]: readonly [string, Given]): Alert {
     );
   if (metric === 'up' && window.json !== undefined)
     window.fail('no window, because up is read at the last scrape');
-  const isInstant = metric === 'up' || (isGauge(metric) && window.items().length === 0);
+  const isInstant =
+    metric === 'up' || ((isGauge(metric) || metric === 'memory') && window.items().length === 0);
   const queries = (isInstant ? [0] : readWindows(window)).map((length) => ({
     metric,
     group,
@@ -128,7 +137,7 @@ const definitions = {
     'group name, or a list of them',
   ),
   alerts: structured(
-    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min. `lag` and `backlog` are read at the last scrape, or averaged over a window if one is given',
+    'Alerts by name, such as `{ fast-burn: { when: burn-rate(api) > 14.4, window: [1h, 5min], for: 2min } }`. The metrics are `burn-rate`, `errors`, `rate`, `up`, `restarts`, `memory` (of the fullest node), `mean` and percentiles such as `p99`, of a group or of a version (`api.v2`). The condition must hold in every window; the default window is 5min. `lag` and `backlog` are read at the last scrape, or averaged over a window if one is given',
     (given) => given.fields().map(readAlert),
     'mapping from name to alert',
   ),

@@ -9,14 +9,26 @@ type Gauge = { readonly gauge: string; readonly kind: 'duration' | 'count' };
 
 /**
  * `errors` is a share of the responses, `rate` is per second, `requests` is a number of responses, `up` is a number of
- * nodes, and latencies are in ns.
+ * nodes, and latencies are in ns. `restarts` is a number of processes, and `memory` is the most bytes of any node.
  */
-export type Metric = 'errors' | 'rate' | 'requests' | 'up' | 'mean' | { readonly quantile: number } | Gauge;
+export type Metric =
+  | 'errors'
+  | 'rate'
+  | 'requests'
+  | 'up'
+  | 'mean'
+  | 'restarts'
+  | 'memory'
+  | { readonly quantile: number }
+  | Gauge;
 
 export const isGauge = (metric: Metric): metric is Gauge => typeof metric === 'object' && 'gauge' in metric;
 
 export const isQuantile = (metric: Metric): metric is { readonly quantile: number } =>
   typeof metric === 'object' && 'quantile' in metric;
+
+export const isCount = (metric: Metric): boolean =>
+  metric === 'up' || metric === 'restarts' || (isGauge(metric) && metric.kind === 'count');
 
 export type Query = {
   readonly metric: Metric;
@@ -40,6 +52,8 @@ export function readMetric<Name extends string>(
   plain: readonly Name[],
 ) {
   if (QUANTILE.test(name)) return { quantile: Number(`${name.slice(1)}e-2`) };
+  if (name === 'memory' && given.group(group).memory === undefined)
+    given.fail('a group whose memory is stated', `add runtime: { memory: { base: 128Mi } } to ${group}`);
   const known = plain.find((each) => each === name);
   if (known !== undefined) return known;
   const { gauges } = given.group(group);
@@ -60,7 +74,9 @@ export function readMetric<Name extends string>(
 
 /** Reads the threshold of a metric, and fails if the metric can never exceed it. */
 export function readThreshold(given: Given, metric: Metric, buckets: readonly Duration[]): number {
-  if (metric === 'up' || (isGauge(metric) && metric.kind === 'count')) return given.count();
+  if (isCount(metric)) return given.count();
+  // Kubernetes writes 512MiB as 512Mi.
+  if (metric === 'memory') return given.with(given.text().replace(/i$/, 'iB')).quantity('size');
   const value = given.quantity(metric === 'errors' ? 'ratio' : metric === 'rate' ? 'rate' : 'duration');
   if (isQuantile(metric) && value >= buckets.at(-1)!)
     given.fail(

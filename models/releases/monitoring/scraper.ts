@@ -9,6 +9,7 @@ import {
   type NodeId,
   SECOND,
 } from '../../../src/model/index.js';
+import { KubeletSeries } from './kubelet-series.js';
 import { isGauge, type Query, RETENTION } from './query.js';
 import { histogramQuantile, Series } from './series.js';
 
@@ -39,6 +40,7 @@ export class Scraper {
   /** The versions of the nodes that responded to the last scrape. */
   private up: readonly string[] = [];
   private readonly gauges: ReadonlyMap<string, Series>;
+  private readonly kubelets: KubeletSeries;
   private scrapedAt: Instant = 0;
   private prunedAt: Instant = 0;
 
@@ -49,6 +51,7 @@ export class Scraper {
     private readonly isInitialised: boolean,
     gauges: readonly string[] = [],
   ) {
+    this.kubelets = new KubeletSeries(control, group);
     this.gauges = new Map(gauges.map((name) => [name, new Series()]));
     control.onResponse(group, (node, _operation, status, latency) => {
       const counters = this.countersOf(node);
@@ -86,6 +89,7 @@ export class Scraper {
       const read = control.gauge(group, name);
       if (read !== undefined) series.add(now, read.value);
     }
+    this.kubelets.scrape(now);
     this.scrapedAt = now;
     if (now - this.prunedAt >= PRUNING_INTERVAL) this.prune(now);
   }
@@ -108,6 +112,7 @@ export class Scraper {
 
   private prune(now: Instant): void {
     this.prunedAt = now;
+    this.kubelets.dropBefore(now - RETENTION);
     for (const series of this.gauges.values()) series.dropBefore(now - RETENTION);
     for (const [labels, { series, scrapedAt }] of this.stored)
       if (scrapedAt < now - RETENTION) this.stored.delete(labels);
@@ -117,6 +122,8 @@ export class Scraper {
   /** Returns `undefined` if there is no data. An error series that does not exist counts as no errors. */
   query({ metric, version, window }: Omit<Query, 'group'>, now: Instant): number | undefined {
     if (metric === 'up') return this.up.filter((each) => each === (version ?? each)).length;
+    if (metric === 'restarts') return this.kubelets.restarts(version, now - window);
+    if (metric === 'memory') return this.kubelets.memory(version, Math.min(now - window, this.scrapedAt));
     if (isGauge(metric))
       return this.gauges.get(metric.gauge)?.meanSince(Math.min(now - window, this.scrapedAt));
     const selected = [...this.stored.values()].filter(

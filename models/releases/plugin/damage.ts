@@ -57,7 +57,8 @@ export function damageText(all: Observed, rows: readonly Row[]): string[] {
 export function lastingDamage(target: NodeGroup, version: string, all: Observed): string[] {
   const { defects, params } = target.versions?.find(({ name }) => name === version) ?? {};
   if (defects === undefined) return [];
-  const canFail = defects.errors > 0 || defects.slowdown > 1 || defects.crashAfter !== undefined;
+  const canFail =
+    defects.errors > 0 || defects.slowdown > 1 || (defects.crashAfter ?? defects.leak) !== undefined;
   const complete = totalsOf(all).filter((each) => each.isLast && !each.isAborted && !each.isInProgress);
   const [before, after] = [sumIn(totalsOf(all), 'before'), sumIn(complete, 'afterwards')];
   if (after.failed === 0 || !(canFail || Object.keys(params!).length > 0)) return [];

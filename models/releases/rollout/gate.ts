@@ -13,6 +13,7 @@ import type { ReleaseEvent } from '../channels.js';
 import { bucketsOf, MONITORING, type Params as MonitoringParams } from '../monitoring/params.js';
 import {
   checkWindow,
+  isCount,
   isGauge,
   isQuantile,
   type Metric,
@@ -40,7 +41,7 @@ const MINIMUM = /^requests\s*(>=?)\s*(.+)$/;
 const COMPARISON = /^(([\w.]+)(?:\(\s*([\w-]+)\s*\))?)\s*(<=?)\s*(.+)$/;
 const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+))?$/;
 const EXAMPLES =
-  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, lag < 30s, requests >= 200 or no alerts';
+  'a condition such as errors < 1%, p99 < 1.2 x baseline, errors < baseline + 0.5%, restarts < 1, memory < 400Mi, lag < 30s, requests >= 200 or no alerts';
 
 /**
  * The settings needed to validate the conditions. `window` is the parameter that sets the length of their query window.
@@ -82,7 +83,7 @@ function readComparison(given: Given, scope: GateScope, monitoring: MonitoringPa
   const { scrapeInterval } = monitoring;
   const [, name = '', word = '', group = scope.group, sign, limit = ''] =
     COMPARISON.exec(given.text().trim()) ?? given.fail(EXAMPLES);
-  const metric = readMetric(given, word, group, ['errors', 'mean']);
+  const metric = readMetric(given, word, group, ['errors', 'mean', 'restarts', 'memory']);
   if (!isGauge(metric) && name !== word)
     given.fail(
       `${word} without a group`,
@@ -170,7 +171,11 @@ export function decide(conditions: readonly Condition[], results: readonly CallR
 }
 
 const isOfResponses = (condition: Condition): boolean =>
-  condition !== 'no alerts' && 'metric' in condition && !isGauge(condition.metric);
+  condition !== 'no alerts' &&
+  'metric' in condition &&
+  !isGauge(condition.metric) &&
+  condition.metric !== 'restarts' &&
+  condition.metric !== 'memory';
 
 function ofAlerts(firing: readonly string[] | null): Decision {
   if (firing === null) return NO_DATA;
@@ -184,13 +189,17 @@ const ofMinimum = (min: number, count: unknown): Decision =>
     ? { verdict: count < min ? 'too few requests' : 'passes', detail: `requests ${count}, minimum ${min}` }
     : NO_DATA;
 
+function formatterOf(metric: Metric): (value: number) => string {
+  if (metric === 'memory') return (bytes) => `${Math.round(bytes / 2 ** 20)} MiB`;
+  return metric === 'errors' ? formatRatio : isCount(metric) ? String : formatDuration;
+}
+
 function ofComparison(comparison: Comparison, value: unknown, baseline: unknown): Decision {
   const { name, metric, factor, margin, isInclusive, buckets } = comparison;
   if (typeof value !== 'number' || typeof baseline !== 'number') return NO_DATA;
   // Round both values, so that a floating-point error from extrapolation cannot decide a tie with the limit.
   const [rounded, limit] = [value, factor * baseline + margin].map((x) => Number(x.toPrecision(12)));
-  const isCount = isGauge(metric) && metric.kind === 'count';
-  const format = metric === 'errors' ? formatRatio : isCount ? String : formatDuration;
+  const format = formatterOf(metric);
   const bucket = [
     buckets.findLast((bound) => bound < value) ?? 0,
     buckets.find((bound) => bound >= value) ?? value,

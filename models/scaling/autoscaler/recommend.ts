@@ -14,8 +14,8 @@ export interface NodeReading {
 }
 
 export type Reading =
-  /** CPU values are percentages of the request. */
-  | { readonly kind: 'nodes'; readonly isCpu: boolean; readonly nodes: readonly NodeReading[] }
+  /** With `isOfRequest`, the values are percentages of the request for CPU or memory. */
+  | { readonly kind: 'nodes'; readonly isOfRequest: boolean; readonly nodes: readonly NodeReading[] }
   /** An `average` is divided by the number of nodes, and a `value` is compared with the target as it is. */
   | { readonly kind: 'average' | 'value'; readonly value: number };
 
@@ -43,7 +43,7 @@ export function recommend(
 }
 
 function ofNodes(
-  { nodes, isCpu }: Reading & { kind: 'nodes' },
+  { nodes, isOfRequest }: Reading & { kind: 'nodes' },
   target: number,
   current: number,
   isNear: (ratio: number) => boolean,
@@ -51,7 +51,7 @@ function ofNodes(
   const ratioOf = (values: readonly number[]) => {
     const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
     // Add 1e-9, so that a floating-point error does not round a whole percentage down to the next lower integer.
-    return (isCpu ? Math.floor(mean + 1e-9) : mean) / target;
+    return (isOfRequest ? Math.floor(mean + 1e-9) : mean) / target;
   };
   const valuesOf = (state: NodeReading['state'], instead?: number) =>
     nodes.flatMap((node) => (node.state === state ? (instead ?? node.value) : []));
@@ -59,7 +59,7 @@ function ofNodes(
   if (counted.length === 0) return undefined;
   const ratio = ratioOf(counted);
   const unready = ratio > 1 ? valuesOf('unready', 0) : [];
-  const missing = valuesOf('missing', ratio > 1 ? 0 : isCpu ? Math.max(100, target) : target);
+  const missing = valuesOf('missing', ratio > 1 ? 0 : isOfRequest ? Math.max(100, target) : target);
   if (unready.length + missing.length === 0)
     return isNear(ratio) ? current : Math.ceil(ratio * counted.length);
   const filled = [...counted, ...unready, ...(ratio === 1 ? [] : missing)];

@@ -61,10 +61,11 @@ export const beginWindow = (control: ControlPlane, signal: Signal): Window => ({
   values: [],
 });
 
-/** Ends a measurement and returns its sample. The value of `cpu` is in cores. */
+/** Ends a measurement and returns its sample. The value of `cpu` is in cores, and that of `memory` in bytes. */
 export function endWindow(control: ControlPlane, signal: Signal, { from, totals, values }: Window): Sample {
   if (signal.kind === 'gauge')
     return { from, byNode: new Map(), value: undefined, ...control.gauge(signal.group, signal.part!) };
+  if (signal.kind === 'memory') return sampleMemory(control, signal.group, from);
   const length = control.now() - from;
   const startedLate = new Set(
     control
@@ -76,6 +77,16 @@ export function endWindow(control: ControlPlane, signal: Signal, { from, totals,
   for (const [node, total] of totalsOf(control, signal))
     if (totals.has(node) && !startedLate.has(node)) byNode.set(node, (total - totals.get(node)!) / length);
   return { from, byNode, value: ofGroup(control, signal, [...byNode.values()], values, length) };
+}
+
+/** Memory is read at the end of the window. A node that is down has no value. */
+function sampleMemory(control: ControlPlane, group: string, from: Instant): Sample {
+  const byNode = new Map<NodeId, number>();
+  for (const node of control.nodesOf(group)) {
+    const { memory } = control.statusOf(node);
+    if (memory !== undefined) byNode.set(node, memory);
+  }
+  return { from, byNode, value: meanOf([...byNode.values()]) };
 }
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);

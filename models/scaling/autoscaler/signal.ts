@@ -10,6 +10,7 @@ export interface Signal {
   readonly text: string;
   readonly kind:
     | 'cpu'
+    | 'memory'
     | 'utilisation'
     | 'rate'
     | 'concurrency'
@@ -36,6 +37,7 @@ export interface Target {
 
 const NAMES = [
   'cpu',
+  'memory',
   'utilisation',
   'rate',
   'concurrency',
@@ -64,6 +66,7 @@ export function readSignal(given: Given): Signal {
       group.measures[part] ?? given.failChoice(`a measure of ${of}`, part, Object.keys(group.measures));
     return { ...base, kind: 'measure', part, statistic, unit: UNITS[measure.kind] };
   }
+  if (name === 'memory') return { ...base, kind: name, unit: unitOfMemory(given, group, part) };
   if (name === 'utilisation' || name === 'concurrency' || name === 'cpu' || name === 'queue') {
     const resource = resourceOf(given, group, name === 'cpu' ? 'cores' : part, name === 'queue');
     return {
@@ -81,6 +84,19 @@ export function readSignal(given: Given): Signal {
   return name === 'rate'
     ? { ...base, kind: name, unit: 'rate' }
     : { ...base, kind: 'availability', unit: 'ratio' };
+}
+
+/** Memory is measured as a share of the request. */
+function unitOfMemory(given: Given, { name, memory }: ScopeGroup, part: string | undefined): Unit {
+  if (part !== undefined) given.fail(`a whole group, as in memory(${name})`);
+  if (memory === undefined)
+    given.fail(
+      'a group whose memory is stated',
+      `add runtime: { memory: { base: 128Mi, perRequest: 1Mi } } to ${name}`,
+    );
+  if (!memory.hasRequest)
+    given.fail('a group with a memory request', `add resources: { requests: { memory: 512Mi } } to ${name}`);
+  return 'ratio';
 }
 
 function statisticOf(name: string): Signal['statistic'] {
@@ -142,4 +158,4 @@ export const outlastsNodes = ({ kind, group }: Signal, scaled: string): boolean 
  * Whether the metric has a value for each node of the scaled group. The autoscaler then uses the mean of these values.
  */
 export const isOfEachNode = ({ kind, group }: Signal, scaled: string): boolean =>
-  group === scaled && ['cpu', 'utilisation', 'rate', 'concurrency'].includes(kind);
+  group === scaled && ['cpu', 'memory', 'utilisation', 'rate', 'concurrency'].includes(kind);

@@ -5,7 +5,7 @@ import type { Behavior, Direction, Policy } from './stabilise.js';
 
 export interface Tracked {
   readonly signal: Signal;
-  /** A CPU target of the unit `count` is a number of cores. */
+  /** A target of the unit `count` is in cores for CPU, and in bytes for memory. */
   readonly target: Target;
 }
 
@@ -81,12 +81,12 @@ export function readSpec(parameter: Given): Spec {
     .items()
     .map((each) => readMetric(each, group));
   const percent = optional(given.get('targetCPUUtilizationPercentage'), (each) => each.count(1)) ?? 80;
-  if (tracked.length === 0) tracked.push(cpu(given, group, percent / 100, 'ratio'));
+  if (tracked.length === 0) tracked.push(resource(given, `cpu(${group})`, percent / 100, 'ratio'));
   return { group, min, max, tracked, behavior: optional(given.get('behavior'), readBehavior) };
 }
 
-const cpu = (given: Given, group: string, value: number, unit: 'ratio' | 'count'): Tracked => ({
-  signal: readSignal(given.with(`cpu(${group})`)),
+const resource = (given: Given, metric: string, value: number, unit: 'ratio' | 'count'): Tracked => ({
+  signal: readSignal(given.with(metric)),
   target: { value, unit, isPerNode: false },
 });
 
@@ -97,10 +97,10 @@ function readMetric(given: Given, group: string): Tracked {
   const kind = target.get('type').choice(['Utilization', 'AverageValue', 'Value']);
   const amount = () => quantityOf(target.get(kind === 'Value' ? 'value' : 'averageValue'));
   if (type.endsWith('Resource')) {
-    if (source.get('name').json !== 'cpu') source.get('name').fail('cpu', 'memory is not simulated');
+    const metric = `${source.get('name').choice(['cpu', 'memory'])}(${group})`;
     return kind === 'Utilization'
-      ? cpu(given, group, target.get('averageUtilization').count(1) / 100, 'ratio')
-      : cpu(given, group, amount(), 'count');
+      ? resource(given, metric, target.get('averageUtilization').count(1) / 100, 'ratio')
+      : resource(given, metric, amount(), 'count');
   }
   const name = source.get('metric').get('name');
   const mapped = given.param('metricNames').get(name.text());
@@ -116,7 +116,16 @@ function readMetric(given: Given, group: string): Tracked {
   return { signal, target: { value, unit: signal.unit, isPerNode: kind === 'AverageValue' } };
 }
 
-const SUFFIXES: Readonly<Record<string, number>> = { '': 1, m: 1e-3, k: 1e3, M: 1e6, Ki: 1024, Mi: 2 ** 20 };
+const SUFFIXES: Readonly<Record<string, number>> = {
+  '': 1,
+  m: 1e-3,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  Ki: 1024,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+};
 
 /** Reads a quantity of Kubernetes, such as `500m` or `1k`. */
 function quantityOf(given: Given): number {

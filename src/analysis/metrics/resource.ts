@@ -38,6 +38,8 @@ export interface ResourceMetrics {
    */
   readonly capacity: number;
   readonly isRate: boolean;
+  /** Set if the units are bytes of memory. Their use is not proportional to the load, and nothing waits for them. */
+  readonly isMemory?: true | undefined;
   /** See `MeterSpec.isInput`. */
   readonly isInput?: true | undefined;
   /** See `MeterSpec.keyClass`. */
@@ -76,15 +78,16 @@ export interface ResourceMetrics {
 const SUMS = ['time', 'offered', 'completed', 'rejected', 'waiting', 'busy', 'busiest'] as const;
 
 export function emptyResource(
-  of: Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate' | 'isInput' | 'keyClass'>,
+  of: Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate' | 'isMemory' | 'isInput' | 'keyClass'>,
 ): ResourceMetrics {
-  const { group, name, capacity, isRate, isInput, keyClass } = of;
+  const { group, name, capacity, isRate, isMemory, isInput, keyClass } = of;
   const sums = { time: 0, offered: 0, completed: 0, rejected: 0, waiting: 0, busy: 0, busiest: 0 };
   return {
     group,
     name,
     capacity,
     isRate,
+    ...(isMemory && { isMemory }),
     ...(isInput && { isInput }),
     ...(keyClass && { keyClass }),
     ...sums,

@@ -17,7 +17,7 @@ import { circumstances, statistic } from './statistic.js';
 
 export const metric = record('The metric that an expectation bounds, over all runs.', {
   name: text('The expectation without its bound, such as lag(worker).'),
-  unit: text('The unit: ms, 1/s, ratio, count, or a cost such as $/month.'),
+  unit: text('The unit: ms, 1/s, ratio, count, MiB, or a cost such as $/month.'),
   better: oneOf('Whether lower or higher values are better.', ['lower', 'higher']),
   bound: number('The bound of the expectation, in the unit of the metric.'),
   value: numberOrNull('The value, or null if it is missing or infinite.'),

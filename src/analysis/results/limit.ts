@@ -20,13 +20,14 @@ const resource = record('A resource that can saturate.', {
   group: text('The group that owns the resource.'),
   resource: text('Name of the resource, such as threads, cores, connections to db or rate limit.'),
   size: numberOrNull('The capacity per node or key, or null for a queue without servers.'),
+  isMemory: mark('Present if the size is in bytes.'),
   isRate: mark('Present if the size is a rate per second.'),
   utilisation: number(
     'Utilisation at the limit, from 0 to 1. If it varies by node or over time, the value is that of the busiest node at peak load.',
   ),
   node: text('The busiest node or version, if the nodes of the group are loaded unevenly.').exactOptional(),
   fullAt: numberOrNull(
-    'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.',
+    'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown, and for memory.',
   ),
 });
 

@@ -14,6 +14,7 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
+import { leakFields } from './pods.js';
 import { growingBacklog, unclearTrend } from './steadiness.js';
 
 const seeds = texts('Seeds of the runs concerned.');
@@ -42,6 +43,7 @@ export const reason = z
       explanation: text('What the backlog means, if the model’s family explains it.').exactOptional(),
     }),
     worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
+    worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
       needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
     }),

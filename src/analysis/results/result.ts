@@ -29,6 +29,7 @@ import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
 import { expectation, type metric, opensWith } from './expectation.js';
 import { familyNotes } from './notes.js';
+import { podFields } from './pods.js';
 import { type Reason, reasons } from './reason.js';
 import { resource } from './resource.js';
 import { headroom } from './sensitivity.js';
@@ -119,6 +120,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   cause: cause.exactOptional(),
   ...adviceFields,
   ...sizeFields,
+  ...podFields,
   uncertainty: uncertainty.exactOptional(),
   yearly: yearly.exactOptional(),
   sensitivity: headroom.exactOptional(),

@@ -160,10 +160,11 @@ const event = record('An event.', {
   ),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
-    'The kind of event. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
+    'The kind of event. "killed" means that processes run out of memory or crash by themselves. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
     [
       'fault',
       'load',
+      'killed',
       'slow',
       'full',
       'backlog',

@@ -15,12 +15,14 @@ import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
 import type { LostRun } from '../run/job.js';
+import { leakReasons } from './pods.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
 export interface RunFacts {
   readonly seed: string;
   readonly stopped: string | undefined;
   readonly aborted?: RunRecord['aborted'];
+  readonly pods?: RunRecord['pods'];
   readonly faults: readonly FaultRecord[];
   readonly violations: readonly ViolationRecord[];
 }
@@ -47,6 +49,7 @@ export function outcomeOf(
     // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...reasonsByCause('aborted', stopsOf(aborted)),
+    ...leakReasons(ended),
     ...expectations.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
     ...others,

@@ -35,6 +35,7 @@ import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.j
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
+import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
@@ -199,10 +200,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const metrics = expectations.flatMap(({ metric }) => metric ?? []);
   const ofMeasures = tableRows(statistics.measured(), runs.length);
   const costs = costRows(scenario, runs);
-  const warnings = [
-    ...(isAborted ? [] : unmeasuredWarnings(scenario, merged)),
-    ...(inputs === undefined ? inputNotes(scenario) : unknownNotes(scenario)),
-  ];
+  const warnings = warningsOf(tracked, isAborted, inputs !== undefined);
   const ofFamilies = families.notes([...ofMeasures, ...rows]);
   const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
   const notes = [
@@ -215,6 +213,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
       ...rows,
       ...peakRows(scenario, merged),
       ...sizes.rows(),
+      ...podRows(runs),
       ...failureRows(scenario, merged),
       ...outageRows(scenario, runs),
       ...ofMeasures,
@@ -256,11 +255,18 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     ...(traffic !== undefined && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
     ...sizes.fields(),
+    ...podFieldsOf(runs, mostInformative(scenario.expect, runs).seed),
     ...extensionOf(scenario, runs),
     faults: faultsOf(runs),
     files: {},
   };
 }
+
+const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInputs: boolean) => [
+  ...(isAborted ? [] : unmeasuredWarnings(scenario, evaluator.merged)),
+  ...memoryWarnings(scenario, evaluator.runs),
+  ...(hasInputs ? unknownNotes(scenario) : inputNotes(scenario)),
+];
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
 function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[] {

@@ -55,16 +55,20 @@ export function resourcesOf(
     .filter(({ share }) => share > 0);
   all.sort((a, b) => b.share - a.share);
   return all.map(({ resource, share, node = resource.busiestNode }) => {
-    const { group, name, capacity, isRate } = resource;
+    const { group, name, capacity, isRate, isMemory } = resource;
     const utilisation = share > FULL ? 1 : share;
-    const size = { size: capacity === Infinity ? null : capacity, ...(isRate && { isRate }) };
+    const size = {
+      size: capacity === Infinity ? null : capacity,
+      ...(isRate && { isRate }),
+      ...(isMemory && { isMemory }),
+    };
     return {
       group,
       resource: name,
       ...size,
       utilisation,
       ...(node && { node }),
-      fullAt: load === undefined ? null : load / utilisation,
+      fullAt: load === undefined || isMemory ? null : load / utilisation,
     };
   });
 }

@@ -30,6 +30,7 @@ import type { Models } from '../../scenario/source.js';
 import { Control } from '../../sim/deployments/control-plane.js';
 import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
+import { recordPods } from '../../sim/pods/attach-memory.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { addClients } from '../../sim/workload/clients.js';
 import { ExcerptRecorder } from '../../sim/workload/excerpt-recorder.js';
@@ -136,15 +137,13 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   warmUpUntil(world, scenario.warmUp);
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
-  const billing = billingOf(scenario, world);
-  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
-  world.observers = recordings && observersOf(world, recordings);
-  world.lineage = lineageOf(scenario, world, needs);
+  const billing = observe(world, scenario, needs);
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
   const audits = world.stations.audits();
   const counters = countersOf(world);
+  const { pods, resources } = recordPods(world, options.seed);
   world.stations.endMeasuring();
   awaitResponses(scenario, { driver, clients, stations });
   const contents = driver.finish();
@@ -174,7 +173,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     contents,
     observed,
     stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
-    meters: world.meters.results(),
+    meters: [...world.meters.results(), ...resources],
+    ...(pods.length > 0 && { pods }),
     audits,
     ...(deployments.length > 0 && { deployments }),
     ...(preparation && { prepared: preparation.facts }),
@@ -188,6 +188,15 @@ function deploy(world: World, scenario: Scenario, models: Models): Control {
   world.control = control;
   control.deploy(deployedIn(scenario, models, world));
   return control;
+}
+
+/** Attaches the observers that the expectations and the prices need. Returns the billing, if there are prices. */
+function observe(world: World, scenario: Scenario, needs: Needs) {
+  const billing = billingOf(scenario, world);
+  const recordings = billing?.observing(needs.recordings) ?? needs.recordings;
+  world.observers = recordings && observersOf(world, recordings);
+  world.lineage = lineageOf(scenario, world, needs);
+  return billing;
 }
 
 /** Lets the monitors report the work that is unfinished at the end of the run. */

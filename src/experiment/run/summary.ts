@@ -33,6 +33,7 @@ export interface RunSummary
     | 'violations'
     | 'prepared'
     | 'deployments'
+    | 'pods'
     | 'aborted'
     | 'costs'
   > {
@@ -85,6 +86,7 @@ export function summarise(
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
     ...(record.deployments && { deployments: record.deployments }),
+    ...(record.pods && { pods: record.pods }),
     ...(record.costs && { costs: record.costs }),
     metrics,
     outages,

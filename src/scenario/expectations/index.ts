@@ -35,6 +35,7 @@ import { evaluateMeasured, type Measured, metricsIn } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
 import { nodeCount } from './nodes.js';
 import { rpo, rto } from './objectives.js';
+import { peakMemory, restarts } from './pods.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
@@ -59,6 +60,8 @@ const BUILT_IN = [
   rpo,
   rto,
   nodeCount,
+  peakMemory,
+  restarts,
   cost,
   inEvery,
   worstKey,

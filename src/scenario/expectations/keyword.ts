@@ -43,6 +43,7 @@ export interface Evidence {
     | 'faults'
     | 'costs'
     | 'deployments'
+    | 'pods'
   > &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
@@ -73,11 +74,11 @@ export interface ExpectationData {
   readonly keyClass?: string;
 }
 
-/** A metric with its bound. Values are in ns, ratios from 0 to 1, per second, per month, or plain numbers. */
+/** A metric with its bound. Values are in ns, ratios from 0 to 1, per second, per month, in bytes, or plain numbers. */
 export interface BoundedMetric extends Compared {
   /** The expectation without its bound, such as `lag(worker)`. Metrics with the same name are compared. */
   readonly name: string;
-  readonly unit: 'duration' | 'ratio' | 'rate' | 'count' | CostUnit;
+  readonly unit: 'duration' | 'ratio' | 'rate' | 'count' | 'memory' | CostUnit;
   /**
    * Whether the metric is the worst case within a run. If so, its value over all runs is the mean of the runs' values,
    * or their worst value unless the keyword has `isPerformance`. Otherwise the mean is weighted by `Evaluation.checked`.

@@ -1,6 +1,13 @@
 /** The units of the metrics that expectations can bound. */
 import { formatCost } from '../../analysis/cost.js';
-import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
+import {
+  formatDuration,
+  formatMebibytes,
+  formatNumber,
+  formatRate,
+  formatRatio,
+  MEBIBYTE,
+} from '../../analysis/format.js';
 import type { Bound } from './bound.js';
 import type { Measured } from './measured.js';
 import { metricKeyword } from './metrics.js';
@@ -11,6 +18,7 @@ export const UNITS = {
   ratio: { unit: 'ratio', scale: 1, format: formatRatio },
   rate: { unit: '1/s', scale: 1, format: formatRate },
   count: { unit: 'count', scale: 1, format: formatNumber },
+  memory: { unit: 'MiB', scale: MEBIBYTE, format: formatMebibytes },
   '$/month': { unit: '$/month', scale: 1, format: formatCost('$') },
   '€/month': { unit: '€/month', scale: 1, format: formatCost('€') },
   '£/month': { unit: '£/month', scale: 1, format: formatCost('£') },

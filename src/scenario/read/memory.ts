@@ -1,10 +1,89 @@
-/** Reads the key `runtime.memory` of a node group. */
+/** Reads the key `runtime.memory` of a node group, and checks the leaks of its versions. */
 import type { Node } from '../../language/document.js';
-import { readFields } from '../../language/section.js';
-import { type MemoryUse, memoryUseFields } from '../../sim/pods/memory-use.js';
-import type { ScenarioContext } from '../fields.js';
+import { printMemory } from '../../language/pod-quantity.js';
+import { join, readFields, received, type Section } from '../../language/section.js';
+import { hostsNodes } from '../../model/control-plane.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Group } from '../../sim/declared-groups.js';
+import { type Leak, type MemoryUse, memoryUseFields } from '../../sim/pods/memory-use.js';
+import type { AllFields, ScenarioContext } from '../fields.js';
+import { reportNoEffect } from './no-effect.js';
 
-export function readMemoryUse(context: ScenarioContext, node: Node, path: string): MemoryUse {
-  const { base = 0, perRequest = 0, leak } = readFields(context, node, path, memoryUseFields, node.offset).values;
+const NOT_COUNTED = {
+  needs: 'a model',
+  hint: 'the requests that a program reads from its connections are not counted',
+  causes: [],
+};
+
+/** `limit` is the memory limit of the group in bytes, if it has one. */
+export function readMemoryUse(
+  context: ScenarioContext,
+  node: Node,
+  path: string,
+  { model, limit = Infinity }: { readonly model: AnyModel; readonly limit: number | undefined },
+): MemoryUse {
+  const read = readFields(context, node, path, memoryUseFields, node.offset);
+  const { base = 0, perRequest = 0, leak } = read.values;
+  const report = (key: 'base' | 'perRequest', expected: string, hint: string) =>
+    context.report(read.node(key)!, join(path, key), { expected, received: received(read.node(key)!), hint });
+  if (hostsNodes.of(model) !== undefined)
+    reportNoEffect(context, node, path, {
+      needs: 'a group of processes',
+      hint: 'state the memory of the groups that run on these machines',
+      causes: [],
+    });
+  // A search may lower the limit below the base. The processes are then killed as they start, which is its answer.
+  const isLimitVaried = context.varied.some((each) =>
+    each.startsWith(path.replace(/runtime\.memory$/, 'resources')),
+  );
+  if (base > limit && !isLimitVaried)
+    report(
+      'base',
+      `at most the memory limit of ${printMemory(limit)}`,
+      'every process would be killed as it starts; raise resources.limits.memory or lower the base',
+    );
+  else if (base > 0 && base < BASE_MIN)
+    report('base', 'at least 1Mi', 'a number without a unit is in bytes; write it as in 128Mi');
+  if (model.program !== undefined)
+    reportNoEffect(context, read.node('perRequest'), join(path, 'perRequest'), NOT_COUNTED);
+  checkLeak(context, read.node('leak'), join(path, 'leak'), leak, model);
   return { base, perRequest, leak };
+}
+
+const BASE_MIN = 1024 * 1024;
+
+function checkLeak(
+  context: ScenarioContext,
+  node: Node | undefined,
+  path: string,
+  leak: Leak | undefined,
+  model: AnyModel,
+): void {
+  if (model.program !== undefined && leak?.per === 'request')
+    reportNoEffect(context, node, path, NOT_COUNTED);
+}
+
+export function checkLeakOfVersion(
+  context: ScenarioContext,
+  version: Section<AllFields['version']>,
+  path: string,
+  { name, model, memory }: Group,
+): void {
+  const [node, at] = [version.node('leak'), join(path, 'leak')];
+  checkLeak(context, node, at, version.values.leak, model!);
+  if (memory === undefined)
+    reportNoEffect(context, node, at, {
+      needs: 'a group whose memory is stated',
+      hint: `add runtime: { memory: { base: 128Mi } } and resources: { limits: { memory: 512Mi } } to ${name}`,
+      causes: [`nodes.${name}.runtime`],
+    });
+}
+
+const childOf = (node: Node | undefined, key: string): Node | undefined =>
+  node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
+
+/** What other groups must know about the memory of a group before it has been read. */
+export function sketchMemory(section: Section<AllFields['node']>): Group['memory'] {
+  const states = (key: string) => childOf(childOf(section.node('resources'), key), 'memory') !== undefined;
+  return childOf(section.node('runtime'), 'memory') && { hasRequest: states('requests') || states('limits') };
 }

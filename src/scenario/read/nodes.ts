@@ -3,6 +3,7 @@
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
+
 import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
@@ -29,6 +30,7 @@ import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
+import { sketchMemory } from './memory.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
@@ -98,6 +100,7 @@ export function sketchGroups(
         model,
       ),
       versions: versionNames(section),
+      memory: sketchMemory(section),
       operations: accepted && kinds.extend(accepted),
       target: undefined,
       object: undefined,

@@ -35,9 +35,10 @@ export function readPod(
   const [resources, runtime] = [section.node('resources'), section.node('runtime')];
   if ((resources ?? runtime) === undefined) return {};
   const owner = { path, model, cores: model.resources?.(visible(params))[CORES] };
+  const amounts = resources && readResources(context, resources, owner);
   return {
-    ...(resources && { resources: readResources(context, resources, owner) }),
-    ...(runtime && { runtime: readRuntime(context, runtime, owner) }),
+    ...(amounts && { resources: amounts }),
+    ...(runtime && { runtime: readRuntime(context, runtime, owner, amounts) }),
   };
 }
 
@@ -83,7 +84,7 @@ function readResources(context: ScenarioContext, node: Node, owner: Owner): Reso
 
 const MEMORY_MIN = 1024 * 1024;
 
-function readRuntime(context: ScenarioContext, node: Node, owner: Owner): Runtime {
+function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resources?: Resources): Runtime {
   const path = join(owner.path, 'runtime');
   const read = readFields(context, node, path, runtimeFields, node.offset);
   const { cores } = owner;
@@ -102,8 +103,9 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner): Runtim
       hint: 'with time slicing, no work waits for a core; remove one of the two settings',
     });
   const memory = read.node('memory');
+  const limited = { model: owner.model, limit: resources?.limits.memory };
   return {
     ...(read.values as Runtime),
-    ...(memory && { memory: readMemoryUse(context, memory, join(path, 'memory')) }),
+    ...(memory && { memory: readMemoryUse(context, memory, join(path, 'memory'), limited) }),
   };
 }

@@ -1,4 +1,5 @@
 /** Reads the key `versions` of a node group. */
+
 import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
@@ -9,6 +10,7 @@ import type { Defects } from '../../sim/deployments/defects.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { NodeGroup, Version } from '../node-group.js';
 import { calleesOf } from '../policy-usage.js';
+import { checkLeakOfVersion } from './memory.js';
 import { reportNoEffect } from './no-effect.js';
 import { readParams, visible } from './params.js';
 
@@ -57,7 +59,8 @@ function readVersion(
       hint: undefined,
     });
   const read = readFields(context, value, path, context.fields.version, keyOffset);
-  const { errors, slowdown, after, rampUp, above, crashAfter, neverReady } = read.values;
+  const { errors, slowdown, after, rampUp, above, crashAfter, leak, neverReady } = read.values;
+  checkLeakOfVersion(context, read, path, groups.get(base.name)!);
   if (errors === 0 && slowdown === 1)
     for (const key of ['after', 'rampUp', 'above'] as const)
       reportNoEffect(context, read.node(key), join(path, key), {
@@ -78,7 +81,7 @@ function readVersion(
       causes: [],
     });
   const params = readOverrides(context, read.node('params'), join(path, 'params'), base, groups);
-  const defects = { errors, slowdown, after, rampUp, above, crashAfter, neverReady } as Defects;
+  const defects = { errors, slowdown, after, rampUp, above, crashAfter, leak, neverReady } as Defects;
   const isComplete = [errors, slowdown, after, rampUp, neverReady].every((each) => each !== undefined);
   return isComplete && params ? { name, params, defects } : undefined;
 }

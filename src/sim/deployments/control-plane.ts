@@ -164,6 +164,12 @@ export class Control implements ControlPlane, DeploymentPort {
     return this.world.nodes[node]!.incarnation;
   }
 
+  statusOf(node: NodeId) {
+    const { memory, mode, group } = this.world.nodes[node]!;
+    const restarts = group.restarts?.countOf(node) ?? 0;
+    return { memory: mode === 'down' ? undefined : memory?.used(), memoryRequest: memory?.request, restarts };
+  }
+
   outcomes() {
     if (this.totals !== undefined) return { ...this.totals };
     const totals = { ended: 0, failed: 0 };

@@ -6,6 +6,7 @@ import { type Distribution, printDistribution } from '../../language/distributio
 import { byDefault, field } from '../../language/field.js';
 import type { Outside } from '../../language/outside.js';
 import { durationNotation, notation } from '../../language/quantity-format.js';
+import { type Leak, leakField, printLeak } from '../pods/memory-use.js';
 
 export interface Defects {
   readonly errors: number;
@@ -15,6 +16,7 @@ export interface Defects {
   /** In requests per second. */
   readonly above: number | undefined;
   readonly crashAfter: Distribution | undefined;
+  readonly leak: Leak | undefined;
   readonly neverReady: boolean;
 }
 
@@ -40,16 +42,19 @@ export const versionFields = (outside: Outside) => ({
     1,
   ),
   after: time('The errors and the slowdown begin when a process has run this version for this long.'),
-  rampUp: time('The errors and the slowdown grow linearly for this long, as they do with a leak.'),
+  rampUp: time('The errors and the slowdown grow linearly for this long.'),
   above: field({
     is: 'rate',
     about: 'The errors and the slowdown occur only while a node receives more requests than this.',
   }).optional(),
   crashAfter: distribution(
     'duration',
-    'A process crashes when it has run this version for this long. It restarts 10 seconds later.',
+    'A process crashes when it has run this version for this long. The first restart is immediate, and further ones wait for 10s, 20s, 40s and so on, up to 5min.',
     outside,
   ).optional(),
+  leak: leakField(
+    'Memory that a process of this version never frees. It adds to `runtime.memory` of the group.',
+  ),
   neverReady: byDefault(field({ is: 'flag', about: 'Whether the readiness check always fails.' }), false),
 });
 
@@ -61,6 +66,7 @@ export const printDefects = ({
   rampUp,
   above,
   crashAfter,
+  leak,
   neverReady,
 }: Defects) => ({
   errors: errors === 0 ? undefined : notation('ratio', errors),
@@ -69,5 +75,6 @@ export const printDefects = ({
   rampUp: rampUp === 0 ? undefined : durationNotation(rampUp),
   above: above === undefined ? undefined : notation('rate', above),
   crashAfter: crashAfter && printDistribution(crashAfter),
+  leak: printLeak(leak),
   neverReady: neverReady || undefined,
 });

@@ -35,9 +35,6 @@ const WARM_UP_STEPS = 10;
 /** The interval at which a draining node checks whether it is idle. */
 const DRAIN_CHECK = 100 * MILLISECOND;
 
-/** The first back-off of Kubernetes for a container that has crashed. */
-const RESTART_DELAY = 10 * SECOND;
-
 export class GroupDeployment implements Deployment, GroupChanges {
   desired: number;
   version = FIRST_VERSION;
@@ -264,16 +261,14 @@ export class GroupDeployment implements Deployment, GroupChanges {
     }
     node.exists = true;
     node.persisted = undefined;
+    node.group.restarts?.replaced(node);
     this.enter(pod, 'unready');
     start(this.world, node);
   }
 
   started(node: Node): void {
     const pod = this.pods.get(node.id)!;
-    this.versions.begin(node, () => {
-      crash(this.world, node, 0);
-      this.later(pod, RESTART_DELAY, () => node.mode === 'down' && start(this.world, node));
-    });
+    this.versions.begin(node);
     if (this.isWatched)
       this.eachGuest(pod.node, (tenant, guest) => {
         const own = tenant.nodeOf(guest);
@@ -281,6 +276,12 @@ export class GroupDeployment implements Deployment, GroupChanges {
         else if (own.mode === 'down') start(this.world, own);
       });
     this.awaitReadiness(pod);
+  }
+
+  restart(node: Node, backOff: Duration): void {
+    const pod = this.pods.get(node.id)!;
+    if (pod.phase === 'terminating') return;
+    this.later(pod, backOff + this.delays.start(), () => node.mode === 'down' && start(this.world, node));
   }
 
   private awaitReadiness(pod: Pod): void {

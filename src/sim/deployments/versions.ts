@@ -70,7 +70,7 @@ export class Versions {
   }
 
   /** The process of the node has begun to run its version. */
-  begin(node: Node, crash: () => void): void {
+  begin(node: Node): void {
     const defects = this.of(node)?.defects;
     if (defects === undefined) return;
     const failure = { kind: 'error' } as const;
@@ -82,7 +82,9 @@ export class Versions {
     this.running.set(node.id, symptoms);
     const later = (delay: Duration, run: () => void) =>
       this.port.after(delay, () => this.running.get(node.id) === symptoms && run());
-    const { after, rampUp, above, crashAfter } = defects;
+    const { after, rampUp, above, crashAfter, leak } = defects;
+    node.memory?.setLeak(leak);
+    const crash = () => this.group.restarts!.kill(node, 'defect');
     if (crashAfter !== undefined) later(compileDraw(crashAfter).of(this.stream(node, 'crash')()), crash);
     const received = () => node.requests + symptoms.failing.affected;
     const adjust = (age: Duration, before: number): void => {
@@ -99,6 +101,7 @@ export class Versions {
     const symptoms = this.running.get(node.id);
     if (symptoms !== undefined) this.apply(node, symptoms, this.of(node)!.defects, 0);
     this.running.delete(node.id);
+    node.memory?.setLeak(undefined);
   }
 
   /** `strength` is from 0 for no effect to 1 for the full effect. */

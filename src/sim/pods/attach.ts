@@ -1,11 +1,13 @@
 /** Gives the nodes of a group what their keys `resources` and `runtime` call for. */
 import type { Group } from '../world/node.js';
 import type { World } from '../world/world.js';
+import { attachMemory } from './attach-memory.js';
 import { Cpu } from './cpu.js';
 import { CORES, CPU_LIMIT, type PodSpec, requestsOf, THROTTLED } from './resources.js';
 
 /** Call it before the nodes start. A node whose CPU is neither limited nor shared gets none, and costs nothing. */
 export function attachPods(world: World, group: Group, spec: PodSpec): void {
+  attachMemory(world, group, spec);
   const { kernel, nodes, meters, measures } = world;
   const limit = spec.resources?.limits.cpu ?? Infinity;
   const isTimeSliced = spec.runtime?.scheduling === 'time-slicing';

@@ -56,7 +56,9 @@ export const amountFields = {
     cpu: cpuField(
       'The CPU time that a node may use in each period of 100 ms. When it is spent, all threads wait for the next period.',
     ).optional(),
-    memory: memoryField('The memory above which a node is killed.').optional(),
+    memory: memoryField(
+      'The memory above which a node is killed and restarted. It has this effect only with `runtime.memory`.',
+    ).optional(),
   },
 };
 

@@ -111,7 +111,8 @@ export class Spans implements Observer {
     faults,
     endedAt,
     meters,
-  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters'>): Followed {
+    pods = [],
+  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters' | 'pods'>): Followed {
     const { scenario, ledger, world, sample } = this;
     this.calls.close();
     this.requests.close();
@@ -149,7 +150,7 @@ export class Spans implements Observer {
       traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
-    const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
+    const records = { edges, groups, clients, meters, pods, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
     const windowed = { duration: scenario.duration, step: records.step };

@@ -3,6 +3,7 @@
 import { formatDuration, formatInstant, formatRatio } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import { OF_CLIENTS } from '../../analysis/results/event-kinds.js';
+import type { PodUse } from '../../analysis/results/pods.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -12,7 +13,13 @@ import { type Period, type Series, WINDOWS } from './series.js';
 import { type Backlog, backlogsOf, joinInputs } from './timeline/backlogs.js';
 import { Detector, SHARE_MIN } from './timeline/detector.js';
 import { contentionOf, rejectionsOf } from './timeline/full-meters.js';
-import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './timeline/symptoms.js';
+import {
+  clientSymptoms,
+  edgeSymptoms,
+  groupSymptoms,
+  killSymptoms,
+  type Symptom,
+} from './timeline/symptoms.js';
 import type { Trigger } from './timeline/triggers.js';
 
 const UNNOTICED = {
@@ -29,6 +36,7 @@ interface Records {
   readonly edges: readonly EdgeRecord[];
   readonly clients: readonly ClientRecord[];
   readonly meters: readonly ResourceMetrics[];
+  readonly pods: readonly PodUse[];
   /** The length of the windows of meters. */
   readonly step: Duration;
   /** The groups and edges on the critical paths of clients. */
@@ -51,7 +59,10 @@ export function timelineOf(
   );
   const { horizon, silentFrom } = trafficOf(latencies, end);
   const detector = new Detector(triggers, warmUp, horizon);
-  const symptoms = groups.flatMap((group) => groupSymptoms(group, detector));
+  const symptoms = [
+    ...records.pods.flatMap(killSymptoms),
+    ...groups.flatMap((group) => groupSymptoms(group, detector)),
+  ];
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
     // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
@@ -191,7 +202,7 @@ function ending(
     ({ to }) => to,
   );
   // Without saturation, a higher latency is stable. Fallbacks are expected only while the fault lasts.
-  const isSettled = !has('failed', 'full', 'backlog') && (trigger.to >= end || !has('degraded'));
+  const isSettled = !has('failed', 'full', 'backlog', 'killed') && (trigger.to >= end || !has('degraded'));
   if (isSettled && failure !== undefined && shareOf(clients, 'failing', failure.to) < SHARE_MIN) {
     const text = `The operations of clients succeed again, ${since(failure.to)}.${remainderOf(lasting)}`;
     return [{ kind: 'recovered', at: failure.at, text, from: failure.to, to: Infinity }];

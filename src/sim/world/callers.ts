@@ -54,6 +54,9 @@ type CallersPort = Pick<
 
 const NOT_STATED: Partial<Policy> = {};
 
+const hasEndpoints = (group: Group | undefined): boolean =>
+  group?.changes !== undefined || group?.restarts?.hasEndpoints === true;
+
 export class Callers {
   readonly calls: Calls;
   drivers: Pick<ProgramHooks, 'drives'> | undefined = undefined;
@@ -149,13 +152,14 @@ export class Callers {
     return edge;
   }
 
-  /** Keeps the members of an edge up to date if some of them belong to a group that changes size. */
+  /** Keeps the members of an edge up to date if some of them belong to a group whose nodes come and go. */
   private follow(edge: Edge, callee: readonly NodeId[]): void {
     const { nodes } = this.world;
-    const groups = new Set(callee.flatMap((id) => (nodes[id]?.group.changes ? nodes[id].group : [])));
+    const groups = new Set(callee.flatMap((id) => (hasEndpoints(nodes[id]?.group) ? nodes[id]!.group : [])));
     for (const group of groups)
       (this.following.get(group) ?? put(this.following, group, new Set<Edge>())).add(edge);
-    if (groups.size > 0) this.relist(edge);
+    const isComplete = () => callee.every((id) => nodes[id]!.isListed && !nodes[id]!.group.changes);
+    if (groups.size > 0 && !isComplete()) this.relist(edge);
   }
 
   /** Callers have learned that nodes of the group have come or gone. */
@@ -327,6 +331,7 @@ export class Callers {
     this.calls.setAtCallee(request, false);
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
       this.world.work.responded(node, request, 'fail');
+    else this.world.work.held?.release(id);
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
     const refusal = {
@@ -364,6 +369,7 @@ export class Callers {
     this.seen.delete(id);
     // Stop only this node's work. Other nodes to which the request was forwarded are not affected.
     for (const step of steps) if (step.node === node) step.stop();
+    if (steps.some((step) => step.node === node)) this.world.work.held?.release(id);
     this.world.spans?.requests.cancelled(node, id);
   }
 

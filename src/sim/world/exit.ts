@@ -13,6 +13,7 @@ export function exitIn(world: World): (id: NodeId, down: Duration) => void {
     if (node.incarnation !== incarnation) return;
     if (down !== undefined) {
       node.ctx.count('crashes');
+      node.group.restarts?.count(node);
       crash(world, node, 0);
       kernel.post(kernel.now + (down as Duration), event!, id, node.incarnation, undefined);
     } else if (node.mode === 'down') start(world, node);

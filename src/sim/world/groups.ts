@@ -71,6 +71,7 @@ export function createGroup(
     peerMessages: 0,
     promotions: [],
     changes: undefined,
+    restarts: undefined,
     responses: undefined,
   };
 }
@@ -106,6 +107,7 @@ export function addNodes(
       requests: 0,
       plain: !hasModel,
       incarnation: 0,
+      startedAt: -0,
       state: undefined,
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),

@@ -14,6 +14,7 @@ import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy 
 import type { ProgramHooks } from './program-hooks.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
+import type { Work } from './work.js';
 
 /** What the life cycle of nodes needs from the world. */
 interface LifecyclePort
@@ -35,6 +36,7 @@ interface LifecyclePort
       | 'step'
     > {
   readonly callers: Callers;
+  readonly work: Work;
   readonly connections: Connections | undefined;
   readonly programs: ProgramHooks | undefined;
 }
@@ -47,6 +49,8 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   setMode(node, 'up');
   if (node.silence !== undefined) world.network.lift(node.silence);
   node.silence = undefined;
+  node.startedAt = now;
+  node.memory?.start();
   node.clock.restart(now);
   node.cpu?.restart();
   if (node.disk.restart() > 0)
@@ -78,6 +82,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.processes?.crash();
   node.processes = undefined;
   node.held = undefined;
+  node.memory?.stop();
+  world.work.held?.crashed(node);
   world.connections?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);

@@ -95,6 +95,14 @@ export interface LineageHooks {
   ended(request: number): void;
 }
 
+/** What the world reports about the work that occupies memory. Implemented in `sim/pods/held-work.ts`. */
+export interface HeldWorkHooks {
+  /** The node holds `count` items for this request. `received` is the same number, or 0 until its handler gets it. */
+  hold(node: Node, request: Request, count: number, received: number): void;
+  release(request: number): void;
+  crashed(node: Node): void;
+}
+
 export interface JourneyObserver {
   /** A request with this cause has reached a node. `stored` is the message that it publishes there, if any. */
   reached(node: Node, id: number, cause: Cause, stored: Stored | undefined): void;

@@ -8,10 +8,13 @@
 import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
+import type { HeldWorkHooks } from './observer.js';
 
 type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
 
 export class Work {
+  /** Set if any group states its memory. */
+  held: HeldWorkHooks | undefined = undefined;
   /** The work whose result a fault replaces by a reset, with that fault's error. */
   private readonly reset = new WeakMap<Request, string>();
 
@@ -48,12 +51,14 @@ export class Work {
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.ended(request.id);
+    this.held?.release(request.id);
     return result;
   }
 
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, status: Reply['status']): void {
     const { responses } = node.group;
+    this.held?.release(request.id);
     if (responses !== undefined && request.kind === 'request')
       responses.responded(node.id, request, status, 1);
   }
@@ -63,6 +68,7 @@ export class Work {
     spans?.requests.received(node, request);
     lineage?.began(node, request);
     node.requests += count;
+    this.held?.hold(node, request, count, count);
     node.group.responses?.received(node.id, request);
   }
 }

@@ -4,7 +4,10 @@
  * Every event is hashed into the run's digest, with its time, kind, nodes and handler. The contents of messages are not
  * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
  */
+
 import type { OrderRecord } from '../../analysis/history/version-order.js';
+import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import type { PodUse } from '../../analysis/results/pods.js';
 import type { SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
 import { numbersFrom, objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -51,6 +54,11 @@ import { failureOf, Work } from './work.js';
 /** Maximum number of violations kept. */
 const MAX_VIOLATIONS = 20;
 
+interface WorldControl extends ControlPlane {
+  after(delay: Duration, run: () => void): void;
+  listingChanged(group: Group): void;
+}
+
 export class World implements WorldCore {
   readonly kernel: Kernel;
   readonly streams: Streams;
@@ -67,7 +75,9 @@ export class World implements WorldCore {
   lineage: Lineage | undefined = undefined;
   connections: Connections | undefined = undefined;
   programs: ProgramHooks | undefined = undefined;
-  control: ControlPlane | undefined = undefined;
+  control: WorldControl | undefined = undefined;
+  /** Each returns what a group has recorded about its memory and restarts in the run with this seed. */
+  readonly podRecorders: ((seed: string) => { use: PodUse; resource?: ResourceMetrics })[] = [];
   readonly freeze: boolean;
   operation: string | undefined = undefined;
   readonly byOperation: boolean;
@@ -256,6 +266,8 @@ export class World implements WorldCore {
   private intercept(node: Node, from: NodeId, message: Message): void {
     if (this.programs?.receive(message) === true) return;
     this.spans?.requests.held(node, message);
+    const waits = node.mode === 'paused' || (node.mode === 'up' && node.delay !== undefined);
+    if (waits && message.kind === 'request') this.work.held?.hold(node, message as Request, 1, 0);
     // The operating system accepts a request even while the process is paused.
     if (message.kind === 'request') this.callers.calls.setAtCallee(message as Request, true);
     if (message.kind === HANDSHAKE) this.callers.receive(node, message);

@@ -146,7 +146,7 @@ describe('single decisions', () => {
       isCpu,
     );
     return recommend(
-      { kind: 'nodes', isCpu, nodes },
+      { kind: 'nodes', isOfRequest: isCpu, nodes },
       target,
       { current, existing: pods.length, ready: 0 },
       0.1,

@@ -4,6 +4,7 @@
  * The verdicts on the bounds are those of `foretell run`. A search adds two things. It checks the cost apart from the
  * other bounds, and it asks for longer runs if these end before the queues reach a steady state.
  */
+
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { warningsIn } from '../../../analysis/results/notes.js';
@@ -26,6 +27,7 @@ import {
 } from '../../evaluate/evaluator.js';
 import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
@@ -170,7 +172,11 @@ function evaluationOf(
     ),
     metrics: merged,
     ...busiest(scenario, merged, isGrowing),
-    warnings: [...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)), ...warningsIn(families.notes())],
+    warnings: [
+      ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
+      ...memoryWarnings(scenario, runs),
+      ...warningsIn(families.notes()),
+    ],
     longer,
     longerForShares: needsSample ? durationForShares(bounds, scenario, runs) : undefined,
   };
@@ -226,6 +232,7 @@ function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busies
     return utilisationOf(resource)! * Math.max(1, own, ...inFront);
   };
   const found = resourcesOf(scenario, metrics, [], undefined)
+    .filter(({ isMemory }) => !isMemory)
     .filter(({ utilisation }, _, [first]) => utilisation >= ALIKE * first!.utilisation)
     .map(({ group, resource }) => all.find((each) => each.group === group && each.name === resource)!)
     .sort((a, b) => loadOf(b) - loadOf(a));

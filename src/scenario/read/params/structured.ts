@@ -148,7 +148,7 @@ class Value implements Given {
   group(name: string): ScopeGroup {
     const { groups, named } = this.reading;
     const group = groups.get(name) ?? this.failChoice('a group', name, [...groups.keys()]);
-    const { kind, model } = group;
+    const { kind, model, memory } = group;
     const resources = group.resources?.() ?? [];
     const { versions = [FIRST_VERSION], initialCount: count = group.count ?? 1 } = group;
     // The referenced group is invalid, and its errors are reported separately.
@@ -162,7 +162,7 @@ class Value implements Given {
       return read;
     };
     const declared = { model: model?.name, gauges: group.gauges ?? {}, measures: model?.measures ?? {} };
-    return { name, kind, count, resources, versions, params, isQueue, isProgram, ...declared };
+    return { name, kind, count, resources, versions, params, memory, isQueue, isProgram, ...declared };
   }
 
   param(name: string): Given {

@@ -1,9 +1,12 @@
 /** Describes the symptoms of node groups, edges and clients. */
 
 import { formatCount, formatDuration, formatNumber, formatRatio } from '../../../analysis/format.js';
+import { killsText } from '../../../analysis/pod-text.js';
+import type { PodUse } from '../../../analysis/results/pods.js';
 import type { TimelineEvent } from '../../../analysis/results/system.js';
 import { greatest, groupedBy, sumOf } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
+import { SECOND } from '../../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
 import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
@@ -42,6 +45,16 @@ export function groupSymptoms({ name, working, resources }: GroupRecord, detecto
       filled(name, gauges, detector),
     ),
   ];
+}
+
+/** The period from the first kill of a group to the end of the last back-off. */
+export function killSymptoms(use: PodUse): Symptom[] {
+  const { group, kills, killCount } = use;
+  if (killCount === 0) return [];
+  const last =
+    killCount > kills.length ? Infinity : Math.max(...kills.map((each) => each.time_s + each.backOff_s));
+  const [from, to] = [Math.round(kills[0]!.time_s * SECOND), Math.round(last * SECOND)];
+  return [{ kind: 'killed', at: group, text: killsText(use), from, to }];
 }
 
 export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {

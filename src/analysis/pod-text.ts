@@ -1,0 +1,36 @@
+/** Describes kills and leaks. The timeline, the overview and the chart use the same sentences. */
+import { SECOND } from '../kernel/time.js';
+import { formatBytes, formatCount, formatDuration, trimZeros } from './format.js';
+import type { Kill, PodUse } from './results/pods.js';
+
+type Leak = NonNullable<NonNullable<PodUse['memory']>['leak']>;
+
+export const secondsText = (seconds: number): string => trimZeros(formatDuration(seconds * SECOND));
+
+/** Describes the first kill of a group and sums up the others. The group must have a kill. */
+export function killsText({ kills, killCount, memory }: PodUse): string {
+  const first = `${kills[0]!.node} ${causeText(kills[0]!, memory?.limit_bytes ?? 0)}.`;
+  if (killCount === 1) return first;
+  const nodes = formatCount(new Set(kills.map(({ node }) => node)).size, 'node');
+  const longest = Math.max(...kills.map(({ backOff_s }) => backOff_s));
+  const backOff = longest === 0 ? '' : `, with a back-off of up to ${secondsText(longest)}`;
+  return `${first} In all, ${nodes} restart${kills.every(({ node }) => node === kills[0]!.node) ? 's' : ''} ${formatCount(killCount)} times${backOff}.`;
+}
+
+function causeText({ cause, requests, held_bytes, leaked_bytes }: Kill, limit: number): string {
+  if (cause === 'defect') return 'crashes because of a defect of its version';
+  const held = `holds ${formatCount(requests, 'request')} (${formatBytes(held_bytes)})`;
+  const leaked = `has leaked ${formatBytes(leaked_bytes)}`;
+  const parts = [...(held_bytes > 0 ? [held] : []), ...(leaked_bytes > 0 ? [leaked] : [])];
+  const what =
+    cause === 'heap' ? 'crashes with a full heap' : `is killed at its limit of ${formatBytes(limit)}`;
+  return `runs out of memory and ${what}${parts.length === 0 ? '' : `: it ${parts.join(' and ')}`}`;
+}
+
+/** For example `api/3 (v2) leaks 10 MiB/min, and will run out of memory by 42 min`. */
+export function leakText({ node, version, bytes_per_s, exhausted_s }: Leak): string {
+  const leaks = `${node}${version === undefined ? '' : ` (${version})`} leaks ${formatBytes(60 * bytes_per_s)}/min`;
+  return exhausted_s === null
+    ? `${leaks} and has no memory limit, so it grows until its machine runs out of memory`
+    : `${leaks}, and will run out of memory by ${secondsText(exhausted_s)}`;
+}

@@ -1,0 +1,59 @@
+/** The parts of a result that describe the memory of nodes, and the processes that ended by themselves. */
+import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
+
+const kill = record('The end of a process.', {
+  time_s: number('When it ended.'),
+  node: text('The node.'),
+  cause: oneOf(
+    '"limit" means that it exceeded its memory limit, "heap" that its heap was full, and "defect" that its version crashes.',
+    ['limit', 'heap', 'defect'],
+  ),
+  backOff_s: number('The time until it was restarted.'),
+  requests: count('The requests, records and jobs that it held. They are counted only if they use memory.'),
+  held_bytes: number('The memory of these.'),
+  leaked_bytes: number('The memory that it had leaked.'),
+});
+
+export const leakFields = {
+  node: text('The node.'),
+  version: text('The version that it runs, if its group has several.').exactOptional(),
+  bytes_per_s: number('The rate of its leak.'),
+  exhausted_s: numberOrNull(
+    'The time since the start of the run at which the leak alone fills the limit, or null if there is no limit.',
+  ),
+};
+
+const values = (about: string) =>
+  list(about, numberOrNull('The bytes in one window, or null if no node was running.'));
+
+const memory = record('Present if the scenario states how much memory the nodes use.', {
+  limit_bytes: numberOrNull('The limit of each node, or null if there is none.'),
+  peak_bytes: number('The most memory that one node used after the warm-up.'),
+  step_s: number('Length of a window. The first window starts at time 0.'),
+  peaks: values('The most memory that one node used in each window.'),
+  means: values('The mean over the running nodes in each window.'),
+  leak: record(
+    'The leak that ends first, among the nodes that are running at the end and have never been killed.',
+    leakFields,
+  ).exactOptional(),
+});
+
+const podUse = record('One node group in one run.', {
+  group: text('The node group.'),
+  seed: text('The seed of the run.'),
+  restarts: count('The number of processes that ended by themselves after the warm-up.'),
+  kills: list('The first processes that were killed or crashed, including those in the warm-up.', kill),
+  killCount: count('The number of all such processes.'),
+  memory: memory.exactOptional(),
+});
+
+export type PodUse = TypeOf<typeof podUse>;
+export type Kill = TypeOf<typeof kill>;
+
+/** The fields of a result. */
+export const podFields = {
+  pods: list(
+    'The memory and the restarts of each group that has any, in the run that the report shows, or else in the first run with a restart.',
+    podUse,
+  ).exactOptional(),
+};

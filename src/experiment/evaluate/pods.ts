@@ -1,0 +1,91 @@
+/** What the runs of a scenario show about memory and restarts, and what they cannot show. */
+import { MEBIBYTE } from '../../analysis/format.js';
+import { leakText } from '../../analysis/pod-text.js';
+import type { PodUse } from '../../analysis/results/pods.js';
+import type { Reason } from '../../analysis/results/reason.js';
+import type { Result, Row } from '../../analysis/results/result.js';
+import { mean, meanInterval } from '../../analysis/stats/interval.js';
+import { greatest, groupedBy } from '../../kernel/collect.js';
+import { listed } from '../../kernel/text.js';
+import { hostsNodes } from '../../model/control-plane.js';
+import { modelOf } from '../../scenario/model-of.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
+
+/** A leak that needs longer than this to fill the limit only causes a warning, because a release will probably end it. */
+const LEAK_HORIZON_S = 30 * 86_400;
+
+const byGroup = (runs: Runs): readonly (readonly PodUse[])[] => [
+  ...groupedBy(
+    runs.flatMap(({ pods = [] }) => pods),
+    ({ group }) => group,
+  ).values(),
+];
+
+/** For each group, the leak that fills its limit first in any run. */
+const leaksIn = (runs: Runs) =>
+  byGroup(runs).flatMap((uses) => {
+    const leaks = uses.flatMap(({ memory }) => memory?.leak ?? []);
+    return greatest(leaks, ({ exhausted_s }) => -(exhausted_s ?? 0)) ?? [];
+  });
+
+const isNear = ({ exhausted_s }: { readonly exhausted_s: number | null }): boolean =>
+  exhausted_s !== null && exhausted_s <= LEAK_HORIZON_S;
+
+/** Runs that end before a leak kills its process do not show what the kill does, so they cannot pass. */
+export const leakReasons = (runs: Runs): readonly Reason[] =>
+  leaksIn(runs)
+    .filter(isNear)
+    .map((leak) => ({ kind: 'leak', ...leak }));
+
+export function memoryWarnings(scenario: Scenario, runs: Runs): readonly string[] {
+  const unchecked = scenario.nodes
+    .filter(
+      ({ resources, runtime }) => resources?.limits.memory !== undefined && runtime?.memory === undefined,
+    )
+    .filter((group) => hostsNodes.of(modelOf(scenario, group)) === undefined)
+    .map(({ name }) => name);
+  const leaks = leaksIn(runs).filter((leak) => !isNear(leak));
+  return [
+    ...leaks.map(leakText),
+    ...(unchecked.length === 0
+      ? []
+      : [
+          `The memory limit of ${listed(unchecked, 3)} is not checked, because runtime.memory does not state the use`,
+        ]),
+  ];
+}
+
+/** The mean of the runs' peak memory and restarts. */
+export function podRows(runs: Runs): readonly Row[] {
+  return byGroup(runs).flatMap((uses) => {
+    const row = (metric: string, unit: string, values: readonly number[]): Row => {
+      const interval = meanInterval(values);
+      const ends = { ciLow: interval ? Math.max(0, interval.low) : null, ciHigh: interval?.high ?? null };
+      return {
+        metric,
+        of: uses[0]!.group,
+        operation: 'all',
+        value: mean(values),
+        unit,
+        ...ends,
+        runs: values.length,
+      };
+    };
+    const peaks = uses.flatMap(({ memory }) => (memory ? memory.peak_bytes / MEBIBYTE : []));
+    const restarts = uses.map((use) => use.restarts);
+    return [
+      ...(peaks.length > 0 ? [row('peak memory', 'MiB', peaks)] : []),
+      row('restarts', 'count', restarts),
+    ];
+  });
+}
+
+/** Prefers the run with the seed `shown`, but not if it would hide that other runs have kills. */
+export function podFieldsOf(runs: Runs, shown: string): Pick<Result, 'pods'> {
+  const pods = byGroup(runs).map(
+    (uses) => greatest(uses, ({ seed, killCount }) => 2 * Math.sign(killCount) + Number(seed === shown))!,
+  );
+  return pods.length === 0 ? {} : { pods };
+}

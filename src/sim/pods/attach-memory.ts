@@ -1,0 +1,75 @@
+/** Gives the nodes of a group their memory and their restarts, and collects what these have recorded. */
+import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import type { PodUse } from '../../analysis/results/pods.js';
+import { greatest } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
+import { scalable } from '../../model/control-plane.js';
+import type { Defects } from '../deployments/defects.js';
+import type { Group } from '../world/node.js';
+import type { World } from '../world/world.js';
+import { HeldWork } from './held-work.js';
+import { Memory } from './memory.js';
+import { MemoryUsage } from './memory-usage.js';
+import { type PodSpec, requestsOf } from './resources.js';
+import { Restarts } from './restarts.js';
+
+type Spec = PodSpec & { readonly versions?: readonly { readonly defects: Defects }[] | undefined };
+
+/** Whether the processes of a group can end by themselves, and are then restarted. */
+const hasRestarts = ({ runtime, versions = [] }: Spec): boolean =>
+  runtime?.memory !== undefined || versions.some(({ defects }) => defects.crashAfter !== undefined);
+
+/** Call it before the nodes start. */
+export function attachMemory(world: World, group: Group, spec: Spec): void {
+  if (!hasRestarts(spec)) return;
+  const { kernel, nodes } = world;
+  const use = spec.runtime?.memory;
+  const limit = spec.resources?.limits.memory ?? Infinity;
+  // The callers of a store address its nodes by their roles or keys, so they must keep all of them.
+  const restarts = new Restarts(world, scalable.of(group.model) === true);
+  group.restarts = restarts;
+  const identity = (seed: string) => ({ group: group.name, seed, ...restarts.record() });
+  if (use === undefined) {
+    world.podRecorders.push((seed) => ({ use: identity(seed) }));
+    return;
+  }
+  world.work.held ??= new HeldWork(world.callers.calls);
+  const usage = new MemoryUsage(world.measures.timing!);
+  const event = kernel.handler((id) => (nodes[id]!.memory as Memory).onTimer());
+  kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
+  const settings = { ...use, limit, request: requestsOf(spec).memory };
+  const all = group.members.map((id) => {
+    const node = nodes[id]!;
+    const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage }, node, settings);
+    node.memory = memory;
+    return { node, memory };
+  });
+  world.podRecorders.push((seed) => {
+    for (const { memory } of all) memory.advance();
+    const leaking = all.flatMap(({ node, memory }) => {
+      const forecast = node.isListed && !restarts.wasKilled(node) ? memory.forecast() : undefined;
+      return forecast === undefined ? [] : { node, ...forecast };
+    });
+    const first = greatest(leaking, ({ exhaustedAt, rate }) => (limit < Infinity ? -exhaustedAt : rate));
+    const leak = first && {
+      node: first.node.name,
+      ...(spec.versions && { version: first.node.version }),
+      bytes_per_s: first.rate * SECOND,
+      exhausted_s: limit < Infinity ? first.exhaustedAt / SECOND : null,
+    };
+    const memory = { limit_bytes: limit < Infinity ? limit : null, ...usage.course(), ...(leak && { leak }) };
+    return {
+      use: { ...identity(seed), memory },
+      ...(limit < Infinity && { resource: usage.resource(group.name, limit) }),
+    };
+  });
+}
+
+/** Call it once, when the measured time ends. */
+export function recordPods(world: World, seed: string): { pods: PodUse[]; resources: ResourceMetrics[] } {
+  const records = world.podRecorders.map((record) => record(seed));
+  return {
+    pods: records.map(({ use }) => use),
+    resources: records.flatMap(({ resource }) => resource ?? []),
+  };
+}

@@ -1,0 +1,164 @@
+/**
+ * The memory of one node's process, which is killed when it exceeds its limit.
+ *
+ * Between two changes the memory grows linearly, if at all, so the instant of the kill is computed and nothing polls.
+ */
+import type { Kill } from '../../analysis/results/pods.js';
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Node, NodeMemory } from '../world/node.js';
+import type { MemoryUsage } from './memory-usage.js';
+import { type Leak, leakRate, type MemoryUse } from './memory-use.js';
+
+export interface MemoryPort {
+  readonly kernel: Kernel;
+  /** The timer that calls {@link Memory.onTimer}. */
+  readonly timer: number;
+  readonly usage: MemoryUsage;
+}
+
+export interface MemorySettings extends MemoryUse {
+  /** `Infinity` for no limit. */
+  readonly limit: number;
+  readonly request: number | undefined;
+}
+
+export class Memory implements NodeMemory {
+  readonly request: number | undefined;
+  private isRunning = false;
+  /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
+  private open = 0;
+  private buffered = 0;
+  private leaked = 0;
+  private overhead = 0;
+  private leakPerNs = 0;
+  private leakPerRequest = 0;
+  private received = 0;
+  /** The instant up to which `leaked` and the usage are up to date. */
+  private at: Instant = 0;
+  private timerAt: Instant = Infinity;
+  /** Set once the process must end, even if it frees memory in the same instant. */
+  private end: { readonly cause: Kill['cause']; readonly requests: number } | undefined = undefined;
+
+  constructor(
+    private readonly port: MemoryPort,
+    private readonly node: Node,
+    private readonly settings: MemorySettings,
+  ) {
+    this.request = settings.request;
+  }
+
+  live(): number {
+    if (!this.isRunning) return 0;
+    const { base, perRequest } = this.settings;
+    const since = this.port.kernel.now - this.at;
+    return base + perRequest * (this.open + this.buffered) + this.leaked + this.leakPerNs * since;
+  }
+
+  used(): number {
+    return this.live() + this.overhead;
+  }
+
+  start(): void {
+    this.at = this.port.kernel.now;
+    this.isRunning = true;
+    this.setLeak(undefined);
+  }
+
+  stop(): void {
+    this.advance();
+    this.isRunning = false;
+    this.open = this.buffered = this.leaked = this.overhead = this.received = 0;
+    this.end = undefined;
+    this.wakeAt(Infinity);
+  }
+
+  setLeak(ofVersion: Leak | undefined): void {
+    this.advance();
+    const { leak } = this.settings;
+    const perRequest = (each: Leak | undefined) => (each?.per === 'request' ? each.bytes : 0);
+    this.leakPerNs = leakRate(leak, 0) + leakRate(ofVersion, 0);
+    this.leakPerRequest = perRequest(leak) + perRequest(ofVersion);
+    this.check();
+  }
+
+  setOverhead(bytes: number): void {
+    if (!this.isRunning) return;
+    this.advance();
+    this.overhead = bytes;
+    this.check();
+  }
+
+  exhaust(): void {
+    if (this.isRunning) this.doom('heap');
+  }
+
+  change(open: number, received: number): void {
+    const { node } = this;
+    this.advance();
+    this.open += open;
+    this.received += received;
+    this.leaked += received * this.leakPerRequest;
+    const { buffered } = node.group.model!;
+    if (buffered !== undefined && node.state !== undefined) this.buffered = buffered(node.state);
+    this.check();
+  }
+
+  onTimer(): void {
+    this.timerAt = Infinity;
+    this.advance();
+    this.check();
+    if (this.end === undefined) return;
+    const { cause, requests } = this.end;
+    const held_bytes = requests * this.settings.perRequest;
+    const memory = {
+      requests: held_bytes > 0 ? requests : 0,
+      held_bytes,
+      leaked_bytes: Math.round(this.leaked),
+    };
+    this.node.group.restarts!.kill(this.node, cause, memory);
+  }
+
+  /**
+   * The rate of the leak in bytes per ns at the mean load so far, and the instant at which the leak alone fills the limit.
+   * Returns `undefined` if nothing leaks.
+   */
+  forecast(): { readonly rate: number; readonly exhaustedAt: Instant } | undefined {
+    const { at, node, settings } = this;
+    const rate = this.leakPerNs + (this.leakPerRequest * this.received) / Math.max(1, at - node.startedAt);
+    if (!this.isRunning || rate === 0) return undefined;
+    return { rate, exhaustedAt: at + (settings.limit - settings.base - this.leaked) / rate };
+  }
+
+  /** Accounts for the time since the last change. */
+  advance(): void {
+    if (!this.isRunning) return;
+    const { now } = this.port.kernel;
+    const grown = this.leakPerNs * (now - this.at);
+    this.port.usage.add(this.at, now, this.used() - grown, this.leakPerNs);
+    this.leaked += grown;
+    this.at = now;
+  }
+
+  private check(): void {
+    if (!this.isRunning) return;
+    const room = this.settings.limit - this.used();
+    if (room < 0) this.doom('limit');
+    else if (this.leakPerNs > 0) {
+      // The timer only moves forward when it fires, because requests would otherwise move it back and forth.
+      const due = this.at + Math.floor(room / this.leakPerNs) + 1;
+      if (due < this.timerAt && Number.isSafeInteger(due)) this.wakeAt(due);
+    }
+  }
+
+  /** The kill is an event of its own, because the node's model may be in the middle of a step. */
+  private doom(cause: Kill['cause']): void {
+    this.end ??= { cause, requests: this.open + this.buffered };
+    this.wakeAt(this.port.kernel.now);
+  }
+
+  private wakeAt(at: Instant): void {
+    this.timerAt = at;
+    this.port.kernel.setTimer(this.port.timer, at);
+  }
+}
