@@ -10,8 +10,8 @@
 # Assumed: all numbers below, at a much smaller scale. The lock in a telemetry library and the autoscaler are left out.
 #
 # The fetch stalls for 60 s, and 240 page loads wait for it. They then make 960 calls, or 80 per task, but a task has memory for
-# only 50. A task that restarts while the others are down receives 66 requests/s and serves 10/s, so it crashes in about a
-# second. With a timeout of 5 s, only 20 page loads are released together.
+# only (1024 − 624) / 8 = 50. A task that restarts while the others are down receives 66 requests/s and serves 10/s, so it is killed
+# in about a second. With a timeout of 5 s, only 20 page loads are released together.
 #
 #     foretell sweep scenarios/outages/canva-2024.yaml
 # EXPECTED: fail
@@ -31,6 +31,7 @@ nodes:
     count: 12
     resources: { limits: { memory: 1Gi } }
     runtime: { memory: { base: 624Mi, perRequest: 8Mi } }
+    lifecycle: { start: "uniform(10s, 60s)" }
     params: { cores: 1, operations: [ "compute uniform(50ms, 150ms)" ] }
 clients:
   users: { target: lb, arrivals: poisson(50/s), operations: { read: 100% }, timeout: 20s }

@@ -2,8 +2,8 @@
 #
 # Each of the four pods of the API receives 50 requests/s, and each request holds 2 MiB until it is answered. Half of the requests
 # call the payment service. When that takes 10 s instead of 50 ms, a pod gains 25 waiting requests per second. It has room for
-# (512 − 200) / 2 = 156 of them, so it is killed 6.3 s after the slowdown begins. It restarts at once, is killed again, and then
-# waits for 10 s, 20 s and 40 s. Browsing needs no payments, but fails with them, and for longer than the slowdown lasts.
+# (512 − 200) / 2 = 156 of them, so it is killed about 6.3 s after the slowdown begins. It restarts at once, is killed again, and then
+# waits for 10 s and for 20 s. Browsing needs no payments, but fails with them, and for longer than the slowdown lasts.
 #
 # With a timeout of 1 s, a pod holds about 25 requests, which is 250 MiB in all. A bulkhead bounds the memory whatever the load.
 #

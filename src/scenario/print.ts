@@ -39,7 +39,7 @@ import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
 import { usedOperations } from './read/unsent.js';
-import { slotsOf } from './resized.js';
+import { restartsAsPods, slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 import { withoutDefaultStart } from './time-of-day.js';
 
@@ -204,7 +204,7 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
     // Shrinking may have removed the model that resized the group.
     lifecycle:
       group.lifecycle && countOf(group.name) !== group.count
-        ? unlessEmpty(printLifecycle(group.lifecycle))
+        ? (unlessEmpty(printLifecycle(group.lifecycle)) ?? (restartsAsPods(group) ? {} : undefined))
         : undefined,
     price: group.price && unlessEmpty(printPrice(group.price)),
     versions:

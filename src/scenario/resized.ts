@@ -9,7 +9,12 @@ type Stated = Pick<NodeGroup, 'name' | 'count' | 'params'> & {
   readonly lifecycle?: { readonly machines: string | undefined } | undefined;
   readonly placement?: NodeGroup['placement'];
   readonly versions?: readonly unknown[] | undefined;
+  readonly runtime?: { readonly memory?: unknown } | undefined;
 };
+
+/** A group that can run out of memory may state a `lifecycle`, to say how long a restart takes. It is then a deployment. */
+export const restartsAsPods = ({ lifecycle, runtime }: Stated): boolean =>
+  lifecycle !== undefined && runtime?.memory !== undefined;
 
 /** The group that a model resizes, and its maximum size. */
 export function resizedBy(model: AnyModel | undefined, params: NodeGroup['params']) {
@@ -48,6 +53,7 @@ export function slotsOf<G extends Stated>(
       maxima.set(resized.group, Math.max(resized.max, maxima.get(resized.group) ?? 0));
     if (hostsNodes.of(model) !== undefined || group.lifecycle?.machines !== undefined)
       maxima.set(group.name, maxima.get(group.name) ?? 1);
+    if (restartsAsPods(group) && !maxima.has(group.name)) maxima.set(group.name, 1);
   }
   return new Map(
     groups.flatMap(({ name, count, versions, placement }) =>

@@ -54,7 +54,7 @@ export function completeGroups(
     if (group?.kind === 'nodes') groups.set(group.name, { ...group, resources, params, named });
   }
   const written = nodes.map((each) => {
-    const { model, count = 1, versions } = groups.get(each.entry.key) ?? {};
+    const { model, count = 1, versions, memory } = groups.get(each.entry.key) ?? {};
     const lifecycle = each.section.node('lifecycle');
     const { machines } = (lifecycle?.kind === 'map' ? plain(lifecycle) : {}) as { machines?: string };
     const params = resizes.of(model) === undefined ? {} : paramsOf(each, groups);
@@ -63,7 +63,8 @@ export function completeGroups(
       count,
       model: params && model,
       params: params ?? {},
-      lifecycle: { machines },
+      lifecycle: lifecycle && { machines },
+      runtime: { memory },
       versions,
     };
   });
@@ -152,7 +153,7 @@ export function readLifecycle(
     context.report(section.node('model')!, join(path, 'model'), {
       expected: 'a model whose groups can change size',
       received: quoted(model!.name),
-      hint: `${entry.key} is resized or runs on machines, but its nodes hold data or keep a list of their peers; use a stateless model such as service`,
+      hint: `${entry.key} is resized, runs on machines or has a lifecycle, but its nodes hold data or keep a list of their peers; use a stateless model such as service`,
     });
   const given: Node = node ?? { kind: 'map', entries: [], offset: entry.keyOffset };
   const read = readFields(context, given, at, context.fields.lifecycle, given.offset);

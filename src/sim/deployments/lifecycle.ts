@@ -55,7 +55,9 @@ export const lifecycleFields = (outside: Outside) => {
       DEFAULTS.provision,
     ),
     start: byDefault(
-      delay('The time that a node takes to start. For a function, this is the cold start.'),
+      delay(
+        'The time that a node takes to start, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
+      ),
       DEFAULTS.start,
     ),
     ready: byDefault(

@@ -119,10 +119,10 @@ test('errors above a load occur only above it', () => {
   expect(Math.abs(failedAbove('9/s') - 18_500)).toBeLessThanOrEqual(2);
 });
 
-test('a version that crashes restarts 10 s later, and crashes again', () => {
+test('a version that crashes restarts at once, and 10 s after its next crash', () => {
   const { ready } = release({ crashAfter: '1min' }, AT_ONCE);
   const changes = ready.filter((each, i) => each.ready !== (ready[i - 1]?.ready ?? 10));
-  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@80', '0@140', '10@150']);
+  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@70', '0@130', '10@140']);
 });
 
 test('a gate stops a release as often as the binomial distribution says', () => {

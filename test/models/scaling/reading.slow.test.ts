@@ -16,7 +16,7 @@ const CPU = 'group: api, target: 50%';
 /** Each case gives the text at which the error must point. */
 test.each([
   [fileOf(`${CPU}, min: 12, max: 3`), '12', /at most max, which is 3/],
-  [fileOf(`${CPU}, metric: memory(api)`), 'memory(api)', /a metric of api/],
+  [fileOf(`${CPU}, metric: memory(api)`), 'memory(api)', /whose memory is stated/],
   [fileOf(`${CPU}, metric: cpu(apj)`), 'cpu(apj)', /a group/],
   [fileOf('group: api, metric: rate(api), target: 50%'), '50%', /a rate such as/],
   [fileOf(CPU, 'model: consensus/raft, count: 3'), 'consensus/raft', /can change size/],
