@@ -21,13 +21,11 @@ export class MemoryUsage {
     this.windows = Array.from({ length: windowCount(timing) }, emptyPeriod);
   }
 
-  /** Records that a node used `bytes` at `from`, and then `slope` more per ns until `to`, which may be the same instant. */
+  /** Records that a node used `bytes` at `from`, and then `slope` more per ns until `to`. */
   add(from: Instant, to: Instant, bytes: number, slope: number): void {
     const { step, warmUp, duration } = this.timing;
-    if (from >= duration) return;
     const end = Math.min(to, duration);
-    let at = from;
-    do {
+    for (let at = from; at < end; ) {
       const index = Math.floor(at / step);
       const until = Math.min(end, (index + 1) * step, at < warmUp ? warmUp : end);
       const peak = bytes + slope * (until - from);
@@ -35,7 +33,7 @@ export class MemoryUsage {
       addTo(this.windows[index]!, until - at, mean, peak);
       if (at >= warmUp) addTo(this.measured, until - at, mean, peak);
       at = until;
-    } while (at < end);
+    }
   }
 
   course() {

@@ -37,7 +37,7 @@ export class Memory implements NodeMemory {
   /** The instant up to which `leaked` and the usage are up to date. */
   private at: Instant = 0;
   private timerAt: Instant = Infinity;
-  /** Set once the process must end, even if it frees memory in the same instant. */
+  /** Set when the process must end, with the work that it held at that moment. */
   private end: { readonly cause: Kill['cause']; readonly requests: number } | undefined = undefined;
 
   constructor(
@@ -101,6 +101,7 @@ export class Memory implements NodeMemory {
     this.leaked += received * this.leakPerRequest;
     const { buffered } = node.group.model!;
     if (buffered !== undefined && node.state !== undefined) this.buffered = buffered(node.state);
+    if (this.end?.cause === 'limit' && this.used() <= this.settings.limit) this.end = undefined;
     this.check();
   }
 
@@ -151,10 +152,10 @@ export class Memory implements NodeMemory {
     }
   }
 
-  /** The kill is an event of its own, because the node's model may be in the middle of a step. */
+  /** The kill comes 1 ns later, so that requests which the node rejects as they arrive do not count. */
   private doom(cause: Kill['cause']): void {
     this.end ??= { cause, requests: this.open + this.buffered };
-    this.wakeAt(this.port.kernel.now);
+    this.wakeAt(Math.min(this.timerAt, this.port.kernel.now + 1));
   }
 
   private wakeAt(at: Instant): void {

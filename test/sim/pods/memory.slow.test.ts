@@ -57,13 +57,25 @@ describe('a node holds', () => {
   });
 
   test('the requests that wait for a thread, up to the limit of the queue', () => {
-    expect(heldIn({ 'nodes.api.params.threads': '2', 'nodes.api.params.queueLimit': '20' })).toBe(2 + 20 + 1);
+    expect(heldIn({ 'nodes.api.params.threads': '2', 'nodes.api.params.queueLimit': '20' })).toBe(2 + 20);
+  });
+
+  test('no request that it rejects, even if a burst arrives in one instant', () => {
+    const burst = {
+      'nodes.api.params.threads': '2',
+      'clients.users.arrivals': 'poisson(150/s, batch=150)',
+      duration: '3s',
+    };
+    const killsWith = (queueLimit: string) =>
+      podOf(SERVICE, { ...burst, 'nodes.api.params.queueLimit': queueLimit }).killCount;
+    expect(killsWith('98')).toBe(0);
+    expect(killsWith('99')).toBeGreaterThan(0);
   });
 
   test('abandoned work, unless it is cancelled', () => {
     const slow = { [STEPS]: '[ wait 4950ms ]', 'clients.users.timeout': '950ms' };
     expect(heldIn(slow)).toBe(50);
-    expect(heldIn({ ...slow, 'clients.users.cancel': 'true' })).toBe(10);
+    expect(heldIn({ ...slow, 'clients.users.cancel': 'on-answer' })).toBe(10);
   });
 
   test('the requests that arrive in a pause, and is killed by a long one', () => {
@@ -72,7 +84,9 @@ describe('a node holds', () => {
       faults: `[{ at: 1050ms, for: ${time}, pause: api }]`,
     });
     expect(heldIn(paused('4s'))).toBe(40);
-    expect(podOf(SERVICE, paused('20s')).kills).toMatchObject([{ time_s: 11.1, requests: 101 }]);
+    expect(podOf(SERVICE, paused('20s')).kills).toMatchObject([
+      { time_s: expect.closeTo(11.1, 6), requests: 101 },
+    ]);
   });
 
   test('its scheduled jobs', () => {
@@ -98,7 +112,7 @@ describe('a node holds', () => {
   test('no request that it has passed on, or that its model has dropped', () => {
     const passing = {
       'nodes.api.model': 'queueing/station',
-      'nodes.api.params': '{ service: 1ms, routes: { next: 100% } }',
+      'nodes.api.params': '{ service: 1ms, next: { next: 100% } }',
       'nodes.next': '{ model: queueing/station, params: { service: 5s, servers: 100 } }',
     };
     expect(heldIn(passing)).toBe(1);
@@ -230,8 +244,10 @@ describe('the scenario', () => {
 
   test('memory-leak kills the canary after 10.4 minutes, and then all other pods', () => {
     const { kills } = released({});
-    expect(Math.abs(kills[0]!.time_s - (60 + 20 + (312 * 1024) / 256 / 2))).toBeLessThan(5);
-    expect(kills).toHaveLength(10);
+    expect(kills.map(({ leaked_bytes }) => leaked_bytes)).toEqual(Array(10).fill(312 * MI + 256 * 1024));
+    // While the release waits, the canary has exactly a tenth of the load. It is listed 21 s after the release begins.
+    const [alone] = released({ 'nodes.deploy.params.bake': '12min' }).kills;
+    expect(Math.abs(alone!.time_s - (60 + 21 + (312 * 1024) / 256 / 2))).toBeLessThan(2);
   });
 
   test.each([
@@ -294,11 +310,10 @@ test.each([
   ],
   [
     {
-      'nodes.api.runtime': 'null',
-      'nodes.api.versions': '{ v2: { leak: 1Mi/s } }',
-      'nodes.deploy': '{ model: releases/rollout, params: { group: api, version: v2, at: 1s } }',
+      'nodes.other': '{ model: service, versions: { v2: { leak: 1Mi/s } } }',
+      'nodes.deploy': '{ model: releases/rollout, params: { group: other, version: v2, at: 1s } }',
     },
-    'nodes.api.versions.v2.leak',
+    'nodes.other.versions.v2.leak',
     'no effect',
   ],
 ])('%j is refused', (settings, path, words) => {
