@@ -1,9 +1,10 @@
 /** Selects what the overview of a run says about cause, bottleneck and recovery. */
 
-import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import { formatBytes, formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import { killsText } from '../../src/analysis/pod-text.js';
 import type { ReportData, Result } from '../../src/analysis/results/result.js';
 import type { TimelineEvent } from '../../src/analysis/results/system.js';
+import { greatest } from '../../src/kernel/collect.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { isBottleneck } from '../advice-text.js';
 import { sizeText } from '../charts/autoscaling.js';
@@ -45,6 +46,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const isMinor = verdict === 'pass' && impact?.kind === 'delayed';
   // Other busy resources would compete with a confirmed cause.
   const showsUsage = isOfLoad && confirmed === undefined;
+  const restarts = restartsText(result);
   const episode = confirmed && isBottleneck(confirmed) ? saturations[0] : undefined;
   const causes = [
     // If the cause is known, omit the remark that no fault caused the failure.
@@ -55,7 +57,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   ];
   const all: readonly (readonly [string, string | false | undefined])[] = [
     ['Evidence', evidence],
-    ['Restarts', restartsText(result)],
+    ['Restarts', restarts],
     ['Per year', yearly && yearlyText(yearly)],
     [faults.length === 1 ? 'Fault' : 'Faults', !(isFailed && cause) && planned],
     ['Load', isOfLoad && firstOf('load')?.text],
@@ -66,7 +68,8 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
 
     ['Recovery', !isMinor && recovered],
     ...(result.notes ?? []).map(({ label = '', text }) => [label, label !== '' && isOfLoad && text] as const),
-    ['Busiest', showsUsage && saturations.length === 0 && busiestText(result)],
+    ['Memory', isOfLoad && !restarts && memoryText(result)],
+    ['Busiest', showsUsage && !restarts && saturations.length === 0 && busiestText(result)],
     [
       'Slowest',
       showsUsage &&
@@ -98,6 +101,18 @@ function restartsText({ pods = [], seeds }: Result): string | undefined {
     PLACES_MAX,
   );
   return `${when}, ${killsText(first)}${others && ` Nodes of ${others} restart too.`}`;
+}
+
+/** Describes the group that comes nearest to its memory limit, unless an expectation states its peak. */
+function memoryText({ pods = [], seeds, expectations }: Result): string | undefined {
+  const limited = pods.flatMap(({ group, seed, memory }) =>
+    memory?.limit_bytes ? { group, seed, peak: memory.peak_bytes, limit: memory.limit_bytes } : [],
+  );
+  const most = greatest(limited, ({ peak, limit }) => peak / limit);
+  if (!most || expectations.some(({ metric }) => metric?.unit === 'MiB' && metric.row.of === most.group))
+    return undefined;
+  const seed = seeds.length > 1 ? ` (seed ${most.seed})` : '';
+  return `a node of ${most.group} uses up to ${formatBytes(most.peak)} of its ${formatBytes(most.limit)}${seed}`;
 }
 
 const isOfLatency = ({ expectations, rows }: Result): boolean =>

@@ -21,6 +21,7 @@ export const charts = all
         'burst-credits',
         'deliveries',
         'autoscaling',
+        'memory',
         'rollout',
         'dashboard',
         'holders',

@@ -242,23 +242,26 @@ describe('the scenario', () => {
     return simulate(scenarioOf('releases/memory-leak.yaml', all), models, { seed: '1' }).record.pods![0]!;
   };
 
-  test('memory-leak kills the canary after 10.4 minutes, and then all other pods', () => {
+  test('memory-leak kills the canary after 10.4 minutes, and then all other pods unless a gate sees the restart', () => {
     const { kills } = released({});
     expect(kills.map(({ leaked_bytes }) => leaked_bytes)).toEqual(Array(10).fill(312 * MI + 256 * 1024));
     // While the release waits, the canary has exactly a tenth of the load. It is listed 21 s after the release begins.
-    const [alone] = released({ 'nodes.deploy.params.bake': '12min' }).kills;
+    const [alone, ...others] = released({
+      'nodes.deploy.params.gate': 'restarts < 1',
+      'nodes.deploy.params.bake': '12min',
+    }).kills;
+    expect(others).toEqual([]);
     expect(Math.abs(alone!.time_s - (60 + 21 + (312 * 1024) / 256 / 2))).toBeLessThan(2);
   });
 
+  // After 3 minutes the canary uses 200 + 90 MiB, which is 1.45 times the baseline.
   test.each([
-    ['memory < 1.2 x baseline', '3min', 0],
-    ['memory < 250Mi', '3min', 0],
-    ['memory < 1.6 x baseline', '3min', 10],
-    ['restarts < 1', '3min', 10],
-    ['restarts < 1', '12min', 1],
-  ])('memory-leak with the gate %s after %s has %i kills', (gate, bake, kills) => {
-    const settings = { 'nodes.deploy.params.gate': gate, 'nodes.deploy.params.bake': bake };
-    expect(released(settings).killCount).toBe(kills);
+    ['memory < 1.35 x baseline', true],
+    ['memory < 1.55 x baseline', false],
+    ['restarts < 1', false],
+  ])('memory-leak with the gate %s is stopped: %s', (gate, isStopped) => {
+    const { memory } = released({ duration: '6min', 'nodes.deploy.params.gate': gate });
+    expect(memory!.leak?.version).toBe(isStopped ? undefined : 'v2');
   });
 });
 
