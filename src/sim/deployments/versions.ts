@@ -6,6 +6,7 @@ import type { Stream } from '../../kernel/random.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { FIRST_VERSION } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
+import { leakPerRequest, leakRate } from '../pods/memory-use.js';
 import { compileDraw } from '../world/draw.js';
 import { failRequests, slowDown, speedUp, stopFailing } from '../world/lifecycle.js';
 import type { FailBy, Group, Node, SlowBy } from '../world/node.js';
@@ -83,7 +84,7 @@ export class Versions {
     const later = (delay: Duration, run: () => void) =>
       this.port.after(delay, () => this.running.get(node.id) === symptoms && run());
     const { after, rampUp, above, crashAfter, leak } = defects;
-    node.memory?.setLeak(leak);
+    node.memory?.setLeak(leakRate(leak, 0), leakPerRequest(leak));
     const crash = () => this.group.restarts!.kill(node, 'defect');
     if (crashAfter !== undefined) later(compileDraw(crashAfter).of(this.stream(node, 'crash')()), crash);
     const received = () => node.requests + symptoms.failing.affected;
@@ -101,7 +102,7 @@ export class Versions {
     const symptoms = this.running.get(node.id);
     if (symptoms !== undefined) this.apply(node, symptoms, this.of(node)!.defects, 0);
     this.running.delete(node.id);
-    node.memory?.setLeak(undefined);
+    node.memory?.setLeak(0, 0);
   }
 
   /** `strength` is from 0 for no effect to 1 for the full effect. */

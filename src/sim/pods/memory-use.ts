@@ -28,6 +28,8 @@ const PERIODS = { s: SECOND, min: 60 * SECOND, h: 3600 * SECOND, d: 86_400 * SEC
 export const leakRate = (leak: Leak | undefined, requests: number): number =>
   leak === undefined ? 0 : leak.per === 'request' ? leak.bytes * requests : leak.bytes / PERIODS[leak.per];
 
+export const leakPerRequest = (leak: Leak | undefined): number => (leak?.per === 'request' ? leak.bytes : 0);
+
 const LEAK = 'an amount of memory per request or per time, such as 2Ki/request or 10Mi/min';
 
 function readLeak(text: string): Read<Leak> {

@@ -8,7 +8,7 @@ import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Node, NodeMemory } from '../world/node.js';
 import type { MemoryUsage } from './memory-usage.js';
-import { type Leak, leakRate, type MemoryUse } from './memory-use.js';
+import { leakPerRequest, leakRate, type MemoryUse } from './memory-use.js';
 
 export interface MemoryPort {
   readonly kernel: Kernel;
@@ -62,7 +62,7 @@ export class Memory implements NodeMemory {
   start(): void {
     this.at = this.port.kernel.now;
     this.isRunning = true;
-    this.setLeak(undefined);
+    this.setLeak(0, 0);
   }
 
   stop(): void {
@@ -73,12 +73,11 @@ export class Memory implements NodeMemory {
     this.wakeAt(Infinity);
   }
 
-  setLeak(ofVersion: Leak | undefined): void {
+  setLeak(perNs: number, perRequest: number): void {
     this.advance();
     const { leak } = this.settings;
-    const perRequest = (each: Leak | undefined) => (each?.per === 'request' ? each.bytes : 0);
-    this.leakPerNs = leakRate(leak, 0) + leakRate(ofVersion, 0);
-    this.leakPerRequest = perRequest(leak) + perRequest(ofVersion);
+    this.leakPerNs = leakRate(leak, 0) + perNs;
+    this.leakPerRequest = leakPerRequest(leak) + perRequest;
     this.check();
   }
 

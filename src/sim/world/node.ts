@@ -23,7 +23,6 @@ import type { Process } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
 import type { Promotion } from '../calls/primary.js';
 import type { Site } from '../places/regions.js';
-import type { Leak } from '../pods/memory-use.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
 import type { Rule } from './network.js';
@@ -229,8 +228,8 @@ export interface NodeMemory {
   readonly request: number | undefined;
   start(): void;
   stop(): void;
-  /** Sets the leak of the node's version, which adds to that of its group. */
-  setLeak(leak: Leak | undefined): void;
+  /** Sets the leak of the node's version, in bytes per ns and per request. It adds to that of its group. */
+  setLeak(perNs: number, perRequest: number): void;
   /** The node holds `open` more pieces of work, or fewer if it is negative, and has received this many new ones. */
   change(open: number, received: number): void;
 }

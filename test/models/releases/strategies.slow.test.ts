@@ -120,9 +120,10 @@ test('errors above a load occur only above it', () => {
 });
 
 test('a version that crashes restarts at once, and 10 s after its next crash', () => {
+  // Each start takes 4 s.
   const { ready } = release({ crashAfter: '1min' }, AT_ONCE);
   const changes = ready.filter((each, i) => each.ready !== (ready[i - 1]?.ready ?? 10));
-  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@70', '0@130', '10@140']);
+  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@74', '0@134', '10@148']);
 });
 
 test('a gate stops a release as often as the binomial distribution says', () => {
