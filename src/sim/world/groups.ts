@@ -71,6 +71,7 @@ export function createGroup(
     peerMessages: 0,
     promotions: [],
     changes: undefined,
+    restarts: undefined,
     responses: undefined,
   };
 }
@@ -106,11 +107,13 @@ export function addNodes(
       requests: 0,
       plain: !hasModel,
       incarnation: 0,
+      startedAt: -0,
       state: undefined,
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
       cpu: undefined,
+      memory: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,

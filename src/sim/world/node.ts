@@ -4,6 +4,7 @@
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
 
+import type { Kill } from '../../analysis/results/pods.js';
 import type { Fifo } from '../../kernel/fifo.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
@@ -58,6 +59,8 @@ export interface Group {
   readonly promotions: Promotion[];
   /** Set if the group changes size. */
   changes: GroupChanges | undefined;
+  /** Set if its processes can run out of memory, or crash because of a defect. */
+  restarts: GroupRestarts | undefined;
   /** Set if a model observes the group's responses. */
   responses: Responses | undefined;
 }
@@ -68,8 +71,26 @@ export interface GroupChanges {
   outageChanged(): void;
   started(node: Node): void;
   crashed(node: Node): void;
+  /** Starts the process of a node again after a back-off, unless its instance has ended by then. */
+  restart(node: Node, backOff: Duration): void;
   /** The mean number of nodes that have existed since the warm-up. */
   meanSize(): number;
+}
+
+/** Implemented in `sim/pods/restarts.ts`. */
+export interface GroupRestarts {
+  readonly hasEndpoints: boolean;
+  /** Ends the process of a node, and restarts it after a back-off. */
+  kill(
+    node: Node,
+    cause: Kill['cause'],
+    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes'>,
+  ): void;
+  /** Counts a process that has ended itself. `kill` includes this. */
+  count(node: Node): void;
+  countOf(node: NodeId): number;
+  /** A new instance begins on the node, and inherits no back-off. */
+  replaced(node: Node): void;
 }
 
 export interface Responses {
@@ -115,12 +136,16 @@ export interface Node {
   plain: boolean;
   /** Number of crashes, to ignore events of earlier incarnations. */
   incarnation: number;
+  /** When its present process began. */
+  startedAt: Instant;
   state: unknown;
   readonly ctx: ContextWithTimers;
   readonly clock: Clock;
   readonly disk: NodeDisk;
   /** Set if its CPU is limited or shared. */
   cpu: NodeCpu | undefined;
+  /** Set if the scenario states how much memory it uses. */
+  memory: NodeMemory | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -184,6 +209,29 @@ export interface NodeCpu {
   changed(): void;
   /** The process has ended or started. */
   restart(): void;
+}
+
+/** The memory of a node's process, in bytes. Implemented in `sim/pods/memory.ts`. */
+export interface NodeMemory {
+  /** The base, the memory of the work that the node holds, and what has leaked. It is 0 while the node is down. */
+  live(): number;
+  /** The live bytes and the overhead, which together count against the limit. */
+  used(): number;
+  /**
+   * Sets the memory that the process holds beyond its live bytes, such as garbage. A new process begins with none. If the
+   * sum exceeds the limit, the process is killed in a later event at the same instant.
+   */
+  setOverhead(bytes: number): void;
+  /** Ends the process in the same way, because its heap is full. */
+  exhaust(): void;
+  /** The memory that is reserved for the node. */
+  readonly request: number | undefined;
+  start(): void;
+  stop(): void;
+  /** Sets the leak of the node's version, in bytes per ns and per request. It adds to that of its group. */
+  setLeak(perNs: number, perRequest: number): void;
+  /** The node holds `open` more pieces of work, or fewer if it is negative, and has received this many new ones. */
+  change(open: number, received: number): void;
 }
 
 /** What a CPU tells the jobs that run on it. */

@@ -10,10 +10,13 @@ import { enqueues } from '../../model/extensions.js';
 import { type CallResult, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
+import type { HeldWorkHooks } from './observer.js';
 
 type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
 
 export class Work {
+  /** Set if any group states its memory. */
+  held: HeldWorkHooks | undefined = undefined;
   /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
   unawaited: { ended: number; failed: number } | undefined = undefined;
   /** The work whose result a fault replaces by a reset, with that fault's error. */
@@ -53,12 +56,14 @@ export class Work {
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.ended(request.id);
+    this.held?.release(request.id);
     return result;
   }
 
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, status: Reply['status']): void {
     const { responses, model } = node.group;
+    this.held?.release(request.id);
     if (this.unawaited !== undefined && isDelivery(request) && enqueues.of(model) !== true)
       this.countUnawaited(status, 1);
     if (responses !== undefined && request.kind === 'request')
@@ -76,6 +81,7 @@ export class Work {
     spans?.requests.received(node, request);
     lineage?.began(node, request);
     node.requests += count;
+    this.held?.hold(node, request, count, count);
     node.group.responses?.received(node.id, request);
   }
 }

@@ -119,10 +119,11 @@ test('errors above a load occur only above it', () => {
   expect(Math.abs(failedAbove('9/s') - 18_500)).toBeLessThanOrEqual(2);
 });
 
-test('a version that crashes restarts 10 s later, and crashes again', () => {
+test('a version that crashes restarts at once, and 10 s after its next crash', () => {
+  // Each start takes 4 s.
   const { ready } = release({ crashAfter: '1min' }, AT_ONCE);
   const changes = ready.filter((each, i) => each.ready !== (ready[i - 1]?.ready ?? 10));
-  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@80', '0@140', '10@150']);
+  expect(changes.map(({ at, ready }) => `${ready}@${at}`)).toEqual(['0@70', '10@74', '0@134', '10@148']);
 });
 
 test('a gate stops a release as often as the binomial distribution says', () => {
