@@ -7,6 +7,7 @@ import { firstFew } from '../kernel/text.js';
 import { LINK_DEFAULTS, printLink } from '../language/links/link.js';
 import { durationNotation } from '../language/quantity-format.js';
 import { rttBetween } from '../sim/places/regions.js';
+import { gcOmissions } from './gc-notes.js';
 import { clientTree, nodeTree, type Tree } from './print.js';
 import { defaultSettings } from './read/params.js';
 import type { Scenario } from './scenario.js';
@@ -56,6 +57,7 @@ export function assumptionsOf(
     ...used.flatMap(({ name, leavesOut }) =>
       leavesOut ? [{ topic: name, lines: clausesOf(leavesOut), isOmission: true as const }] : [],
     ),
+    ...gcOmissions(scenario),
   ];
 }
 

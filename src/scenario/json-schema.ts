@@ -31,6 +31,7 @@ import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
+import { gcFields } from '../sim/pods/gc-settings.js';
 import { memoryUseFields } from '../sim/pods/memory-use.js';
 import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
@@ -395,6 +396,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
     runtime: {
       ...section(runtimeFields, {
         memory: { ...section(memoryUseFields), description: 'How much memory the process uses.' },
+        gc: { ...section(gcFields), description: 'Garbage collection. The live heap is what `memory` states.' },
       }),
       description: 'How the process of each node uses its CPU and memory.',
     },

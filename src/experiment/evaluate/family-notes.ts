@@ -2,6 +2,7 @@
 import type { FamilyNote } from '../../analysis/results/notes.js';
 import type { Row } from '../../analysis/results/result.js';
 import { pushTo } from '../../kernel/collect.js';
+import { gcWarnings } from '../../scenario/gc-notes.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
 
@@ -36,7 +37,7 @@ export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
     },
     notes(rows = []) {
       const found = { rows, series: [...series.values()], crashed, prepared, collected };
-      return scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found)));
+      return [...scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found))), ...gcWarnings(scenario).map((text) => ({ text }))];
     },
   };
 }

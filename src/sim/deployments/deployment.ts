@@ -12,7 +12,7 @@ import { REFUSED } from '../calls/engine.js';
 import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
 import { crash, failRequests, slowDown, speedUp, start, stopFailing } from '../world/lifecycle.js';
-import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
+import { type FailBy, type Group, type GroupChanges, type Node, isUpOrCollecting } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
 import { Pod } from './pod.js';
@@ -335,7 +335,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.pods.get(machine)!.isReachable = isReachable;
     this.eachGuest(machine, (tenant, guest) => {
       if (!isReachable && guest.phase === 'ready') tenant.enter(guest, 'unready');
-      else if (isReachable && this.nodeOf(guest).mode === 'up') tenant.awaitReadiness(guest);
+      else if (isReachable && isUpOrCollecting(this.nodeOf(guest))) tenant.awaitReadiness(guest);
     });
     this.placeGuests();
   }

@@ -3,7 +3,7 @@ import type { ControlPlane } from '../../model/control-plane.js';
 import { consumerParamsOf } from '../../model/extensions.js';
 import type { NodeId } from '../../model/message.js';
 import type { WorldCore } from '../world/core.js';
-import type { Group } from '../world/node.js';
+import { type Group, isUpOrCollecting } from '../world/node.js';
 
 type Port = Pick<WorldCore, 'nodes' | 'groups'>;
 
@@ -30,8 +30,8 @@ const queuesOf = ({ nodes, groups }: Port, { members: [first] }: Group): readonl
 
 function largestIn({ nodes }: Port, { model, members }: Group, name: string, consumers?: readonly NodeId[]) {
   const values = members.flatMap((id) => {
-    const { mode, state, ctx } = nodes[id]!;
-    return model!.gauges![name]!.read(mode === 'up' ? state : undefined, ctx, consumers) ?? [];
+    const node = nodes[id]!;
+    return model!.gauges![name]!.read(isUpOrCollecting(node) ? node.state : undefined, node.ctx, consumers) ?? [];
   });
   return values.length === 0 ? undefined : Math.max(...values);
 }

@@ -1,5 +1,6 @@
 /** Pause: nodes stop for a while and keep their memory, as in a long garbage collection or a live migration. */
 import { pause as pauseNode, resume } from '../world/lifecycle.js';
+import { isUpOrCollecting } from '../world/node.js';
 import { generateTargets } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 
@@ -12,12 +13,12 @@ export const pause = hitsNodes<Pause>({
   about: 'Nodes stop and keep their state, as with SIGSTOP or a long garbage collection.',
   example: 'pause: leader(db)',
   hits: 'Nodes that stop, and resume with the same state when the fault ends.',
-  canHit: (node) => node.mode === 'up',
+  canHit: isUpOrCollecting,
   hit(world, nodes) {
     for (const node of nodes) pauseNode(world, node);
     const paused = remember(nodes);
     const stillPaused = () =>
-      paused.filter(({ node, incarnation }) => node.mode === 'paused' && node.incarnation === incarnation);
+      paused.filter(({ node, incarnation }) => node.incarnation === incarnation && !isUpOrCollecting(node));
     return {
       nodes: ids(nodes),
       unit: 'nodes paused',

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { byDefault, field } from '../../language/field.js';
 import { printCpu, printMemory, readCpu } from '../../language/pod-quantity.js';
 import { type MeasuresSpec, overTime, share } from '../../model/params.js';
+import { type GcSettings, gcMeasures, printGc } from './gc-settings.js';
 import { type MemoryUse, memoryField, printMemoryUse } from './memory-use.js';
 
 /** CPU is in cores, and memory in bytes. */
@@ -20,6 +21,7 @@ export interface Resources {
 export interface Runtime {
   readonly scheduling: 'run-to-completion' | 'time-slicing';
   readonly memory?: MemoryUse | undefined;
+  readonly gc?: GcSettings | undefined;
 }
 
 /** The parts of a node group that this folder reads. Each is absent if the file does not state it. */
@@ -62,6 +64,7 @@ export const amountFields = {
 
 export const runtimeFields = {
   memory: z.unknown().optional(),
+  gc: z.unknown().optional(),
   scheduling: byDefault(
     field({
       is: 'name',
@@ -87,6 +90,7 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
   runtime: runtime && {
     scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined,
     memory: runtime.memory && printMemoryUse(runtime.memory),
+    gc: runtime.gc && printGc(runtime.gc),
   },
 });
 

@@ -137,6 +137,7 @@ export class CallSpans implements CallObserver {
     const span = spanOf(attempt);
     if (!isOpen(span)) return;
     const outcome = outcomeAtCaller(response);
+    if (span.node.gc !== undefined) this.visits.takeReply(attempt.id, span);
     this.readGuards(attempt.operation, span);
     this.endAttempt(span, outcome, outcome === 'ok' ? undefined : response?.error);
   }

@@ -86,7 +86,7 @@ export class Spans implements Observer {
     const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
     const parts = [this.world.kernel, this.requests, hops, gauge] as const;
     if (node.cpu === undefined || resource !== CORES) return new Jobs(...parts);
-    return new JobsOnCpu(node, ledger.group(node).throttling, ...parts);
+    return new JobsOnCpu(node, ledger.group(node), ...parts);
   }
 
   crashed(node: Node): void {

@@ -14,8 +14,9 @@ interface Followed {
   busy: number;
   visit: Span | undefined;
   step: Span | undefined;
-  /** For a job on a CPU, the time for which that had been throttled when the job began. */
+  /** For a job on a CPU, the time that its node had lost to throttling and to collections when its step began. */
   throttledBefore: Duration;
+  collectedBefore: Duration;
 }
 
 export class Jobs implements JobObserver {
@@ -63,7 +64,7 @@ export class Jobs implements JobObserver {
 
   private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
     const { now } = this.kernel;
-    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined, throttledBefore: 0 };
+    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined, throttledBefore: 0, collectedBefore: 0 };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
     this.count(waiting - job.waiting, busy - job.busy);
@@ -77,7 +78,7 @@ export class Jobs implements JobObserver {
 
 /**
  * The jobs on a CPU that is limited or shared. A job in service does not always run there. When it leaves, its span is
- * divided into the wait for a core, the time for which it was throttled, and its work. Only their sums are exact.
+ * divided into the wait for a core, garbage collection, throttling and its work. Only their sums are exact.
  */
 export class JobsOnCpu extends Jobs {
   private inService = 0;
@@ -85,34 +86,58 @@ export class JobsOnCpu extends Jobs {
 
   constructor(
     private readonly node: Node,
-    private readonly throttling: Hop,
+    private readonly stalls: { readonly throttling: Hop; readonly collection: Hop },
     ...rest: ConstructorParameters<typeof Jobs>
   ) {
     super(...rest);
   }
 
+  override waits(job: Job): void {
+    super.waits(job);
+    this.jobs[job.slot]!.collectedBefore = this.collectedTime();
+  }
+
   override began(job: Job): void {
+    const before = this.jobs[job.slot];
+    const collected = before?.waiting === 1 ? this.collectedTime() - before.collectedBefore : 0;
+    if (collected > 0 && before!.step !== undefined) {
+      const from = this.kernel.now - collected;
+      before!.step.end(from);
+      before!.step = stepOf(before!.step.parent!, this.stalls.collection, from);
+    }
     super.began(job);
     const own = this.jobs[job.slot]!;
-    own.throttledBefore = this.node.cpu!.throttledTime();
+    own.throttledBefore = this.throttledTime();
+    own.collectedBefore = this.collectedTime();
     // A caller that gives up sees the span before it is divided.
-    if (own.step !== undefined && this.isStalled) own.step.hop = this.throttling;
+    if (own.step !== undefined && this.isStalled) own.step.hop = this.stalls.throttling;
   }
 
   override left(job: Job, why: string | undefined): void {
-    const { step, busy, throttledBefore } = this.jobs[job.slot]!;
+    const { step, busy, throttledBefore, collectedBefore } = this.jobs[job.slot]!;
     const { now } = this.kernel;
     super.left(job, why);
     if (step === undefined || busy === 0 || why !== undefined) return;
-    const throttled = this.node.cpu!.throttledTime() - throttledBefore;
-    const worksFrom = Math.max(step.from + throttled, now - Math.ceil(job.work * this.node.slowness) - 1);
+    const throttled = this.throttledTime() - throttledBefore;
+    const collected = this.collectedTime() - collectedBefore;
+    const worksFrom = Math.max(step.from + collected + throttled, now - Math.ceil(job.work * this.node.slowness) - 1);
     step.hop = this.hops.work;
     if (worksFrom === step.from) return;
     step.name = this.hops.queue.hop;
     step.hop = this.hops.queue;
-    step.end(worksFrom - throttled);
-    if (throttled > 0) stepOf(step.parent!, this.throttling, step.to).end(worksFrom);
+    step.end(worksFrom - throttled - collected);
+    if (collected > 0) stepOf(step.parent!, this.stalls.collection, step.to).end(worksFrom - throttled);
+    if (throttled > 0) stepOf(step.parent!, this.stalls.throttling, worksFrom - throttled).end(worksFrom);
     stepOf(step.parent!, this.hops.work, worksFrom).end(now);
+  }
+
+  private collectedTime(): Duration {
+    return this.node.gc?.pausedTime() ?? 0;
+  }
+
+  /** Throttling during a pause counts as part of the pause. */
+  private throttledTime(): Duration {
+    return this.node.cpu!.throttledTime() - (this.node.gc?.throttledTime() ?? 0);
   }
 
   stalled(isStalled: boolean): void {

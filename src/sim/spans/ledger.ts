@@ -118,6 +118,7 @@ function groupRecord(name: string, period: Period) {
     commit: waitFor('a commit or replicas', name),
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     throttling: { hop: `CPU throttling at ${name}`, at: name, part: 'queue' } satisfies Hop,
+    collection: { hop: `garbage collection at ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
     waits: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),

@@ -42,6 +42,8 @@ export class Visits implements RequestObserver {
    * followed by one for each retry. The ids of these retries are keys of the same wait.
    */
   private readonly waits = new Map<number, { readonly node: Node; readonly steps: Span[] }>();
+  /** When responses reached a caller that was collecting garbage, keyed by request id. */
+  private readonly heldReplies = new Map<number, Instant>();
   /** The node and the request for which the next job is started. */
   private servingNode: Node | undefined = undefined;
   private servingId: number | undefined = undefined;
@@ -89,10 +91,28 @@ export class Visits implements RequestObserver {
   }
 
   held(node: Node, message: Message): void {
+    const isCollecting = node.gc?.isPausing === true;
+    if (isCollecting && message.kind === 'reply') this.holdReply((message as Reply).id);
     if (message.kind !== 'request') return;
     const { id, f } = message as Request;
     const visit = this.arrive(node, f, this.pending.find(id) ?? this.expect(id, undefined));
-    stepOf(visit, visit.place.group.inbox, visit.from);
+    const { collection, inbox } = visit.place.group;
+    stepOf(visit, isCollecting ? collection : inbox, visit.from);
+  }
+
+  private holdReply(id: number): void {
+    // Nobody takes a response that arrives after its attempt has ended.
+    if (this.heldReplies.size >= SWEEP_FROM) this.heldReplies.clear();
+    this.heldReplies.set(id, this.world.kernel.now);
+  }
+
+  /** Adds the time for which the response to an attempt has waited for a garbage collection at the caller. */
+  takeReply(id: number, attempt: Span): void {
+    const since = this.heldReplies.get(id);
+    this.heldReplies.delete(id);
+    // A handshake has no child spans, and is recognised by that.
+    if (since === undefined || attempt.last === undefined) return;
+    stepOf(attempt, this.ledger.group(attempt.node).collection, since).end(this.world.kernel.now);
   }
 
   received(node: Node, { id, f, meta }: Request): void {
@@ -221,7 +241,8 @@ export class Visits implements RequestObserver {
 
   /** Ends the request's wait in the inbox of a paused or delayed node. Returns false if it was not waiting there. */
   private take({ place, first }: Visit): boolean {
-    if (first === undefined || first.hop !== place.group.inbox || !isOpen(first)) return false;
+    if (first === undefined || !isOpen(first)) return false;
+    if (first.hop !== place.group.inbox && first.hop !== place.group.collection) return false;
     first.end(this.world.kernel.now);
     return true;
   }

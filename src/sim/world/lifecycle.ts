@@ -71,6 +71,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   );
   setMode(node, 'down');
   node.incarnation++;
+  node.pauses = 0;
+  node.gc?.crashed();
   node.ctx.timers.cancelAll();
   node.processes?.crash();
   node.processes = undefined;
@@ -100,7 +102,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
 
 /** Pauses a node, as SIGSTOP does: it handles nothing, and its resources stop serving jobs. */
 export function pause(world: LifecyclePort, node: Node): void {
-  invariant(node.mode === 'up', 'only a node that is up can be paused');
+  invariant(node.mode !== 'down', 'a node that is down cannot be paused');
+  if (++node.pauses > 1) return;
   setMode(node, 'paused');
   node.fullSpeed = false;
   node.pausedAt = world.kernel.now;
@@ -110,9 +113,10 @@ export function pause(world: LifecyclePort, node: Node): void {
   world.observers?.changed(node);
 }
 
-/** Resumes a node: it first handles everything that arrived meanwhile, in order. */
+/** Ends one pause. After its last one, the node first handles everything that arrived meanwhile, in order. */
 export function resume(world: LifecyclePort, node: Node): void {
   invariant(node.mode === 'paused', 'only a node that is paused can resume');
+  if (--node.pauses > 0) return;
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
   node.group.monitor?.resumed?.(node.id, world.kernel.now);

@@ -5,7 +5,7 @@ import { type Address, type NameQuery, nameService, rankByPlace } from '../../mo
 import type { NamePort } from '../calls/resolve.js';
 import { distanceBetween } from '../places/regions.js';
 import type { WorldCore } from './core.js';
-import type { Group, Node } from './node.js';
+import { type Group, isUpOrCollecting, type Node } from './node.js';
 
 /** Queries a working node of a name service. Returns `undefined` if no node answers. */
 export function lookUp(
@@ -18,7 +18,7 @@ export function lookUp(
   const first = service.kind === 'cache' ? query.caller : 0;
   for (let i = 0; i < members.length; i++) {
     const node = world.nodes[members[(first + i) % members.length]!]!;
-    if (node.mode === 'up') return world.asNode(node, () => service.lookUp(node.state, query, node.ctx));
+    if (isUpOrCollecting(node)) return world.asNode(node, () => service.lookUp(node.state, query, node.ctx));
   }
   return undefined;
 }

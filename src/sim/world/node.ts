@@ -120,6 +120,8 @@ export interface Node {
   cpu: NodeCpu | undefined;
   /** Set if the scenario states how much memory it uses. */
   memory: NodeMemory | undefined;
+  /** Set if it collects garbage. */
+  gc: NodeGc | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -136,6 +138,8 @@ export interface Node {
   readonly failing: FailBy[];
   /** The effects of active faults that model families define, in the order in which they began. See `ctx.fault`. */
   effects?: readonly { readonly name: string; readonly value: unknown; affected: number }[];
+  /** The pauses in effect. That of a fault and that of a garbage collection can overlap. */
+  pauses: number;
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];
@@ -197,6 +201,25 @@ export interface NodeMemory {
   /** Ends the process in the same way, because its heap is full. */
   exhaust(): void;
 }
+
+/** The garbage collector of a node's process. Implemented in `sim/pods/gc.ts`. */
+export interface NodeGc {
+  readonly isPausing: boolean;
+  /** The total length of its pauses since the run began, and the part of them in which the CPU was throttled. */
+  pausedTime(): Duration;
+  throttledTime(): Duration;
+  /** Work begins, or ends after it was served. `count` is the number of records or other items that it stands for. */
+  began(count: number): void;
+  ended(count: number): void;
+  crashed(): void;
+}
+
+/**
+ * Whether the node is up, or only waits for its garbage collector. Use it for a decision that looks at one instant, which
+ * must not take a pause of a millisecond for a failure.
+ */
+export const isUpOrCollecting = ({ mode, pauses, gc }: Node): boolean =>
+  mode === 'up' || (pauses === 1 && gc?.isPausing === true);
 
 /** What a CPU tells the jobs that run on it. */
 export interface CpuJobs {

@@ -4,6 +4,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { NodeId } from '../../model/message.js';
+import { isUpOrCollecting } from './node.js';
 import type { World } from './world.js';
 
 /**
@@ -96,7 +97,7 @@ export const runningNodes = (world: World, nodes: readonly NodeId[]) =>
 
 /** The nodes that are up, or all if none is: random selectors prefer nodes that are up. */
 function upFirst(world: World, nodes: readonly NodeId[]): readonly NodeId[] {
-  const up = nodes.filter((id) => world.nodes[id]!.mode === 'up');
+  const up = nodes.filter((id) => isUpOrCollecting(world.nodes[id]!));
   return up.length > 0 ? up : nodes;
 }
 

@@ -45,6 +45,7 @@ export class Work {
       error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
     const status = result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status;
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
+    if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.ended(request.id);
@@ -54,6 +55,7 @@ export class Work {
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, status: Reply['status']): void {
     const { responses } = node.group;
+    if (node.gc !== undefined && status !== 'fail') node.gc.ended(1);
     if (responses !== undefined && request.kind === 'request')
       responses.responded(node.id, request, status, 1);
   }
@@ -63,6 +65,7 @@ export class Work {
     spans?.requests.received(node, request);
     lineage?.began(node, request);
     node.requests += count;
+    node.gc?.began(count);
     node.group.responses?.received(node.id, request);
   }
 }

@@ -1,0 +1,172 @@
+/**
+ * Runs the garbage collections of one node: they use its CPU, and their pauses stop it.
+ *
+ * Work allocates when it ends, so a backlog causes collections only as fast as it is served, and work that is rejected
+ * causes none. Work that will not fit in the young generation starts the collection when it begins, and waits for it.
+ */
+import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
+import { pause, resume } from '../world/lifecycle.js';
+import type { Group, Node, NodeGc } from '../world/node.js';
+import type { World } from '../world/world.js';
+import { MIB } from './collectors.js';
+import type { gcMeasures } from './gc-settings.js';
+import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
+
+/** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
+const CPU_PER_SAMPLE: Duration = 100 * MILLISECOND;
+/** Smaller changes of the resident garbage are not reported to the node's memory. */
+const OVERHEAD_STEP = MIB;
+
+/** Call it before the nodes start. They need a CPU and a memory. */
+export function attachGc(world: World, group: Group, spec: HeapSpec): void {
+  const { kernel, nodes } = world;
+  const event = kernel.handler((id, incarnation) => {
+    if (nodes[id]!.incarnation === incarnation) (nodes[id]!.gc as Gc).collect();
+  });
+  kernel.describe(event, { describe: (id) => `${nodes[id]!.name} collects garbage` });
+  for (const id of group.members) nodes[id]!.gc = new Gc(world, nodes[id]!, spec, event);
+}
+
+class Gc implements NodeGc {
+  isPausing = false;
+  /** It is created by the first work of each process. */
+  private heap: Heap | undefined = undefined;
+  /** The bytes in the young generation. Negative after a collection that made room for work in progress. */
+  private allocated = 0;
+  /** The bytes that the work which started the present collection still has to allocate. */
+  private needed = 0;
+  private isDue = false;
+  /** The most that the heap has held. The process does not return memory to the operating system. */
+  private touched = 0;
+  private overhead = 0;
+  private pausedAt: Instant = 0;
+  private pausedBefore: Duration = 0;
+  private throttledAtPause: Duration = 0;
+  private throttledBefore: Duration = 0;
+  private sampledCpu: Duration = 0;
+  private unsampledWork: Duration = 0;
+
+  constructor(
+    private readonly world: World,
+    private readonly node: Node,
+    private readonly spec: HeapSpec,
+    private readonly event: number,
+  ) {}
+
+  pausedTime(): Duration {
+    return this.pausedBefore + (this.isPausing ? this.world.kernel.now - this.pausedAt : 0);
+  }
+
+  throttledTime(): Duration {
+    const present = this.isPausing ? this.node.cpu!.throttledTime() - this.throttledAtPause : 0;
+    return this.throttledBefore + present;
+  }
+
+  began(count: number): void {
+    this.check(count * this.spec.allocation);
+  }
+
+  ended(count: number): void {
+    this.allocated += count * this.spec.allocation;
+    this.check(0);
+    this.sampleCpu();
+  }
+
+  crashed(): void {
+    if (this.isPausing) this.endPause();
+    this.heap = undefined;
+    this.isDue = false;
+    this.allocated = 0;
+    this.touched = 0;
+    this.overhead = 0;
+  }
+
+  /** A node cannot stop in the middle of a handler, so the collection is a later event at the same instant. */
+  private check(needed: number): void {
+    const { node } = this;
+    if (this.isDue || node.mode === 'down') return;
+    const live = node.memory!.live();
+    this.heap ??= new Heap(this.spec, live);
+    const youngSize = this.heap.youngSize(live);
+    this.touch(live, this.heap.garbage + Math.min(this.allocated, youngSize));
+    if (this.allocated + needed <= youngSize && !isExhausted(this.spec, live)) return;
+    this.isDue = true;
+    this.needed = needed;
+    this.world.kernel.postNow(this.event, node.id, node.incarnation, undefined);
+  }
+
+  private touch(live: number, dead: number): void {
+    const { collector, limit } = this.spec;
+    this.touched = Math.max(this.touched, Math.min(limit, live + dead));
+    const overhead = collector.outsideHeap + Math.max(0, this.touched - live);
+    if (Math.abs(overhead - this.overhead) < OVERHEAD_STEP) return;
+    this.overhead = overhead;
+    this.node.memory!.setOverhead(overhead);
+  }
+
+  collect(): void {
+    const { world, node } = this;
+    const live = node.memory!.live();
+    if (isExhausted(this.spec, live)) {
+      node.memory!.exhaust();
+      return;
+    }
+    this.allocated -= this.heap!.youngSize(live);
+    this.isPausing = true;
+    this.pausedAt = world.kernel.now;
+    this.throttledAtPause = node.cpu!.throttledTime();
+    pause(world, node);
+    this.runPhase(this.heap!.collect(live), 0);
+  }
+
+  private runPhase(collection: Collection, index: number): void {
+    const phase = collection.pause[index];
+    if (phase === undefined) this.finish(collection);
+    else this.spend(phase, () => this.runPhase(collection, index + 1));
+  }
+
+  private finish({ isFull, marking }: Collection): void {
+    const { world, node, heap } = this;
+    const length = world.kernel.now - this.pausedAt;
+    this.note('gc-pause', length);
+    if (isFull) this.note('gc-full-pause', length);
+    this.endPause();
+    if (marking !== undefined) this.spend(marking, () => heap!.markingEnded());
+    this.isDue = false;
+    this.check(this.needed);
+    resume(world, node);
+  }
+
+  private endPause(): void {
+    this.pausedBefore = this.pausedTime();
+    this.throttledBefore = this.throttledTime();
+    this.isPausing = false;
+  }
+
+  /** `done` is not called if the process ends first. */
+  private spend({ work, threads }: GcWork, done: () => void): void {
+    const { node } = this;
+    const { incarnation } = node;
+    node.cpu!.spend(work, threads, () => {
+      this.unsampledWork += work;
+      if (node.incarnation === incarnation) done();
+    });
+  }
+
+  private sampleCpu(): void {
+    const cpu = this.node.cpu!;
+    const samples = Math.floor((cpu.used() - this.sampledCpu) / CPU_PER_SAMPLE);
+    // A share means nothing for a model whose own work uses no CPU.
+    if (samples === 0 || cpu.jobs === undefined) return;
+    const sampled = samples * CPU_PER_SAMPLE;
+    // Work counts when it ends, so a long marking is spread over the next samples.
+    const work = Math.min(sampled, this.unsampledWork);
+    for (let i = 0; i < samples; i++) this.note('gc-cpu', work / sampled);
+    this.sampledCpu += sampled;
+    this.unsampledWork -= work;
+  }
+
+  private note(measure: keyof typeof gcMeasures, value: number): void {
+    this.world.measures.note(this.node.group.name, measure, value);
+  }
+}
