@@ -3,7 +3,7 @@ import { fail, ok } from '../../language/expression.js';
 import { byDefault, field } from '../../language/field.js';
 import { printMemory } from '../../language/pod-quantity.js';
 import type { Read } from '../../language/problem.js';
-import { ratioNotation } from '../../language/quantity-format.js';
+import { percentNotation } from '../../language/quantity-format.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import { duration, type MeasuresSpec, overTime, share } from '../../model/params.js';
 import { COLLECTORS, type Collector } from './collectors.js';
@@ -65,7 +65,7 @@ export const printGc = ({ like, heap, allocation, kept }: GcSettings) => ({
   like,
   heap: heap && printMemory(heap),
   allocation: printMemory(allocation),
-  kept: kept === 0 ? undefined : ratioNotation(kept),
+  kept: kept === 0 ? undefined : percentNotation(kept),
 });
 
 export const gcMeasures = {

@@ -84,12 +84,12 @@ class Gc implements NodeGc {
   /** A node cannot stop in the middle of a handler, so the collection is a later event at the same instant. */
   private check(needed: number): void {
     const { node } = this;
-    if (this.isDue || node.mode === 'down') return;
+    if (node.mode === 'down') return;
     const live = node.memory!.live();
     this.heap ??= new Heap(this.spec, live);
     const youngSize = this.heap.youngSize(live);
     this.touch(live, this.heap.garbage + Math.min(this.allocated, youngSize));
-    if (this.allocated + needed <= youngSize && !isExhausted(this.spec, live)) return;
+    if (this.isDue || (this.allocated + needed <= youngSize && !isExhausted(this.spec, live))) return;
     this.isDue = true;
     this.needed = needed;
     this.world.kernel.postNow(this.event, node.id, node.incarnation, undefined);
