@@ -11,8 +11,16 @@ import type { NodeId } from '../../model/message.js';
 import { REFUSED } from '../calls/engine.js';
 import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
-import { crash, failRequests, slowDown, speedUp, start, stopFailing } from '../world/lifecycle.js';
-import { type FailBy, type Group, type GroupChanges, type Node, isUpOrCollecting } from '../world/node.js';
+import {
+  crash,
+  failRequests,
+  loseMachine,
+  slowDown,
+  speedUp,
+  start,
+  stopFailing,
+} from '../world/lifecycle.js';
+import { type FailBy, type Group, type GroupChanges, isUpOrCollecting, type Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
 import { Pod } from './pod.js';
@@ -26,9 +34,6 @@ export type { Deployed, DeploymentPort };
 const WARM_UP_STEPS = 10;
 /** The interval at which a draining node checks whether it is idle. */
 const DRAIN_CHECK = 100 * MILLISECOND;
-
-/** The first back-off of Kubernetes for a container that has crashed. */
-const RESTART_DELAY = 10 * SECOND;
 
 export class GroupDeployment implements Deployment, GroupChanges {
   desired: number;
@@ -256,16 +261,14 @@ export class GroupDeployment implements Deployment, GroupChanges {
     }
     node.exists = true;
     node.persisted = undefined;
+    node.group.restarts?.replaced(node);
     this.enter(pod, 'unready');
     start(this.world, node);
   }
 
   started(node: Node): void {
     const pod = this.pods.get(node.id)!;
-    this.versions.begin(node, () => {
-      crash(this.world, node, 0);
-      this.later(pod, RESTART_DELAY, () => node.mode === 'down' && start(this.world, node));
-    });
+    this.versions.begin(node);
     if (this.isWatched)
       this.eachGuest(pod.node, (tenant, guest) => {
         const own = tenant.nodeOf(guest);
@@ -273,6 +276,12 @@ export class GroupDeployment implements Deployment, GroupChanges {
         else if (own.mode === 'down') start(this.world, own);
       });
     this.awaitReadiness(pod);
+  }
+
+  restart(node: Node, backOff: Duration): void {
+    const pod = this.pods.get(node.id)!;
+    if (pod.phase === 'terminating') return;
+    this.later(pod, backOff + this.delays.start(), () => node.mode === 'down' && start(this.world, node));
   }
 
   private awaitReadiness(pod: Pod): void {
@@ -302,6 +311,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   crashed(node: Node): void {
     const pod = this.pods.get(node.id);
     this.versions.end(node);
+    for (const guest of pod?.guests ?? []) loseMachine(this.world, this.nodeOf(guest));
     if (pod === undefined || pod.phase === 'terminating') return;
     pod.epoch++;
     const host = this.machines?.deployment.isWatched && pod.host && this.nodeOf(pod.host);

@@ -8,14 +8,11 @@ import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import { pause, resume } from '../world/lifecycle.js';
 import type { Group, Node, NodeGc } from '../world/node.js';
 import type { World } from '../world/world.js';
-import { MIB } from './collectors.js';
 import type { gcMeasures } from './gc-settings.js';
 import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
 
 /** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
 const CPU_PER_SAMPLE: Duration = 100 * MILLISECOND;
-/** Smaller changes of the resident garbage are not reported to the node's memory. */
-const OVERHEAD_STEP = MIB;
 
 /** Call it before the nodes start. They need a CPU and a memory. */
 export function attachGc(world: World, group: Group, spec: HeapSpec): void {
@@ -38,7 +35,6 @@ class Gc implements NodeGc {
   private isDue = false;
   /** The most that the heap has held. The process does not return memory to the operating system. */
   private touched = 0;
-  private overhead = 0;
   private pausedAt: Instant = 0;
   private pausedBefore: Duration = 0;
   private throttledAtPause: Duration = 0;
@@ -78,7 +74,6 @@ class Gc implements NodeGc {
     this.isDue = false;
     this.allocated = 0;
     this.touched = 0;
-    this.overhead = 0;
   }
 
   /** A node cannot stop in the middle of a handler, so the collection is a later event at the same instant. */
@@ -88,20 +83,18 @@ class Gc implements NodeGc {
     const live = node.memory!.live();
     this.heap ??= new Heap(this.spec, live);
     const youngSize = this.heap.youngSize(live);
-    this.touch(live, this.heap.garbage + Math.min(this.allocated, youngSize));
+    this.touch(live + this.heap.garbage + Math.min(this.allocated, youngSize));
     if (this.isDue || (this.allocated + needed <= youngSize && !isExhausted(this.spec, live))) return;
     this.isDue = true;
     this.needed = needed;
     this.world.kernel.postNow(this.event, node.id, node.incarnation, undefined);
   }
 
-  private touch(live: number, dead: number): void {
+  private touch(bytes: number): void {
     const { collector, limit } = this.spec;
-    this.touched = Math.max(this.touched, Math.min(limit, live + dead));
-    const overhead = collector.outsideHeap + Math.max(0, this.touched - live);
-    if (Math.abs(overhead - this.overhead) < OVERHEAD_STEP) return;
-    this.overhead = overhead;
-    this.node.memory!.setOverhead(overhead);
+    if (Math.min(limit, bytes) <= this.touched) return;
+    this.touched = Math.min(limit, bytes);
+    this.node.memory!.setOverhead(collector.outsideHeap, this.touched);
   }
 
   collect(): void {

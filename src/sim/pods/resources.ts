@@ -58,7 +58,9 @@ export const amountFields = {
     cpu: cpuField(
       'The CPU time that a node may use in each period of 100 ms. When it is spent, all threads wait for the next period.',
     ).optional(),
-    memory: memoryField('The memory above which a node is killed.').optional(),
+    memory: memoryField(
+      'The memory above which a node is killed and restarted. It has this effect only with `runtime.memory`.',
+    ).optional(),
   },
 };
 
@@ -95,7 +97,7 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
 });
 
 /** The measures that a group has because of these keys. */
-export const measuresOfPod = ({ resources }: PodSpec): MeasuresSpec =>
-  resources?.limits.cpu === undefined
-    ? {}
-    : { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) };
+export const measuresOfPod = ({ resources, runtime }: PodSpec): MeasuresSpec => ({
+  ...(resources?.limits.cpu !== undefined && { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) }),
+  ...(runtime?.gc && gcMeasures),
+});

@@ -54,6 +54,9 @@ type CallersPort = Pick<
 
 const NOT_STATED: Partial<Policy> = {};
 
+const hasEndpoints = (group: Group | undefined): boolean =>
+  group?.changes !== undefined || group?.restarts?.hasEndpoints === true;
+
 export class Callers {
   readonly calls: Calls;
   drivers: Pick<ProgramHooks, 'drives'> | undefined = undefined;
@@ -149,13 +152,14 @@ export class Callers {
     return edge;
   }
 
-  /** Keeps the members of an edge up to date if some of them belong to a group that changes size. */
+  /** Keeps the members of an edge up to date if some of them belong to a group whose nodes come and go. */
   private follow(edge: Edge, callee: readonly NodeId[]): void {
     const { nodes } = this.world;
-    const groups = new Set(callee.flatMap((id) => (nodes[id]?.group.changes ? nodes[id].group : [])));
+    const groups = new Set(callee.flatMap((id) => (hasEndpoints(nodes[id]?.group) ? nodes[id]!.group : [])));
     for (const group of groups)
       (this.following.get(group) ?? put(this.following, group, new Set<Edge>())).add(edge);
-    if (groups.size > 0) this.relist(edge);
+    const isComplete = () => callee.every((id) => nodes[id]!.isListed && !nodes[id]!.group.changes);
+    if (groups.size > 0 && !isComplete()) this.relist(edge);
   }
 
   /** Callers have learned that nodes of the group have come or gone. */
@@ -253,6 +257,7 @@ export class Callers {
     where?: Pick<Reply, 'to' | 'routing' | 'failure' | 'meta' | 'code'>,
   ): void {
     const { id, duplicated } = request;
+    this.calls.setAtCallee(request, false);
     let tokens: Tokens | undefined;
     if (this.seen.size > 0) {
       tokens = this.seen.get(id);
@@ -290,6 +295,7 @@ export class Callers {
   received(node: Node, request: Request): Request {
     this.world.work.received(node, request);
     const { left } = request;
+    this.calls.setAtCallee(request, true);
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
   }
@@ -322,8 +328,10 @@ export class Callers {
   /** Rejects a request without running a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, request: Request, error: string, failure: Failure): void {
     const { id, from, duplicated } = request;
+    this.calls.setAtCallee(request, false);
     if (failure.kind !== 'refused' && failure.kind !== 'reset')
       this.world.work.responded(node, request, 'fail');
+    else this.world.work.held?.release(id);
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
     const refusal = {
@@ -361,6 +369,7 @@ export class Callers {
     this.seen.delete(id);
     // Stop only this node's work. Other nodes to which the request was forwarded are not affected.
     for (const step of steps) if (step.node === node) step.stop();
+    if (steps.some((step) => step.node === node)) this.world.work.held?.release(id);
     this.world.spans?.requests.cancelled(node, id);
   }
 
@@ -386,7 +395,6 @@ export class Callers {
   crash(node: Node): void {
     this.pooled.delete(node);
     for (const server of this.pooled.values()) for (const edge of node.edges.values()) server.close(edge);
-    this.calls.reset(node.id);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
     node.edges.clear();

@@ -71,6 +71,7 @@ export function createGroup(
     peerMessages: 0,
     promotions: [],
     changes: undefined,
+    restarts: undefined,
     responses: undefined,
   };
 }
@@ -99,12 +100,14 @@ export function addNodes(
       site,
       mode: hasModel ? 'down' : 'up',
       outages: 0,
+      silence: undefined,
       exists: true,
       isListed: true,
       version: FIRST_VERSION,
       requests: 0,
       plain: !hasModel,
       incarnation: 0,
+      startedAt: -0,
       state: undefined,
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),

@@ -14,6 +14,7 @@ import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy 
 import type { ProgramHooks } from './program-hooks.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
+import type { Work } from './work.js';
 
 /** What the life cycle of nodes needs from the world. */
 interface LifecyclePort
@@ -22,6 +23,7 @@ interface LifecyclePort
       WorldCore,
       | 'kernel'
       | 'nodes'
+      | 'network'
       | 'inboxes'
       | 'stations'
       | 'meters'
@@ -34,6 +36,7 @@ interface LifecyclePort
       | 'step'
     > {
   readonly callers: Callers;
+  readonly work: Work;
   readonly connections: Connections | undefined;
   readonly programs: ProgramHooks | undefined;
 }
@@ -44,6 +47,10 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   const { now } = world.kernel;
   invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
   setMode(node, 'up');
+  if (node.silence !== undefined) world.network.lift(node.silence);
+  node.silence = undefined;
+  node.startedAt = now;
+  node.memory?.start();
   node.clock.restart(now);
   node.cpu?.restart();
   if (node.disk.restart() > 0)
@@ -77,6 +84,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.processes?.crash();
   node.processes = undefined;
   node.held = undefined;
+  node.memory?.stop();
+  world.work.held?.crashed(node);
   world.connections?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);
@@ -84,6 +93,8 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.cpu?.restart();
   world.meters.crash(node.id);
   world.spans?.crashed(node);
+  // The spans of the requests have ended by now, so that traces do not take a reset for the node's response.
+  world.callers.calls.reset(node.id);
   world.observers?.changed(node);
   world.inboxes.clear(node.inbox);
   node.frozen.length = 0;
@@ -98,6 +109,17 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   node.group.responses?.crashed(node.id);
   node.group.changes?.crashed(node);
   return lost;
+}
+
+/**
+ * Cuts a node off until it next starts, because the machine under it is lost. No operating system is left to reset its
+ * connections or to refuse new ones, so callers must time out.
+ */
+export function loseMachine({ network }: LifecyclePort, node: Node): void {
+  if (node.silence !== undefined) return;
+  const { id } = node;
+  node.silence = { action: 'drop', blocks: (from, to) => from === id || to === id, affected: 0, held: [] };
+  network.rules.push(node.silence);
 }
 
 /** Pauses a node, as SIGSTOP does: it handles nothing, and its resources stop serving jobs. */
