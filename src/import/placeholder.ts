@@ -41,7 +41,10 @@ export function addConsumerPlaceholder(draft: Draft, name: string, partitions: n
     keys: 'uniform(10000)',
     history: false,
   });
-  draft.guess(['nodes', name, 'params', 'operations'], 'The files hold no traces, so the work is a placeholder.');
+  draft.guess(
+    ['nodes', name, 'params', 'operations'],
+    'The files hold no traces, so the work is a placeholder.',
+  );
   draft.guess(['clients', `${name}-producers`, 'arrivals'], 'The files hold no rate.');
 }
 

@@ -396,7 +396,10 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
     runtime: {
       ...section(runtimeFields, {
         memory: { ...section(memoryUseFields), description: 'How much memory the process uses.' },
-        gc: { ...section(gcFields), description: 'Garbage collection. The live heap is what `memory` states.' },
+        gc: {
+          ...section(gcFields),
+          description: 'Garbage collection. The live heap is what `memory` states.',
+        },
       }),
       description: 'How the process of each node uses its CPU and memory.',
     },

@@ -37,7 +37,10 @@ export function trackFamilyNotes(scenario: Scenario): FamilyNotes {
     },
     notes(rows = []) {
       const found = { rows, series: [...series.values()], crashed, prepared, collected };
-      return [...scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found))), ...gcWarnings(scenario).map((text) => ({ text }))];
+      return [
+        ...scenario.families.flatMap(({ notes }) => notes.flatMap((write) => write(scenario, found))),
+        ...gcWarnings(scenario).map((text) => ({ text })),
+      ];
     },
   };
 }

@@ -6,14 +6,15 @@ import { hasPrograms } from './simulate/programs.js';
 
 /**
  * Whether the report shows the system view. This requires node groups that call each other, or else clients of
- * queues under faults, load peaks or call policies. The standard metrics fully describe a single queue,
+ * queues under faults, garbage collection, load peaks or call policies. The standard metrics fully describe a single queue,
  * and a replicated store exchanges messages rather than calls. Spans cannot follow a request through a program.
  */
 export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
   if (hasPrograms({ nodes, clients })) return false;
   const isConnected = nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));
   const hasQueues = nodes.some(({ model }) => models.get(model)?.resources !== undefined);
-  return isConnected || (clients.length > 0 && hasQueues && (faults.length > 0 || !clients.every(isPlain)));
+  const isDisturbed = faults.length > 0 || nodes.some(({ runtime }) => runtime?.gc !== undefined);
+  return isConnected || (clients.length > 0 && hasQueues && (isDisturbed || !clients.every(isPlain)));
 }
 
 const namesGroups = (value: ParamSetting): boolean =>

@@ -46,7 +46,11 @@ export function readGc(
     if (collector.defaultHeap === undefined)
       return report('heap', 'a heap limit such as 256Mi', `the default heap of ${like} was not measured`);
     if (memoryLimit === undefined)
-      return report('heap', 'a heap limit such as 256Mi', 'set it, or resources.limits.memory for its default');
+      return report(
+        'heap',
+        'a heap limit such as 256Mi',
+        'set it, or resources.limits.memory for its default',
+      );
   } else if (heap < HEAP_MIN)
     return report('heap', 'at least 8Mi', 'a number without a unit is in bytes; write it as in 256Mi');
   else if (isExhausted({ collector, limit: heap }, memory.base))

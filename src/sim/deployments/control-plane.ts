@@ -15,7 +15,7 @@ import type { Address, NameQuery, Place } from '../../model/places.js';
 import { CORES } from '../pods/resources.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
-import { type Group, type Node, type Responses, isUpOrCollecting } from '../world/node.js';
+import { type Group, isUpOrCollecting, type Node, type Responses } from '../world/node.js';
 import { measuresOfPart } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import { Arrivals } from './arrivals.js';

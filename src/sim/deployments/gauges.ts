@@ -31,7 +31,9 @@ const queuesOf = ({ nodes, groups }: Port, { members: [first] }: Group): readonl
 function largestIn({ nodes }: Port, { model, members }: Group, name: string, consumers?: readonly NodeId[]) {
   const values = members.flatMap((id) => {
     const node = nodes[id]!;
-    return model!.gauges![name]!.read(isUpOrCollecting(node) ? node.state : undefined, node.ctx, consumers) ?? [];
+    return (
+      model!.gauges![name]!.read(isUpOrCollecting(node) ? node.state : undefined, node.ctx, consumers) ?? []
+    );
   });
   return values.length === 0 ? undefined : Math.max(...values);
 }

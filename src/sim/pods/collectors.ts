@@ -35,6 +35,8 @@ export interface Collector {
   readonly fixed: { readonly serial: Duration; readonly parallel: Duration };
   /** The cost of the data that survives a young collection. */
   readonly copying: number;
+  /** The cost of the live data in a young collection, which must find its references to young objects. */
+  readonly scanning: number;
   /** The CPU time of a full collection. */
   full(live: number, garbage: number): Duration;
   readonly marking?: ConcurrentMarking;
@@ -64,8 +66,9 @@ const node: Collector = {
   youngSize: (heap, old) => Math.min(13 * MIB, (heap - old) / 3),
   oldShareMax: 0.995,
   threads: () => MEASURED_PROCESSORS,
-  fixed: { serial: 0, parallel: 2.1 * MILLISECOND },
+  fixed: { serial: 0, parallel: 1.2 * MILLISECOND },
   copying: msPerMib(7),
+  scanning: msPerMib(0.006),
   full: (live) => V8_MARKING * live,
   marking: {
     // The heap may double, but it grows at most halfway to its limit.
@@ -79,6 +82,7 @@ const node: Collector = {
 
 const hotSpot = {
   outsideHeap: 45 * MIB,
+  scanning: 0,
   defaultHeap: (memory) => Math.min(memory / 2, Math.max(memory / 4, 126 * MIB)),
   // Live data costs more when it is scattered among garbage, because more of it must move.
   full: (live, garbage) => live * (msPerMib(0.75) + (msPerMib(6) * garbage) / (live + garbage)),
@@ -91,7 +95,8 @@ const g1: Collector = {
   ...hotSpot,
   name: 'jvm-g1@17',
   about: 'OpenJDK 17 with G1, its default with two or more processors. `heap` is `-Xmx`.',
-  leavesOut: 'the pause-time goal, the adaptive threshold for marking, humongous objects, evacuation failures',
+  leavesOut:
+    'the pause-time goal, the adaptive threshold for marking, humongous objects, evacuation failures',
   // G1MaxNewSizePercent is 60, G1NewSizePercent 5 and G1ReservePercent 10.
   youngSize: (heap, old) => Math.min(0.6 * heap, Math.max(0.9 * heap - old, 0.05 * heap), heap - old),
   oldShareMax: 0.95,

@@ -83,7 +83,7 @@ export class Heap {
     const { collector, limit, kept, processors } = this.spec;
     const survivors = kept * this.youngSize(live);
     this.garbage += survivors;
-    const young = collector.copying * survivors + this.reclaim(live);
+    const young = collector.copying * survivors + collector.scanning * live + this.reclaim(live);
     const isFull = live + this.garbage > collector.oldShareMax * limit;
     const work = isFull ? this.compact(live) : young;
     const pause = [

@@ -98,6 +98,8 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
 
 /** The measures that a group has because of these keys. */
 export const measuresOfPod = ({ resources, runtime }: PodSpec): MeasuresSpec => ({
-  ...(resources?.limits.cpu !== undefined && { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) }),
+  ...(resources?.limits.cpu !== undefined && {
+    [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')),
+  }),
   ...(runtime?.gc && gcMeasures),
 });

@@ -64,7 +64,14 @@ export class Jobs implements JobObserver {
 
   private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
     const { now } = this.kernel;
-    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined, throttledBefore: 0, collectedBefore: 0 };
+    this.jobs[slot] ??= {
+      waiting: 0,
+      busy: 0,
+      visit: undefined,
+      step: undefined,
+      throttledBefore: 0,
+      collectedBefore: 0,
+    };
     const job = this.jobs[slot];
     if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
     this.count(waiting - job.waiting, busy - job.busy);
@@ -120,7 +127,10 @@ export class JobsOnCpu extends Jobs {
     if (step === undefined || busy === 0 || why !== undefined) return;
     const throttled = this.throttledTime() - throttledBefore;
     const collected = this.collectedTime() - collectedBefore;
-    const worksFrom = Math.max(step.from + collected + throttled, now - Math.ceil(job.work * this.node.slowness) - 1);
+    const worksFrom = Math.max(
+      step.from + collected + throttled,
+      now - Math.ceil(job.work * this.node.slowness) - 1,
+    );
     step.hop = this.hops.work;
     if (worksFrom === step.from) return;
     step.name = this.hops.queue.hop;

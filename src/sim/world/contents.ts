@@ -11,7 +11,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId, Request } from '../../model/message.js';
 import { handlerOf } from './handlers.js';
-import { type Group, type Node, isUpOrCollecting } from './node.js';
+import { type Group, isUpOrCollecting, type Node } from './node.js';
 import type { World } from './world.js';
 
 export interface ContentsSampler {
@@ -46,7 +46,8 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
         members: members.map(({ id, series }) => {
           const node = world.nodes[id]!;
           const cut = cutOff.has(id) ? 'cut off' : undefined;
-          const out = node.mode !== 'up' && !isUpOrCollecting(node) ? node.mode : replicas.has(id) ? cut : 'no replica';
+          const out =
+            node.mode !== 'up' && !isUpOrCollecting(node) ? node.mode : replicas.has(id) ? cut : 'no replica';
           return { node: node.name, series, out, last: contentsOf(world, node) };
         }),
       };

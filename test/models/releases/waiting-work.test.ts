@@ -77,7 +77,8 @@ test.each([
 
 test('the records of a consumer count towards the minimum of a gate', () => {
   const gate = ['errors < 1%', 'requests >= 50'];
-  const last = (v2: object) => released(gated(LOG, gate, v2)).events.find(({ what }) => /passes|fails/.test(what))!.what;
+  const last = (v2: object) =>
+    released(gated(LOG, gate, v2)).events.find(({ what }) => /passes|fails/.test(what))!.what;
   expect([last({}), last({ errors: '20%' })]).toEqual(['passes', 'fails']);
 });
 

@@ -20,7 +20,12 @@ const WORK_US = 110;
 /** A cell holds one value or the range of several runs. `none` means that no such pause occurred. */
 type Cell = number | readonly [number, number] | 'none';
 type Column = keyof ReturnType<typeof replay>['cells'];
-type Row = readonly [like: string, livePercent: number, keptPercent: number, cells: Partial<Record<Column, Cell>>];
+type Row = readonly [
+  like: string,
+  livePercent: number,
+  keptPercent: number,
+  cells: Partial<Record<Column, Cell>>,
+];
 
 // biome-ignore format: a table
 const MEASURED: Readonly<Record<string, Row>> = {
@@ -92,7 +97,11 @@ clients:
     youngEveryMb: (requests * 100) / 1024 / others.length,
     residentMb: node.memory!.used() / MIB,
   };
-  return { cells, predictedUs: gcCpuPerRequest(heapSpecOf(scenario.nodes[0]!, 2)!, base, WORK_US * BATCH * 1000) / BATCH / 1000 };
+  return {
+    cells,
+    predictedUs:
+      gcCpuPerRequest(heapSpecOf(scenario.nodes[0]!, 2)!, base, WORK_US * BATCH * 1000) / BATCH / 1000,
+  };
 }
 
 function missesOf(simulated: ReturnType<typeof replay>['cells'], measured: Row[3]): Column[] {
@@ -107,7 +116,11 @@ function missesOf(simulated: ReturnType<typeof replay>['cells'], measured: Row[3
 
 test.each(Object.entries(MEASURED))('row %s is reproduced', (name, [like, live, kept, measured]) => {
   const { cells, predictedUs } = replay(like, live, kept);
-  console.log(name, JSON.stringify(cells, (_, v) => typeof v === 'number' ? +v.toPrecision(3) : v), predictedUs); // DEBUG
+  console.log(
+    name,
+    JSON.stringify(cells, (_, v) => (typeof v === 'number' ? +v.toPrecision(3) : v)),
+    predictedUs,
+  ); // DEBUG
   expect(missesOf(cells, measured)).toEqual(MISSED[name] ?? []);
   expect(missesOf({ ...cells, cpuUs: predictedUs }, { cpuUs: measured.cpuUs! })).toEqual([]);
 });

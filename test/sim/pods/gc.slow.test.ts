@@ -1,8 +1,8 @@
 /** Garbage collection in a system: its pauses, its CPU, the live heap, faults, and its settings. */
 import { describe, expect, test } from 'vitest';
+import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
-import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';
@@ -32,7 +32,12 @@ const pausesOf = (run: Run) => valuesOf(run, 'gc-pause').map((ns) => ns / MS);
 const mean = (values: readonly number[]) => values.reduce((sum, each) => sum + each, 0) / values.length;
 
 function hopsOf(settings: Settings) {
-  const { system } = simulateAndFollow(evaluated(SERVICE, settings).scenario, models, { seed: '1' }, 'system');
+  const { system } = simulateAndFollow(
+    evaluated(SERVICE, settings).scenario,
+    models,
+    { seed: '1' },
+    'system',
+  );
   return Object.fromEntries(system!.paths[0]!.hops.map(({ hop, mean_ms }) => [hop, mean_ms]));
 }
 
@@ -95,23 +100,23 @@ describe('a pause', () => {
 });
 
 describe('a fault', () => {
-  // The first collection lasts from about 2 s to 2.15 s.
+  // The first collection lasts from 2.0495 s to 2.2 s.
   const withFaults = (faults: string) => evaluated(SERVICE, { duration: '3.5s', faults: `[ ${faults} ]` });
   const longestMs = ({ evaluations }: Run) => evaluations[0]!.value! / MS;
 
   test('that pauses a collecting node outlasts the collection', () => {
-    const run = withFaults('{ at: 2.05s, for: 500ms, pause: api }');
-    expect(longestMs(run)).toBeCloseTo(551, 0);
+    const run = withFaults('{ at: 2.1s, for: 500ms, pause: api }');
+    expect(longestMs(run)).toBeCloseTo(551.5, 1);
   });
 
   test('that ends during a collection does not end its pause', () => {
-    const run = withFaults('{ at: 2.05s, for: 10ms, pause: api }');
+    const run = withFaults('{ at: 2.1s, for: 10ms, pause: api }');
     expect(run.record.faults[0]!.affected).toBe(1);
     expect(longestMs(run)).toBeCloseTo(FULL_MS + 1, 3);
   });
 
   test('that crashes a collecting node ends the collection, and the next process has an empty heap', () => {
-    const faults = '[ { at: 2.05s, for: 10ms, crash: api } ]';
+    const faults = '[ { at: 2.1s, for: 10ms, crash: api } ]';
     const run = evaluated(SERVICE, { duration: '5s', faults, expect: '[ availability(users) > 90% ]' });
     expect(pausesOf(run).map(Math.floor)).toEqual([Math.floor(FULL_MS)]);
     expect(run.evaluations[0]!.value).toBe(24 / 25);
@@ -125,7 +130,10 @@ describe('the live heap', () => {
   test('grows with a backlog, which raises the cost of collection', () => {
     const shareWith = (wait: string) => {
       const operations = `[ compute 5ms, wait ${wait} ]`;
-      const more = { 'nodes.api.runtime.memory.perRequest': '5Mi', 'nodes.api.params.operations': operations };
+      const more = {
+        'nodes.api.runtime.memory.perRequest': '5Mi',
+        'nodes.api.params.operations': operations,
+      };
       return mean(valuesOf(evaluated(SERVICE, { ...G1, ...more }), 'gc-cpu'));
     };
     expect(shareWith('1ms')).toBeLessThan(0.05);
@@ -139,7 +147,8 @@ describe('the live heap', () => {
   });
 
   test('counts against the memory limit together with its garbage', () => {
-    const limited = (memory: string) => evaluated(SERVICE, { ...G1, 'nodes.api.resources.limits.memory': memory });
+    const limited = (memory: string) =>
+      evaluated(SERVICE, { ...G1, 'nodes.api.resources.limits.memory': memory });
     expect(killsOf(limited('200Mi'))).toContain('limit');
     expect(killsOf(limited('310Mi'))).toEqual([]);
   });
@@ -159,7 +168,8 @@ describe('the settings', () => {
   });
 
   test('get a warning for a heap far above the measured one, and always an assumption', () => {
-    const scenarioWith = (heap: string) => evaluated(SERVICE, { duration: '1s', [`${GC}.heap`]: heap }).scenario;
+    const scenarioWith = (heap: string) =>
+      evaluated(SERVICE, { duration: '1s', [`${GC}.heap`]: heap }).scenario;
     expect(trackFamilyNotes(scenarioWith('8Gi')).notes()).toHaveLength(1);
     expect(trackFamilyNotes(scenarioWith('512Mi')).notes()).toEqual([]);
     expect(assumptionsOf({ scenario: scenarioWith('512Mi'), models }).at(-1)).toMatchObject({
@@ -172,7 +182,7 @@ describe('the settings', () => {
     [GC, '{ like: zgc, heap: 1Gi, allocation: 1Ki }', `${GC}.like`],
     [GC, '{ like: node@20, allocation: 1Ki }', `${GC}.heap`],
     [GC, '{ like: jvm-g1@17, allocation: 1Ki }', `${GC}.heap`],
-    [GC, '{ like: jvm-g1@17, heap: 1Gi }', GC],
+    [GC, '{ like: jvm-g1@17, heap: 1Gi }', `${GC}.allocation`],
     [`${GC}.heap`, '200Mi', `${GC}.heap`],
     [`${GC}.heap`, '256m', `${GC}.heap`],
     [`${GC}.allocation`, '0', `${GC}.allocation`],
