@@ -231,12 +231,13 @@ function costLines({ groups, currency }: EstimateResult): Line[] {
   const monthly = formatCost(currency);
   const costOf = ({ costs }: Group) => sumOf(costs, ({ perMonth }) => perMonth);
   const priced = groups.filter((group) => costOf(group) > 0).sort((a, b) => costOf(b) - costOf(a));
-  const amountOf = ({ item, amount }: Group['costs'][number]) =>
-    item.startsWith('transfer')
-      ? `${bytes(amount)} of ${item}`
-      : item === 'execution'
-        ? `${plain(amount)} s of ${item}`
-        : formatPlural(Math.round(amount), item);
+  const amountOf = ({ item, amount }: Group['costs'][number]) => {
+    if (item.startsWith('transfer')) return `${bytes(amount)} of ${item}`;
+    if (item === 'execution') return `${plain(amount)} s of ${item}`;
+    if (item === 'memory') return `${plain(amount)} GiB of ${item}`;
+    const isFraction = item === 'cores' && Math.abs(amount - Math.round(amount)) > 1e-6;
+    return isFraction ? `${plain(amount)} ${item}` : formatPlural(Math.round(amount), item);
+  };
   const itemsOf = ({ costs }: Group) =>
     costs.filter(({ perMonth }) => perMonth > 0).map((each) => `${amountOf(each)} × ${each.price}`);
   return [

@@ -17,6 +17,7 @@ export interface CostRecord {
   readonly item:
     | 'nodes'
     | 'cores'
+    | 'memory'
     | 'requests'
     | 'execution'
     | 'transfer'

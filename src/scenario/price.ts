@@ -2,11 +2,20 @@
 import type { Currency } from '../analysis/cost.js';
 import { field } from '../language/field.js';
 import { notation } from '../language/quantity-format.js';
+import { type Amounts, type PodSpec, requestsOf } from '../sim/pods/resources.js';
 import { type Money, moneyPer } from './money.js';
 
 /** The prices that `network.price` can set for all groups. */
 export const TRAFFIC_KEYS = ['betweenZones', 'betweenRegions'] as const;
-export const PRICE_KEYS = ['node', 'core', 'request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const;
+export const PRICE_KEYS = [
+  'node',
+  'core',
+  'memory',
+  'request',
+  'execution',
+  'transfer',
+  ...TRAFFIC_KEYS,
+] as const;
 
 export interface Price extends Readonly<Record<(typeof PRICE_KEYS)[number], Money | undefined>> {
   readonly currency: Currency;
@@ -44,7 +53,12 @@ export const priceFields = {
   core: price(
     'time',
     '$0.04/h',
-    'The price of each of a node’s cores, in addition to the price of the node.',
+    'The price of one core (vCPU), in addition to the price of the node. A node pays for its CPU request, or else for its `cores`.',
+  ),
+  memory: price(
+    'time',
+    '$0.0045/h',
+    'The price of one GiB of a node’s memory request, in addition to the price of the node.',
   ),
   request: price(
     'requests',
@@ -69,6 +83,15 @@ export const priceFields = {
       'The mean size of a successful response, for the prices of data and for links with a bandwidth. Other messages have 256 bytes, unless the model states their size.',
   }).optional(),
 };
+
+/** The CPU and memory for which one node pays. An amount is `undefined` if the group does not state it. */
+export function billedAmountsOf(
+  group: PodSpec & { readonly params: Readonly<Record<string, unknown>> },
+): Amounts {
+  const { cpu, memory } = requestsOf(group);
+  const { cores } = group.params;
+  return { cpu: cpu ?? (Number.isFinite(cores) ? Number(cores) : undefined), memory };
+}
 
 /** The currency of a scenario, or `undefined` if it has no prices. */
 export const currencyIn = (nodes: readonly { readonly price?: Price }[]): Currency | undefined =>

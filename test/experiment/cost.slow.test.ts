@@ -1,5 +1,6 @@
 /** Costs equal hand arithmetic, and prices never change a run. */
 import { describe, expect, test } from 'vitest';
+import { estimate } from '../../src/experiment/predict/estimate/estimate.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
@@ -45,6 +46,23 @@ describe('the cost of a month', () => {
     const costs = costsOf(system(price));
     expect(costs['cost(api)']).toBeCloseTo(expected, 6);
     expect(costs.cost).toBeCloseTo(expected + 100, 6);
+  });
+
+  test.each([
+    ['requests: { cpu: 250m, memory: 512Mi }, limits: { cpu: 1, memory: 1Gi }', 0.25, 0.5],
+    ['limits: { cpu: 1500m, memory: 3Gi }', 1.5, 3],
+    ['requests: { memory: 1Gi }', 2, 1],
+  ])('a node with %s pays for %d cores and %d GiB, in a run and in an estimate', (resources, cores, gib) => {
+    const text = system('core: $0.04/h, memory: $0.005/h').replace(
+      'count: 3',
+      `$&, resources: { ${resources} }`,
+    );
+    expect(costsOf(text)['cost(api)']).toBeCloseTo(3 * 730 * (cores * 0.04 + gib * 0.005), 6);
+    const { costs } = estimate(parsed(text), models).groups.find(({ name }) => name === 'api')!;
+    expect(costs).toMatchObject([
+      { item: 'cores', amount: expect.closeTo(3 * cores) },
+      { item: 'memory', amount: expect.closeTo(3 * gib) },
+    ]);
   });
 
   test('a group that changes size pays for its nodes while they start', () => {
@@ -114,6 +132,7 @@ test.each([
   [system('node: 1/h'), 6, 'an amount such as $0.096/h'],
   [system('node: $1/GB'), 6, 'an amount such as $0.096/h'],
   [system('node: $1/h, responseSize: 1kB'), 6, 'a price for transfer'],
+  [system('memory: $1/h'), 6, 'a memory request'],
   [system('core: $1/h').replace('cores: 2, ', ''), 6, 'a limited number of cores'],
   [
     system('').replace('nodes:', 'nodes:\n  pool: { model: scaling/machine, price: { transfer: $1/GB } }'),

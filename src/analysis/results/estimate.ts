@@ -100,7 +100,9 @@ const group = record('A node group.', {
     'The items of the bill at the mean load.',
     record('An item.', {
       item: text('What is paid for, such as nodes or requests.'),
-      amount: number('The number of nodes or cores, or the requests, seconds or bytes of a month.'),
+      amount: number(
+        'The number of nodes, cores or GiB of memory, or the requests, seconds or bytes of a month.',
+      ),
       price: text('The price, as the scenario states it.'),
       perMonth: number('The cost for 730 hours.'),
     }),

@@ -24,6 +24,7 @@ import { groupsCalledBy, groupsNamed } from '../called-groups.js';
 import { type AllFields, type ScenarioContext, TOTAL_MAX } from '../fields.js';
 import { stepsOf } from '../node-group.js';
 import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
+import { billedAmountsOf } from '../price.js';
 import type { NodeGroup } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
@@ -222,9 +223,10 @@ export function readNodes(
     const count = sketch.groups.get(entry.key)!.initialCount ?? section.values.count;
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
+    const pod = params && readPod(context, section, path, { model, params });
     const price = readPrice(context, section.node('price'), join(path, 'price'), {
       model,
-      params,
+      billed: params && billedAmountsOf({ ...pod, params }),
       currency,
       traffic,
     });
@@ -253,7 +255,7 @@ export function readNodes(
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
-      ...readPod(context, section, path, { model, params }),
+      ...pod,
       ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),

@@ -3,9 +3,9 @@ import type { Currency } from '../../analysis/cost.js';
 import type { Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
 import type { AnyModel } from '../../model/model.js';
+import type { Amounts } from '../../sim/pods/resources.js';
 import { settingsOf } from '../alternatives.js';
 import type { ScenarioContext } from '../fields.js';
-import type { NodeGroup } from '../node-group.js';
 import { PRICE_KEYS, type Price, priceFields, TRAFFIC_KEYS, trafficFields } from '../price.js';
 import { isInfrastructure } from '../resized.js';
 
@@ -31,8 +31,8 @@ const SAME_CURRENCY = 'all prices of a scenario have the same currency';
 interface Priced {
   readonly traffic: TrafficPrices;
   readonly model: AnyModel;
-  /** `undefined` after an error in the parameters. */
-  readonly params: NodeGroup['params'] | undefined;
+  /** What one node pays for, or `undefined` after an error in the parameters. */
+  readonly billed: Amounts | undefined;
   /** The currency that earlier groups use. */
   readonly currency: Currency | undefined;
 }
@@ -42,15 +42,15 @@ export function readPrice(
   context: ScenarioContext,
   given: Node | undefined,
   path: string,
-  { model, params, currency: earlier, traffic }: Priced,
+  { model, billed, currency: earlier, traffic }: Priced,
 ): Price | undefined {
   const before = earlier ?? (traffic.betweenZones ?? traffic.betweenRegions)?.currency;
   const shared = model.program === undefined && !isInfrastructure(model) ? traffic : {};
   const node: Node = given ?? { kind: 'map', entries: [], offset: 0 };
   const read = readFields(context, node, path, priceFields, node.offset);
-  const { node: ofNode, core, request, execution, transfer, responseSize } = read.values;
+  const { node: ofNode, core, memory, request, execution, transfer, responseSize } = read.values;
   const { betweenZones = shared.betweenZones, betweenRegions = shared.betweenRegions } = read.values;
-  const prices = { node: ofNode, core, request, execution, transfer, betweenZones, betweenRegions };
+  const prices = { node: ofNode, core, memory, request, execution, transfer, betweenZones, betweenRegions };
   const report = (key: keyof typeof priceFields, expected: string, hint: string) => {
     if (read.values[key] === undefined) return;
     const at = read.node(key)!;
@@ -61,14 +61,14 @@ export function readPrice(
   const currency = before ?? Object.values(prices).find((each) => each !== undefined)?.currency;
   for (const key of PRICE_KEYS)
     if (read.values[key]?.currency !== currency) report(key, `an amount in ${currency}`, SAME_CURRENCY);
-  if (params !== undefined && !Number.isFinite(params.cores))
+  if (billed !== undefined && billed.cpu === undefined)
     never(
       'core',
-      'a limited number of cores',
-      'cores' in params
-        ? 'set cores under params'
-        : `${model.name} has no parameter cores; use the price node`,
+      'a CPU request or a limited number of cores',
+      `add resources: { requests: { cpu: 500m } }, or ${'cores' in model.params ? 'set cores under params' : 'use the price node'}`,
     );
+  if (billed !== undefined && billed.memory === undefined)
+    never('memory', 'a memory request', 'add resources: { requests: { memory: 512Mi } }');
   if (model.program !== undefined)
     for (const key of ['request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const)
       never(key, 'a group that runs a model', 'the traffic of programs is not metered; use the price node');

@@ -109,7 +109,7 @@ function cacheOf(
 function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult['groups'][number]['costs'] {
   return itemsOf(group, nodes, usage).map(({ item, perMonth }) => {
     const { text, each } = group.price![PRICES[item]]!;
-    const months = item === 'nodes' || item === 'cores' ? SECONDS_PER_MONTH : 1;
+    const months = item === 'nodes' || item === 'cores' || item === 'memory' ? SECONDS_PER_MONTH : 1;
     return { item, price: text, amount: each === 0 ? 0 : perMonth / each / months, perMonth };
   });
 }
@@ -117,6 +117,7 @@ function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult[
 const PRICES = {
   nodes: 'node',
   cores: 'core',
+  memory: 'memory',
   requests: 'request',
   execution: 'execution',
   transfer: 'transfer',

@@ -4,7 +4,7 @@ import { resultOf } from '../../../analysis/observed.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Money } from '../../../scenario/money.js';
-import { currencyIn } from '../../../scenario/price.js';
+import { billedAmountsOf, currencyIn } from '../../../scenario/price.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Wanted } from '../../../sim/world/family-observers.js';
 import { type Usage, usageObserver } from '../../../sim/world/usage.js';
@@ -50,24 +50,23 @@ export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): 
   };
 }
 
-/** The costs that are known without a run: the prices of nodes and cores in groups of a fixed size. */
+/** The costs that are known without a run: the prices of nodes, cores and memory in groups of a fixed size. */
 export const fixedCostsOf = ({ nodes }: Scenario): readonly CostRecord[] =>
   nodes.flatMap((group) => (group.lifecycle === undefined ? itemsOf(group, group.count) : []));
 
+const GIB = 1024 * 1024 * 1024;
 const UNUSED: Usage = { requests: 0, execution: 0, bytes: 0, betweenZones: 0, betweenRegions: 0 };
 
 /** `size` is the mean number of nodes, and `usage` was measured over `seconds`. */
-export function itemsOf(
-  { name: group, price, params }: NodeGroup,
-  size: number,
-  usage = UNUSED,
-  seconds = 1,
-) {
+export function itemsOf(stated: NodeGroup, size: number, usage = UNUSED, seconds = 1) {
+  const { name: group, price } = stated;
+  const { cpu = 0, memory = 0 } = billedAmountsOf(stated);
   const item = (item: CostRecord['item'], money: Money | undefined, perSecond: number): CostRecord[] =>
     money === undefined ? [] : [{ group, item, perMonth: money.each * perSecond * SECONDS_PER_MONTH }];
   return [
     ...item('nodes', price?.node, size),
-    ...item('cores', price?.core, size * Number(params.cores)),
+    ...item('cores', price?.core, size * cpu),
+    ...item('memory', price?.memory, (size * memory) / GIB),
     ...item('requests', price?.request, usage.requests / seconds),
     ...item('execution', price?.execution, usage.execution / SECOND / seconds),
     ...item('transfer', price?.transfer, usage.bytes / seconds),
