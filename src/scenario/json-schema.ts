@@ -31,6 +31,7 @@ import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
+import { memoryUseFields } from '../sim/pods/memory-use.js';
 import { amountFields, resourcesFields, runtimeFields } from '../sim/pods/resources.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, keywordsOf } from './family.js';
@@ -177,8 +178,18 @@ function sectionsOf(
     unknown: {
       type: 'array',
       description:
-        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands run, size and limit warn that their answer ignores it.',
-      items: { type: 'string' },
+        'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item { setting, guess, reason } records a guessed value instead. The commands print its reason for as long as the setting has that value.',
+      items: {
+        anyOf: [
+          { type: 'string' },
+          {
+            type: 'object',
+            properties: { setting: { type: 'string' }, guess: {}, reason: { type: 'string' } },
+            required: ['setting', 'reason'],
+            additionalProperties: false,
+          },
+        ],
+      },
     },
     report: {
       type: 'array',
@@ -382,7 +393,9 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[], placement: Sc
       description: 'The CPU and memory of each node, as in Kubernetes.',
     },
     runtime: {
-      ...section(runtimeFields),
+      ...section(runtimeFields, {
+        memory: { ...section(memoryUseFields), description: 'How much memory the process uses.' },
+      }),
       description: 'How the process of each node uses its CPU and memory.',
     },
     lifecycle: {

@@ -185,9 +185,15 @@ export class World implements WorldCore {
   }
 
   private boot(): void {
+    const first = this.booted;
+    if (first === this.nodes.length) return;
     while (this.booted < this.nodes.length) {
       const node = this.nodes[this.booted++]!;
       if (node.group.model !== undefined && node.exists) start(this, node, node.group.prepared?.(node.id));
+    }
+    for (const { members, monitor } of this.groups.values()) {
+      const node = this.nodes[members[0]!];
+      if (node !== undefined && node.id >= first) this.asNode(node, () => monitor?.began?.(node.ctx));
     }
   }
 
@@ -250,6 +256,8 @@ export class World implements WorldCore {
   private intercept(node: Node, from: NodeId, message: Message): void {
     if (this.programs?.receive(message) === true) return;
     this.spans?.requests.held(node, message);
+    // The operating system accepts a request even while the process is paused.
+    if (message.kind === 'request') this.callers.calls.setAtCallee(message as Request, true);
     if (message.kind === HANDSHAKE) this.callers.receive(node, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
