@@ -24,6 +24,7 @@ import type { Promotion } from '../calls/primary.js';
 import type { Site } from '../places/regions.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
+import type { Rule } from './network.js';
 import type { NodeTimers } from './node-timers.js';
 import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
@@ -101,6 +102,8 @@ export interface Node {
   mode: Mode;
   /** The number of active `outage` faults that include it. */
   outages: number;
+  /** The rule that drops its messages after the machine under it was lost. */
+  silence: Rule | undefined;
   /** False while no instance runs on the node, in a group that changes size. */
   exists: boolean;
   /** Whether callers send requests to the node. This flag follows the node's readiness after a delay. */
@@ -118,6 +121,8 @@ export interface Node {
   readonly disk: NodeDisk;
   /** Set if its CPU is limited or shared. */
   cpu: NodeCpu | undefined;
+  /** Set if the scenario states how much memory it uses. */
+  memory: NodeMemory | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -181,6 +186,21 @@ export interface NodeCpu {
   changed(): void;
   /** The process has ended or started. */
   restart(): void;
+}
+
+/** The memory of a node's process, in bytes. Implemented in `sim/pods/memory.ts`. */
+export interface NodeMemory {
+  /** The base, the memory of the work that the node holds, and what has leaked. It is 0 while the node is down. */
+  live(): number;
+  /** The live bytes and the overhead, which together count against the limit. */
+  used(): number;
+  /**
+   * Sets the memory that the process holds beyond its live bytes, such as garbage. A new process begins with none. If the
+   * sum exceeds the limit, the process is killed in a later event at the same instant.
+   */
+  setOverhead(bytes: number): void;
+  /** Ends the process in the same way, because its heap is full. */
+  exhaust(): void;
 }
 
 /** What a CPU tells the jobs that run on it. */
