@@ -76,7 +76,7 @@ function nextSize(
   const rules = { ...plan, min: Math.max(Number(plan.isKubernetes), minAt(now, plan.min, params)) };
   if (plan.isKubernetes && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
-  const requestOf = ({ kind, group }: Signal) => (kind === 'cpu' ? cpuRequest(group, params, control) : 1);
+  const requestOf = ({ kind, group }: Signal) => (kind === 'cpu' ? cpuRequest(group, control) : 1);
   if (params.adjustments !== undefined) {
     const { value } = samples[0]!;
     const isDue = value !== undefined && now - state.steppedAt >= params.cooldown;
@@ -109,7 +109,8 @@ function nextSize(
       : sample.value === undefined
         ? undefined
         : { kind: target.isPerNode ? 'average' : 'value', value: sample.value * scale };
-    const size = reading && recommend(reading, goal, counts, signal.kind === 'guests' ? 0 : params.tolerance);
+    const size =
+      reading && recommend(reading, goal, counts, signal.kind === 'machines' ? 0 : params.tolerance);
     // KEDA asks for no more consumers than there are partitions, because the others would be idle.
     return size && params.like === KEDA ? Math.min(size, sample.partitions ?? size) : size;
   };
@@ -152,10 +153,10 @@ const inMillicores = (cores: number): number => Math.ceil(1000 * cores - 1e-6) /
 const meanOf = ({ byNode }: Sample): number | undefined =>
   byNode.size === 0 ? undefined : [...byNode.values()].reduce((sum, value) => sum + value, 0) / byNode.size;
 
-/** Returns the CPU request of one node, in cores. */
-function cpuRequest(group: string, params: Params, control: ControlPlane): number {
+/** Returns the CPU request of one node, in cores. Without one, it is all cores, or one if they are unlimited. */
+function cpuRequest(group: string, control: ControlPlane): number {
   const cores = control.usage(control.nodesOf(group)[0]!, 'cores')?.servers ?? Infinity;
-  return params.cpuRequest || (cores === Infinity ? 1 : cores);
+  return control.resourceRequests(group).cpu ?? (cores === Infinity ? 1 : cores);
 }
 
 /** Returns the minimum size that the most recent schedule entry has set. */
@@ -211,7 +212,7 @@ export const autoscaler: Model<Autoscaler> = {
     const control = ctx.controlPlane();
     const [first] = ctx.params.group;
     const group = ctx.params.spec?.group ?? ctx.groupName(first!);
-    const plan = planOf(ctx.params, group, control.capacityOf(group));
+    const plan = planOf(ctx.params, group, control.deployment(group)!.allocatable !== undefined);
     const state: State = {
       plan,
       memory: emptyMemory(),

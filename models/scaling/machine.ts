@@ -1,20 +1,57 @@
 /** A machine on which the nodes of other groups run. The core places them; see `lifecycle.machines`. */
-import { count, defineModel, hostsNodes, scalable, withChanges } from '../../src/model/index.js';
+import {
+  change,
+  count,
+  defineModel,
+  hostsNodes,
+  type ParamsOf,
+  scalable,
+  structured,
+  withChanges,
+} from '../../src/model/index.js';
+
+const MEBIBYTE = 1024 * 1024;
+
+const params = withChanges(
+  {
+    cpu: structured(
+      'The allocatable CPU of a machine, such as `4` or `3920m`. The CPU requests of its nodes must fit into it, and the nodes compete for it. The default is unlimited',
+      (given) => given.quantity('cpu'),
+      'cores or millicores',
+    ),
+    memory: structured(
+      'The allocatable memory of a machine, such as `15Gi`. The memory requests of its nodes must fit into it. The default is unlimited',
+      (given) => {
+        const bytes = given.quantity('memory');
+        return bytes >= MEBIBYTE ? bytes : given.fail('at least 1Mi', 'a number without a unit is in bytes');
+      },
+      'amount of memory',
+    ),
+    maxPods: count(110, 'The largest number of nodes on one machine, whatever they request', {
+      min: 1,
+      max: 1000,
+    }),
+  },
+  { cpu: change.hardware('CPU'), memory: { ...change.more('overload'), role: 'hardware' } },
+);
 
 export const machine = defineModel({
   name: 'scaling/machine',
   about:
-    'A pool of machines on which the nodes of other groups run. The pool can run out, and an autoscaler can grow it.',
-  source: 'the manuals of the Kubernetes scheduler and cluster autoscaler',
+    'A pool of machines on which the nodes of other groups run. Nodes are placed by their requests, and compete for the cores. The pool can run out, and an autoscaler can grow it.',
+  source: 'the manuals of the Kubernetes scheduler and cluster autoscaler, which were not measured',
   leavesOut:
-    'nodes of different sizes, contention between the nodes on a machine, the time that Kubernetes takes to notice a lost machine (add a scaling/node-controller for that)',
+    'priorities and preemption, affinities, evictions when the memory of a machine runs out, contention for caches, disks and the network, the time that Kubernetes takes to notice a lost machine (add a scaling/node-controller for that)',
   operations: {},
-  params: withChanges(
-    { nodesPerMachine: count(8, 'The number of nodes that fit on one machine', { min: 1, max: 1000 }) },
-    { nodesPerMachine: [] },
-  ),
+  params,
   callees: [],
-  traits: [scalable(true), hostsNodes(({ nodesPerMachine }) => nodesPerMachine as number)],
+  traits: [
+    scalable(true),
+    hostsNodes((given) => {
+      const { cpu = Infinity, memory = Infinity, maxPods } = given as ParamsOf<typeof params>;
+      return { cpu, memory, pods: maxPods };
+    }),
+  ],
   init: () => null,
   on: { request: (_state, request, ctx) => ctx.fail(request, 'a machine serves no requests') },
 });

@@ -16,11 +16,12 @@ nodes:
   api:
     model: service
     count: 2
+    resources: { requests: { cpu: 1 } }
     lifecycle: { start: 30s }
     params: { operations: [ "compute uniform(50ms, 150ms)" ] }
   hpa:
     model: scaling/autoscaler
-    params: { like: kubernetes@1.34, group: api, min: 2, max: 60, target: 50%, cpuRequest: 100% }
+    params: { like: kubernetes@1.34, group: api, min: 2, max: 60, target: 50% }
 clients:
   users:
     target: api

@@ -123,6 +123,9 @@ export const RENAMES: readonly Rename[] = [
     retryAfter: 'retryAfterHeader',
   }),
 
+  // Scaling
+  ...params('scaling/machine', { nodesPerMachine: 'maxPods' }),
+
   // Caching
   ...params(CACHES, {
     store: 'upstream',

@@ -15,6 +15,7 @@ import {
   type Workload,
   workloadsOf,
 } from './manifests/read.js';
+import { resourcesOf } from './manifests/resources.js';
 import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
 import { strategyOf } from './manifests/strategy.js';
 import { addConsumerPlaceholder, addPlaceholder, hasTraces } from './placeholder.js';
@@ -26,7 +27,6 @@ type Scaler = Autoscaler | ScaledObject;
 /** A workload with the group that it matches. */
 interface Match {
   readonly workload: Workload;
-  readonly containers: readonly Container[];
   /** The container that has the workload's name, or else the first container. */
   readonly main: Container;
   readonly group: string;
@@ -64,7 +64,8 @@ export function applyManifests(draft: Draft, found: Found): void {
     const containers = workload.spec?.template?.spec?.containers ?? [];
     const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
     const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
-    const match = { workload, containers, main, group, draft, guess, warn };
+    const match = { workload, main, group, draft, guess, warn };
+    setResources(match);
     const scaler = scalerOf(workload);
     scalers.delete(scaler!);
     const isScaled = isScaledObject(scaler)
@@ -180,10 +181,7 @@ function namesOf({ metadata, spec }: Workload): string[] {
   );
 }
 
-/** Reads `500m` or `2`. Returns 0 if there is no such quantity. */
-const coresOf = (cpu: string | number = 0): number => Number(String(cpu).replace(/m$/, 'e-3')) || 0;
-
-function setSize({ workload, main, group, draft, guess }: Match, autoscaler: Autoscaler | undefined): void {
+function setSize({ workload, group, draft }: Match, autoscaler: Autoscaler | undefined): void {
   const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
   const stated = workload.spec?.replicas ?? 1;
   const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
@@ -192,32 +190,29 @@ function setSize({ workload, main, group, draft, guess }: Match, autoscaler: Aut
   const origin =
     count === stated ? `the replicas of the ${workload.kind}` : 'the nearest size that is allowed';
   draft.set(['nodes', group, 'count'], count, origin + traced);
-  const limit = coresOf(main.resources?.limits?.cpu);
-  const path = ['nodes', group, 'params', 'cores'];
-  const cores = Math.ceil(limit);
-  if (limit > 0)
-    draft.set(
-      path,
-      cores,
-      cores === limit
-        ? 'the CPU limit; a single-threaded process can use only 1'
-        : `the CPU limit of ${limit}, rounded up`,
-    );
-  else if (draft.get(path) === undefined && !draft.unknown.has(path.join('.')))
-    draft.unknown.set(path.join('.'), {
-      what: `the cores of each node of ${group}, which has no CPU limit`,
+}
+
+function setResources({ workload, group, draft, guess }: Match): void {
+  const { written, cpuLimit, guesses } = resourcesOf(workload);
+  const path = ['nodes', group, 'resources'];
+  if (written !== undefined) draft.set(path, written);
+  for (const { within, text } of guesses) guess([...path, ...within], text);
+  const cores = ['nodes', group, 'params', 'cores'];
+  // Up to one core, the limit sets the capacity however many threads the process has.
+  if (cpuLimit <= 1) draft.unknown.delete(cores.join('.'));
+  else if (draft.get(cores) === undefined && !draft.unknown.has(cores.join('.')))
+    draft.unknown.set(cores.join('.'), {
+      what:
+        cpuLimit === Infinity
+          ? `the cores of each node of ${group}, which has no CPU limit`
+          : `the cores that a node of ${group} can use; a single-threaded process can use only 1`,
       option: `--cores ${group}=N`,
     });
-  if (cores > limit)
-    guess(
-      path,
-      `has a CPU limit of ${limit}, which is rounded up to ${cores}. Throttling is not simulated, so the real CPU capacity is ${Math.round((100 * limit) / cores)} % of the simulated one.`,
-    );
 }
 
 /** `instead` holds parameters that replace the spec. */
 function addAutoscaler(
-  { containers, group, draft, guess }: Match,
+  { group, draft, guess }: Match,
   { spec = {} }: Autoscaler,
   instead?: Readonly<Record<string, Written>>,
 ): boolean {
@@ -232,30 +227,23 @@ function addAutoscaler(
       `is also scaled by metrics other than CPU, which are left out${metrics.length === 0 ? ', so the autoscaler is left out too' : ''}.`,
     );
   if (metrics.length === 0 && all.length > 0) return false;
-  // If a container has no CPU request, Kubernetes uses its CPU limit as the request.
-  const request = containers.reduce(
-    (sum, { resources }) => sum + coresOf(resources?.requests?.cpu ?? resources?.limits?.cpu),
-    0,
-  );
   draft.set(['nodes', `${group}-autoscaler`], {
     model: 'scaling/autoscaler',
-    params: {
-      cpuRequest: request > 0 ? `${Number((100 * request).toFixed(1))}%` : undefined,
-      ...(instead ?? {
-        spec: {
-          scaleTargetRef: { name: group },
-          minReplicas,
-          maxReplicas,
-          targetCPUUtilizationPercentage,
-          metrics: metrics.length > 0 ? metrics : undefined,
-          behavior,
-        },
-      }),
+    params: instead ?? {
+      spec: {
+        scaleTargetRef: { name: group },
+        minReplicas,
+        maxReplicas,
+        targetCPUUtilizationPercentage,
+        metrics: metrics.length > 0 ? metrics : undefined,
+        behavior,
+      },
     },
   });
-  if (request === 0)
+  const request = ['nodes', group, 'resources', 'requests', 'cpu'];
+  if (draft.get(request) === undefined)
     guess(
-      ['nodes', `${group}-autoscaler`, 'params', 'cpuRequest'],
+      request,
       'requests no CPU, so Kubernetes cannot compute its utilisation. The simulation assumes one core.',
     );
   return true;

@@ -30,8 +30,15 @@ export const resizes =
     ) => { group: string; min?: number; max: number; isOnDemand?: true; isRollout?: true } | undefined
   >('resizes');
 
-/** Declares that the nodes are machines, and returns how many nodes of other groups fit on each. */
-export const hostsNodes = defineTrait<(params: Params) => number>('hosts nodes');
+/** What one machine offers: CPU in cores, memory in bytes, and a number of nodes. An amount may be `Infinity`. */
+export interface Allocatable {
+  readonly cpu: number;
+  readonly memory: number;
+  readonly pods: number;
+}
+
+/** Declares that the nodes are machines, and returns what each offers to the nodes of other groups. */
+export const hostsNodes = defineTrait<(params: Params) => Allocatable>('hosts nodes');
 
 /** Sent to models with a handler for `endpoints` when `ControlPlane.isListed` has changed for a group. */
 export type EndpointsChanged = { readonly kind: 'endpoints'; readonly group: string };
@@ -66,7 +73,7 @@ export interface Instance {
   readonly startedAt: Instant;
   /** When it last became ready or unready. */
   readonly changedAt: Instant;
-  /** The CPU time that it has used up to now for starting and warming up, in core-ns. */
+  /** The CPU time that it has used up to now for starting and warming up, in core-ns, beyond what `usage` reports. */
   startupCpu(): number;
 }
 
@@ -89,8 +96,10 @@ export interface Deployment {
   route(version: string | undefined): void;
   /** Changes the version of an instance without a restart, as a new configuration does. */
   reconfigure(node: NodeId, version: string): void;
-  /** For machines: the number of instances of other groups that run on them or wait for one. */
-  guests(): number;
+  /** Set if the instances are machines. */
+  readonly allocatable: Allocatable | undefined;
+  /** For machines: how many of them the requests of the running and the pending instances of other groups need. */
+  machinesNeeded(): number;
   /**
    * For machines: declares that a controller handles their loss. The instances on a lost machine then stay listed until
    * it calls `setReachable`, and exist until it calls `evict`.
@@ -129,8 +138,8 @@ export interface ControlPlane {
   nodesOf(group: string): readonly NodeId[];
   /** Whether the group consists of clients. */
   isClients(group: string): boolean;
-  /** For a group of machines, the number of nodes that fit on each. */
-  capacityOf(group: string): number | undefined;
+  /** The CPU in cores and the memory in bytes that each node of a group requests under `resources`. */
+  resourceRequests(group: string): { readonly cpu: number | undefined; readonly memory: number | undefined };
   /** `undefined` if the group has a fixed size. */
   deployment(group: string): Deployment | undefined;
   /** Whether the node is in callers' lists of endpoints. This is always true in a group of fixed size. */

@@ -18,8 +18,11 @@ export interface Given {
   choice<const Option extends string>(options: readonly Option[]): Option;
   /** A whole number. */
   count(min?: number, max?: number): number;
-  /** A duration in ns, a rate per second, a ratio, or a size in bytes. A ratio may be up to `max`, by default 1. */
-  quantity(kind: 'duration' | 'rate' | 'ratio' | 'size', max?: number): number;
+  /**
+   * A duration in ns, a rate per second, a ratio, or a size in bytes. A ratio may be up to `max`, by default 1. `cpu` is
+   * in cores and `memory` in bytes, and both are written as in Kubernetes.
+   */
+  quantity(kind: 'duration' | 'rate' | 'ratio' | 'size' | 'cpu' | 'memory', max?: number): number;
   /** Returns a value that holds `text` instead, such as a part of this value. Errors point at the original position. */
   with(text: string): Given;
   /** If the value is a path such as `./hpa.yaml`, the content of that YAML file. Otherwise the value itself. */

@@ -1,6 +1,7 @@
 /** Finds the node groups that change size during a run. */
-import { hostsNodes, resizes } from '../model/control-plane.js';
+import { type Allocatable, hostsNodes, resizes } from '../model/control-plane.js';
 import type { AnyModel } from '../model/model.js';
+import { CORES } from '../sim/pods/resources.js';
 import type { NodeGroup } from './node-group.js';
 import { ZONES_DEFAULT } from './places/fields.js';
 import { visible } from './read/params.js';
@@ -64,6 +65,25 @@ export function slotsOf<G extends Stated>(
     ),
   );
 }
+
+/** The group of machines on which a group runs, and what each of them offers. */
+export function machinesOf(
+  { lifecycle }: NodeGroup,
+  nodes: readonly NodeGroup[],
+  models: ReadonlyMap<string, AnyModel>,
+): { readonly group: NodeGroup; readonly allocatable: Allocatable } | undefined {
+  const group = lifecycle && nodes.find(({ name }) => name === lifecycle.machines);
+  return group && { group, allocatable: hostsNodes.of(models.get(group.model))!(visible(group.params)) };
+}
+
+/** Whether the nodes of a group compete for the cores of their machines. */
+export const sharesCores = (
+  group: NodeGroup,
+  nodes: readonly NodeGroup[],
+  models: ReadonlyMap<string, AnyModel>,
+): boolean =>
+  Number.isFinite(machinesOf(group, nodes, models)?.allocatable.cpu) &&
+  models.get(group.model)!.resources?.(visible(group.params))[CORES] !== undefined;
 
 /**
  * Whether the model only hosts or resizes other groups. A resizing model that accepts any operation does not count,

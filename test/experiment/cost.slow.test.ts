@@ -58,7 +58,10 @@ describe('the cost of a month', () => {
       `$&, resources: { ${resources} }`,
     );
     expect(costsOf(text)['cost(api)']).toBeCloseTo(3 * 730 * (cores * 0.04 + gib * 0.005), 6);
-    const { costs } = estimate(parsed(text), models).groups.find(({ name }) => name === 'api')!;
+    const { costs } = estimate(parsed(text), models, {
+      utilisation: 0.7,
+      nodeAvailability: 0.999,
+    }).groups.find(({ name }) => name === 'api')!;
     expect(costs).toMatchObject([
       { item: 'cores', amount: expect.closeTo(3 * cores) },
       { item: 'memory', amount: expect.closeTo(3 * gib) },

@@ -106,17 +106,15 @@ test('manifests give a valid scenario with their settings and without their secr
   const text = imported(found);
   for (const part of [
     'count: 3',
-    'cores: 2',
-    'cpuRequest: 25%',
+    'requests: { cpu: 250m }',
+    'limits: { cpu: 1500m }',
     'maxReplicas: 9',
     'preStop: 7s',
     'minReady: 5s',
   ])
     expect(text).toContain(part);
   expect(text).not.toContain('SECRET');
-  expect(text).toMatch(
-    /params.cores\s+guess: 2\s.*75 % of the simulated.*count\s+guess: 3\s.*other than CPU/s,
-  );
+  expect(text).toMatch(/params.cores.*count\s+guess: 3\s.*other than CPU/s);
   expect(found.problems).toMatchObject([{ line: 27, reason: 'the YAML is invalid' }]);
   expect(imported(read(MANIFESTS, SUMMARY))).toContain('target: shop-api');
 });

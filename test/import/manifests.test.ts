@@ -85,6 +85,36 @@ test.each([
   expect(draft.guesses.has('nodes.worker.count')).toBe(metric === undefined);
 });
 
+const podOf = (all: readonly object[], initContainers: readonly object[] = []) =>
+  objectOf('Deployment', 'worker', {
+    template: { spec: { containers: all.map((resources) => ({ resources })), initContainers } },
+  });
+const SMALL = { requests: { cpu: '100m', memory: '64Mi' }, limits: { cpu: '200m', memory: '128Mi' } };
+
+test.each([
+  ['one container', podOf([SMALL]), SMALL, []],
+  [
+    'a container with only limits',
+    podOf([SMALL, { limits: { cpu: 0.1, memory: '1Gi' } }]),
+    { requests: { cpu: '200m', memory: '1088Mi' }, limits: { cpu: '300m', memory: '1152Mi' } },
+    ['limits.cpu', 'limits.memory'],
+  ],
+  [
+    'a sidecar without limits, and an init container',
+    podOf(
+      [SMALL],
+      [{ restartPolicy: 'Always', resources: { requests: { cpu: '50m' } } }, { resources: SMALL }],
+    ),
+    { requests: { cpu: '150m', memory: '64Mi' } },
+    ['limits.cpu', 'limits.memory'],
+  ],
+  ['an invalid amount', podOf([{ requests: { cpu: '0', memory: '512m' } }]), undefined, ['requests.memory']],
+])('the resources of a pod with %s', (_, workload, resources, guessed) => {
+  const { nodes, guesses } = read(workload);
+  expect(nodes.worker.resources).toEqual(resources);
+  expect([...guesses.keys()].flatMap((path) => path?.split('.resources.')[1] ?? [])).toEqual(guessed);
+});
+
 const pause = (duration?: string) => ({ pause: { duration } });
 
 test.each([
@@ -117,7 +147,7 @@ test.each([
 test('a Rollout with a workloadRef replaces its Deployment', () => {
   const workloadRef = { kind: 'Deployment', name: 'worker' };
   const { nodes, warnings } = read(WORKER, objectOf('Rollout', 'worker', { replicas: 5, workloadRef }));
-  expect(nodes).toMatchObject({ worker: { count: 5, params: { cores: 2 } } });
+  expect(nodes).toMatchObject({ worker: { count: 5, resources: { limits: { cpu: 2 } } } });
   expect(warnings).toBe('');
 });
 

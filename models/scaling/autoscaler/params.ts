@@ -73,11 +73,6 @@ function readAppointment(given: Given): Appointment {
   return { at: given.get('at').quantity('duration'), every, min: given.get('min').count(0, SIZE_MAX) };
 }
 
-function readCores(given: Given): number {
-  const [, millicores] = /^(\d+)m$/.exec(given.text()) ?? [];
-  return millicores === undefined ? given.quantity('ratio', RATIO_MAX) : Number(millicores) / 1000;
-}
-
 const definitions = {
   like: shared.like(
     ['none', KUBERNETES, KEDA],
@@ -94,7 +89,7 @@ const definitions = {
   ),
   max: count(10, 'The largest size', { min: 1, max: SIZE_MAX }),
   metric: structured(
-    'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `backlog(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. Machines are scaled by the number of nodes that need them',
+    'The metric to scale on, or a list of them: `cpu(G)`, `utilisation(G.RESOURCE)`, `rate(G)`, `concurrency(G)`, `queue(G)`, `backlog(G)`, `lag(G)`, `availability(G)`, a latency such as `p99(G)`, or a measure such as `mean(G.MEASURE)`. The default is the CPU of the scaled group. `cpu` is a share of `resources.requests.cpu`, or without a request of all cores of a node, or of one if they are unlimited. Machines are scaled by the requests of the nodes that need them',
     (given) => given.items().map(readSignal),
     'metric, or a list of them',
   ),
@@ -113,11 +108,6 @@ const definitions = {
     'Actions that the model takes at fixed times. These are changes of `min` at given times of the run, such as `[{ at: 7h, min: 20, every: 24h }, { at: 22h, min: 2, every: 24h }]`. Without a metric, the size is always `min`',
     (given) => given.items().map(readAppointment),
     'list of mappings',
-  ),
-  cpuRequest: structured(
-    'The CPU that a node requests, in millicores such as `500m`, or as a share of one core such as `50%`. `cpu` is measured as a share of it. The default is all cores of the node, or one core if they are unlimited',
-    readCores,
-    'millicores or share',
   ),
   decisionInterval: duration('15s', 'The time between two decisions'),
   window: shared.window('15s', 'Metrics are averaged over it. A queue length or a lag is sampled at its end'),
@@ -163,7 +153,6 @@ export const params = withChanges(definitions, {
   max: [change.more(['overload', 'latency', 'errors']), change.less('cost', { givesUp: 'headroom' })],
   target: [change.less(['overload', 'latency']), change.more('cost', { givesUp: 'headroom' })],
   cooldown: change.less('overload'),
-  cpuRequest: [change.more('cost', { givesUp: 'headroom' }), change.less('overload')],
   decisionInterval: change.less('overload'),
   pollingInterval: change.less('latency'),
   cooldownPeriod: [change.more('latency'), change.less('cost', { givesUp: 'a fast response to load' })],
@@ -194,20 +183,24 @@ export interface Plan extends Rules {
   readonly tracked: readonly Tracked[];
 }
 
-/** `capacity` is the number of nodes that fit on a machine, if the scaled group consists of machines. */
-export function planOf(p: Params, group: string, capacity: number | undefined): Plan {
+export function planOf(p: Params, group: string, isOfMachines: boolean): Plan {
   if (p.spec !== undefined)
     return { ...p.spec, isKubernetes: true, signals: p.spec.tracked.map(({ signal }) => signal) };
   const unlimited = (window: Duration) => ({ window, policies: [], select: 'Max' }) as const;
   const own: Behavior = { up: unlimited(p.scaleUpWindow), down: unlimited(p.scaleDownWindow) };
   const isKubernetes = isLikeKubernetes(p);
   const rules = { group, min: p.min, max: p.max, isKubernetes, behavior: isKubernetes ? p.behavior : own };
-  if (capacity !== undefined && p.metric === undefined) {
-    const signal: Signal = { text: `the nodes on ${group}`, kind: 'guests', group, unit: 'count' };
+  if (isOfMachines && p.metric === undefined) {
+    const signal: Signal = {
+      text: `the machines that the nodes on ${group} need`,
+      kind: 'machines',
+      group,
+      unit: 'count',
+    };
     return {
       ...rules,
       signals: [signal],
-      tracked: [{ signal, target: { value: capacity, unit: 'count', isPerNode: true } }],
+      tracked: [{ signal, target: { value: 1, unit: 'count', isPerNode: true } }],
     };
   }
   const cpu: Signal = { text: `cpu(${group})`, kind: 'cpu', group, part: 'cores', unit: 'ratio' };
@@ -271,7 +264,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
 function checkTargets(p: Params, scaled: NamedGroup) {
   const isKubernetes = isLikeKubernetes(p);
   const isOfMachines = hostsNodes.of(scaled.model) !== undefined && p.metric === undefined;
-  const { signals } = planOf(p, scaled.name, isOfMachines ? 1 : undefined);
+  const { signals } = planOf(p, scaled.name, isOfMachines);
   const thresholds = p.target ?? p.adjustments?.map(({ threshold }) => threshold) ?? [];
   const wrong = thresholds.findIndex(
     ({ unit }, i) => unit !== (signals[p.adjustments ? 0 : i]?.unit ?? unit),

@@ -91,7 +91,7 @@ function ofGroup(
 ): number | undefined {
   const { kind, group, part, statistic = 'mean' } = signal;
   if (kind === 'queue') return control.queueLength(group, part);
-  if (kind === 'guests') return control.deployment(group)!.guests();
+  if (kind === 'machines') return control.deployment(group)!.machinesNeeded();
   if (kind === 'rate') return sumOf(ofNodes) + (events.length * SECOND) / length;
   if (kind === 'concurrency') return sumOf(ofNodes);
   if (kind === 'cpu' || kind === 'utilisation') return meanOf(ofNodes);

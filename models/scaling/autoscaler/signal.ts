@@ -15,7 +15,7 @@ export interface Signal {
     | 'concurrency'
     | 'queue'
     | 'gauge'
-    | 'guests'
+    | 'machines'
     | 'availability'
     | 'latency'
     | 'measure';
@@ -136,7 +136,7 @@ export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
 
 /** Whether the metric can have a value while the scaled group has no nodes. A gauge is read where the work waits. */
 export const outlastsNodes = ({ kind, group }: Signal, scaled: string): boolean =>
-  group !== scaled || kind === 'guests' || kind === 'gauge';
+  group !== scaled || kind === 'machines' || kind === 'gauge';
 
 /**
  * Whether the metric has a value for each node of the scaled group. The autoscaler then uses the mean of these values.

@@ -70,18 +70,18 @@ ${api('provision: 1min, start: 30s')}`,
     names: ['cluster-autoscaler', 'karpenter'],
     model: 'scaling/machine',
     about: 'A pool of machines that grows when pods have no room.',
-    approximation:
-      'This product was not measured. All machines are alike, and each has room for a fixed number of pods.',
+    approximation: 'This product was not measured. All machines of a pool are alike.',
     snippet: `pool:
   model: scaling/machine
   lifecycle: { provision: 2min }
-  params: { nodesPerMachine: 4 }
+  params: { cpu: 4, memory: 16Gi }
 pool-scaler:
   model: scaling/autoscaler
   params: { group: pool, max: 5 }
 hpa:
   model: scaling/autoscaler
   params: { group: api, min: 2, max: 20, target: 60% }
-${api('start: 30s, machines: pool')}`,
+${api('start: 30s, machines: pool')}
+  resources: { requests: { cpu: 1, memory: 2Gi } }`,
   },
 ];

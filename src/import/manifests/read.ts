@@ -8,7 +8,7 @@ const some = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).part
 
 const quantity = z.union([z.string(), z.number()], { error: 'expected a number or a string' });
 const labels = z.record(z.string(), z.coerce.string());
-const cpu = some({ cpu: quantity });
+const amounts = some({ cpu: quantity, memory: quantity });
 const probe = some({ initialDelaySeconds: z.number() });
 const metric = some({ name: z.string(), target: z.custom<Json>() });
 
@@ -24,7 +24,8 @@ const present = z.unknown().transform(() => true);
 
 const container = some({
   name: z.string(),
-  resources: some({ limits: cpu, requests: cpu }),
+  resources: some({ limits: amounts, requests: amounts }),
+  restartPolicy: z.string(),
   readinessProbe: probe,
   startupProbe: probe,
   lifecycle: some({
@@ -69,7 +70,11 @@ const workload = some({
     }),
     template: some({
       metadata: some({ labels }),
-      spec: some({ containers: z.array(container), terminationGracePeriodSeconds: z.number() }),
+      spec: some({
+        containers: z.array(container),
+        initContainers: z.array(container),
+        terminationGracePeriodSeconds: z.number(),
+      }),
     }),
   }),
 });

@@ -7,6 +7,7 @@ import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { Family, NodeGroup } from '../scenario.js';
 import { textIn } from '../settings.js';
+import { fractionalCoresHint } from './resource-hints.js';
 
 export interface KnownModels {
   readonly models: ReadonlyMap<string, AnyModel>;
@@ -122,9 +123,10 @@ export function checkDriver(
 /** Hints for parameters of a group's model that are written next to `params` instead of inside it. */
 export function misplacedParams(group: Node, path: string, { models }: KnownModels): Record<string, string> {
   const names = Object.keys(models.get(textIn(group, 'model') ?? '')?.params ?? {});
-  return Object.fromEntries(
-    names.map((name) => [name, `${name} belongs under params, as in ${path}.params.${name}`]),
-  );
+  const hintOf = (name: string) =>
+    fractionalCoresHint(name, textIn(group, name)) ??
+    `${name} belongs under params, as in ${path}.params.${name}`;
+  return Object.fromEntries(names.map((name) => [name, hintOf(name)]));
 }
 
 /** Ignores the family prefix, a version, the case and separators, so that `traffic/Load_Balancer` is `loadbalancer`. */

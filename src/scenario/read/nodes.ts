@@ -30,10 +30,12 @@ import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
+import { checkFit } from './machines.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
+import { resourceHints } from './resource-hints.js';
 import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
@@ -85,7 +87,7 @@ export function sketchGroups(
     });
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
-    const hints = misplacedParams(entry.value, path, known);
+    const hints = { ...resourceHints(entry.value), ...misplacedParams(entry.value, path, known) };
     const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset, hints);
     const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);
@@ -252,6 +254,7 @@ export function readNodes(
       sizeMax,
       machines,
     });
+    checkFit(context, section, path, { ...pod, model, machines });
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,

@@ -39,6 +39,7 @@ import type { ParamSetting } from '../scenario.js';
 import { isCauseVaried, reportNoEffect } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 import { NO_STRUCTURE, readStructured } from './params/structured.js';
+import { fractionalCoresHint, resourceHint } from './resource-hints.js';
 
 type Setting =
   | { readonly ok: true; readonly value: ParamSetting }
@@ -70,7 +71,7 @@ export function readParams(
   let isValid = true;
   for (const entry of entries) {
     if (Object.hasOwn(spec, entry.key)) continue;
-    unknownKey(context, entry, path, known, entry.key === 'zones' ? ZONES_HINT : undefined);
+    unknownKey(context, entry, path, known, entry.key === 'zones' ? ZONES_HINT : resourceHint(entry));
     isValid = false;
   }
   const like = given.get('like')?.value;
@@ -88,7 +89,7 @@ export function readParams(
               groups,
               param: (key) => given.get(key)?.value,
             })
-          : readParam(context, param, stated, join(path, name), groups);
+          : readParam(context, param, stated, path, name, groups);
     invariant(setting !== undefined || stated !== undefined, `the default of ${model.name} ${name} is valid`);
     if (setting === undefined) isValid = false;
     else settings[name] = setting;
@@ -201,15 +202,20 @@ function readParam(
   context: ParseContext,
   spec: Exclude<ParamSpec, StructuredSpec>,
   node: Node,
-  path: string,
+  ofParams: string,
+  name: string,
   groups: Groups,
 ): ParamSetting | undefined {
+  const path = join(ofParams, name);
   if (isSection(spec)) return readSection(context, spec.kind, node, path, groups);
   const setting = settingOf(spec, plain(node), context, groups);
   if (setting.ok) return setting.value;
   const { problem } = setting;
   const shown = typeof problem.received === 'string' ? problem : { ...problem, received: received(node) };
-  context.report(node, path, shown);
+  context.report(node, path, {
+    ...shown,
+    hint: fractionalCoresHint(name, String(plain(node))) ?? shown.hint,
+  });
   return undefined;
 }
 

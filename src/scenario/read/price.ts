@@ -2,6 +2,7 @@
 import type { Currency } from '../../analysis/cost.js';
 import type { Node } from '../../language/document.js';
 import { join, readFields, received } from '../../language/section.js';
+import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Amounts } from '../../sim/pods/resources.js';
 import { settingsOf } from '../alternatives.js';
@@ -61,14 +62,19 @@ export function readPrice(
   const currency = before ?? Object.values(prices).find((each) => each !== undefined)?.currency;
   for (const key of PRICE_KEYS)
     if (read.values[key]?.currency !== currency) report(key, `an amount in ${currency}`, SAME_CURRENCY);
-  if (billed !== undefined && billed.cpu === undefined)
-    never(
-      'core',
-      'a CPU request or a limited number of cores',
-      `add resources: { requests: { cpu: 500m } }, or ${'cores' in model.params ? 'set cores under params' : 'use the price node'}`,
-    );
-  if (billed !== undefined && billed.memory === undefined)
-    never('memory', 'a memory request', 'add resources: { requests: { memory: 512Mi } }');
+  if (hostsNodes.of(model) !== undefined)
+    for (const key of ['core', 'memory'] as const)
+      never(key, 'a group that requests resources', 'machines are paid for as a whole; use the price node');
+  else if (billed !== undefined) {
+    if (billed.cpu === undefined)
+      never(
+        'core',
+        'a CPU request or a limited number of cores',
+        `add resources: { requests: { cpu: 500m } }, or ${'cores' in model.params ? 'set cores under params' : 'use the price node'}`,
+      );
+    if (billed.memory === undefined)
+      never('memory', 'a memory request', 'add resources: { requests: { memory: 512Mi } }');
+  }
   if (model.program !== undefined)
     for (const key of ['request', 'execution', 'transfer', ...TRAFFIC_KEYS] as const)
       never(key, 'a group that runs a model', 'the traffic of programs is not metered; use the price node');

@@ -5,7 +5,6 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import {
   type ControlPlane,
   FIRST_VERSION,
-  hostsNodes,
   isSuccess,
   type ResourceUsage,
   type ResponseListener,
@@ -40,7 +39,7 @@ export class Control implements ControlPlane, DeploymentPort {
     for (const { name, lifecycle } of groups) {
       const [tenant, deployment] = [deployments.get(name)!, deployments.get(lifecycle.machines ?? '')];
       if (deployment === undefined) continue;
-      tenant.machines = { deployment, capacity: this.capacityOf(lifecycle.machines!)! };
+      tenant.machines = deployment;
       deployment.tenants.push(tenant);
     }
     const all = [...deployments.values()];
@@ -127,9 +126,8 @@ export class Control implements ControlPlane, DeploymentPort {
     return this.world.groups.get(group)!.model === undefined;
   }
 
-  capacityOf(group: string): number | undefined {
-    const { model, members } = this.world.groups.get(group)!;
-    return hostsNodes.of(model)?.(this.world.nodes[members[0]!]!.ctx.params);
+  resourceRequests(group: string) {
+    return this.world.groups.get(group)!.requested;
   }
 
   deployment(group: string): GroupDeployment | undefined {

@@ -5,10 +5,17 @@
  * creation to its end, and a node without one is down. Memory therefore does not grow as instances come and go, and no
  * node of another group is affected.
  */
-import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
-import { type Deployment, FIRST_VERSION, type Phase } from '../../model/control-plane.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import {
+  type Allocatable,
+  type Deployment,
+  FIRST_VERSION,
+  hostsNodes,
+  type Phase,
+} from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
 import { REFUSED } from '../calls/engine.js';
+import { Machine } from '../pods/cpu.js';
 import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
 import {
@@ -23,8 +30,9 @@ import {
 import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
+import { machinesNeeded } from './packing.js';
 import { Pod } from './pod.js';
-import { hostIn, isLost, type Spread, schedule, surplusOf } from './scheduler.js';
+import { hostIn, isLost, type Pool, type Spread, schedule, surplusOf } from './scheduler.js';
 import { SizeRecorder } from './sizes.js';
 import { type DeployedVersion, Versions } from './versions.js';
 
@@ -41,7 +49,8 @@ const RESTART_DELAY = 10 * SECOND;
 export class GroupDeployment implements Deployment, GroupChanges {
   desired: number;
   version = FIRST_VERSION;
-  machines: { readonly deployment: GroupDeployment; readonly capacity: number } | undefined;
+  machines: GroupDeployment | undefined;
+  readonly allocatable: Allocatable | undefined;
   /** For machines, the deployments that run on them. */
   readonly tenants: GroupDeployment[] = [];
   readonly sizes: SizeRecorder;
@@ -65,6 +74,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     const { world } = port;
     this.desired = count;
     this.spread = placement;
+    this.allocatable = hostsNodes.of(group.model)?.(world.nodes[group.members[0]!]!.ctx.params);
     this.lifecycle = lifecycle;
     this.versions = new Versions(port, group, versions);
     const draw = (key: keyof typeof this.delays) =>
@@ -79,12 +89,12 @@ export class GroupDeployment implements Deployment, GroupChanges {
   /** Creates the initial instances. They start warmed up and ready, unless there is no machine for them. */
   begin(): void {
     for (const id of this.group.members.slice(0, this.desired)) {
-      const pod = new Pod(id, -Infinity, this.lifecycle, this.world.kernel);
-      const pool = this.pool();
+      const pod = this.newPod(id, -Infinity);
+      const pool = this.poolFor(pod);
       pod.site = this.nodeOf(pod).site;
       pod.host = pool && hostIn(pool, pod.site);
       if (pool !== undefined && pod.host === undefined) continue;
-      pod.host?.guests.add(pod);
+      this.moveIn(pod);
       Object.assign(pod, { phase: 'ready', isEndpoint: true, startedAt: -Infinity, readyAt: -Infinity });
       Object.assign(this.nodeOf(pod), { exists: true, isListed: true });
       this.pods.set(id, pod);
@@ -103,8 +113,9 @@ export class GroupDeployment implements Deployment, GroupChanges {
     return this.sizes.meanUp();
   }
 
-  guests(): number {
-    return this.tenants.reduce((sum, tenant) => sum + tenant.live().length, 0);
+  machinesNeeded(): number {
+    const pods = this.tenants.flatMap((tenant) => tenant.live());
+    return machinesNeeded(this.live(), pods, this.allocatable!);
   }
 
   scale(desired: number): void {
@@ -202,10 +213,9 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
   /** Creates a pod. Returns false if every usable node is occupied or is still listed by callers. */
   private create(version: string): boolean {
-    const { kernel } = this.world;
     const [free] = this.freeNodes();
     if (free === undefined) return false;
-    const pod = new Pod(free.id, kernel.now, this.lifecycle, kernel);
+    const pod = this.newPod(free.id, this.world.kernel.now);
     pod.version = version;
     const isPlaced = this.place(pod);
     if (!isPlaced && this.machines === undefined) return false;
@@ -221,22 +231,52 @@ export class GroupDeployment implements Deployment, GroupChanges {
     return nodes.filter(({ id, isListed }) => !this.pods.has(id) && !isListed);
   }
 
-  private pool() {
-    return this.machines && { ...this.machines, instances: this.machines.deployment.instances() };
+  private newPod(id: NodeId, createdAt: Instant): Pod {
+    const { cpu } = this.world.nodes[id]!;
+    const { startCpu, warmUpCpu, warmUp } = this.lifecycle;
+    // A node that has a CPU of its own does the work of its warm-up there.
+    const startup = {
+      startCpu: Math.min(startCpu, cpu?.limit ?? Infinity),
+      warmUpCpu: cpu ? 0 : warmUpCpu,
+      warmUp,
+    };
+    return new Pod(id, createdAt, this.group.requested, startup, this.world.kernel);
+  }
+
+  private poolFor(pod: Pod): Pool | undefined {
+    const { machines } = this;
+    return machines && { instances: machines.instances(), allocatable: machines.allocatable!, pod };
+  }
+
+  /** Puts a pod on the machine that it was assigned, if any. */
+  private moveIn(pod: Pod): void {
+    const { host } = pod;
+    if (host === undefined) return;
+    host.guests.add(pod);
+    const { cpu: capacity } = this.machines!.allocatable!;
+    if (capacity === Infinity) return;
+    host.cores ??= new Machine(capacity, this.world.meters.of(this.nodeOf(host), { name: 'CPU', capacity }));
+    this.nodeOf(pod).cpu?.moveTo(host.cores);
   }
 
   /** Assigns the pod a zone and a machine, which may move it to another node. Returns false if there is no room. */
   private place(pod: Pod): boolean {
     const nodes = this.group.members.map((id) => this.world.nodes[id]!);
     const placed = this.live().filter(({ host }) => host !== undefined || this.machines === undefined);
-    const found = schedule(nodes, [this.nodeOf(pod), ...this.freeNodes()], placed, this.pool(), this.spread);
+    const found = schedule(
+      nodes,
+      [this.nodeOf(pod), ...this.freeNodes()],
+      placed,
+      this.poolFor(pod),
+      this.spread,
+    );
     if (found === undefined) return false;
     if (found.node.id !== pod.node && this.pods.delete(pod.node)) {
       this.pods.set(found.node.id, pod);
       this.versions.assign(found.node, pod.version);
     }
     Object.assign(pod, { node: found.node.id, site: found.node.site, host: found.host });
-    pod.host?.guests.add(pod);
+    this.moveIn(pod);
     return true;
   }
 
@@ -288,7 +328,11 @@ export class GroupDeployment implements Deployment, GroupChanges {
     if (pod.phase !== 'unready') return;
     this.later(pod, this.delays.ready(), () => {
       if (pod.phase === 'ready' || !this.versions.canBeReady(node)) return;
-      if (pod.readyAt === Infinity) pod.readyAt = this.world.kernel.now;
+      if (pod.readyAt === Infinity) {
+        const { warmUp, warmUpCpu } = this.lifecycle;
+        pod.readyAt = this.world.kernel.now;
+        if (warmUpCpu > 0) node.cpu?.spend(warmUpCpu * warmUp, warmUpCpu);
+      }
       this.enter(pod, 'ready');
       this.warmUp(pod, 0);
       this.placeGuests();
@@ -313,7 +357,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     for (const guest of pod?.guests ?? []) loseMachine(this.world, this.nodeOf(guest));
     if (pod === undefined || pod.phase === 'terminating') return;
     pod.epoch++;
-    const host = this.machines?.deployment.isWatched && pod.host && this.nodeOf(pod.host);
+    const host = this.machines?.isWatched && pod.host && this.nodeOf(pod.host);
     // The crash of a pod is not reported if its machine is lost.
     if (host && (host.mode === 'down' || host.outages > 0)) return;
     this.enter(pod, 'unready');
@@ -327,13 +371,13 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
   /** Replaces the instances that were lost in an outage, unless they are machines or run on machines. */
   outageChanged(): void {
-    if (this.machines === undefined && this.port.capacityOf(this.group.name) === undefined)
+    if (this.machines === undefined && this.allocatable === undefined)
       for (const pod of this.live().filter((each) => isLost(this.nodeOf(each)))) {
         this.terminate(pod);
         this.end(pod);
       }
     this.scale(this.desired);
-    this.machines?.deployment.placeGuests();
+    this.machines?.placeGuests();
   }
 
   watch(): void {
@@ -402,7 +446,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     pod.host?.guests.delete(pod);
     this.pods.delete(pod.node);
     this.port.phaseChanged(node);
-    this.machines?.deployment.placeGuests();
+    this.machines?.placeGuests();
     this.port.after(0, () => this.scale(this.desired));
     this.recordSizes();
   }
@@ -410,7 +454,6 @@ export class GroupDeployment implements Deployment, GroupChanges {
 
 interface DeploymentPort {
   readonly world: World;
-  capacityOf(group: string): number | undefined;
   after(delay: Duration, run: () => void): void;
   /** Notifies the models that handle changes of an instance's phase. */
   phaseChanged(node: Node): void;

@@ -35,11 +35,11 @@ const DEFAULTS = {
 } as const;
 
 const time = (about: string) => field({ is: 'duration', about });
-const cpu = (when: string) =>
+const cpu = (when: string, effect: string) =>
   field({
     is: 'ratio',
     max: 1000,
-    about: `The CPU that a node uses ${when}, in addition to its work on requests. 100% is one core. Only autoscalers see it.`,
+    about: `The CPU that a node uses ${when}, in addition to its work on requests. 100% is one core. ${effect}`,
   });
 
 export const lifecycleFields = (outside: Outside) => {
@@ -48,7 +48,8 @@ export const lifecycleFields = (outside: Outside) => {
     machines: field({
       is: 'text',
       expected: 'the name of a group of machines',
-      about: 'The group of machines on which the nodes run. A new node is pending until a machine has room.',
+      about:
+        'The group of machines on which the nodes run. A new node is pending until a machine has room for its requests.',
     }).optional(),
     provision: byDefault(
       delay('The time until a new node begins to start, for example to pull its image.'),
@@ -72,8 +73,17 @@ export const lifecycleFields = (outside: Outside) => {
       }),
       DEFAULTS.slowdown,
     ),
-    startCpu: byDefault(cpu('while it starts'), DEFAULTS.startCpu),
-    warmUpCpu: byDefault(cpu('during the warm-up'), DEFAULTS.warmUpCpu),
+    startCpu: byDefault(
+      cpu('while it starts', 'Only autoscalers see it, up to the CPU limit.'),
+      DEFAULTS.startCpu,
+    ),
+    warmUpCpu: byDefault(
+      cpu(
+        'during the warm-up',
+        'Autoscalers see it. It competes with the requests under a CPU limit, with time slicing and on a machine with limited CPU.',
+      ),
+      DEFAULTS.warmUpCpu,
+    ),
     discovery: byDefault(
       time(
         'The time until callers, balancers and queues learn that a node has become ready, has crashed or is being removed.',

@@ -1,8 +1,10 @@
 /** One instance of a group that changes size. */
+import { sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { FIRST_VERSION, type Instance, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
-import type { FailBy, Node, SlowBy } from '../world/node.js';
+import type { Amounts } from '../pods/resources.js';
+import type { CpuHost, FailBy, Node, SlowBy } from '../world/node.js';
 import type { Lifecycle } from './lifecycle.js';
 
 export class Pod implements Instance {
@@ -20,6 +22,8 @@ export class Pod implements Instance {
   host: Pod | undefined;
   /** For a machine, the pods that run on it. */
   readonly guests = new Set<Pod>();
+  /** For a machine with limited CPU, the cores for which its pods compete. */
+  cores: CpuHost | undefined;
   site: Node['site'];
   isReachable = true;
   slowBy: SlowBy | undefined;
@@ -28,7 +32,9 @@ export class Pod implements Instance {
   constructor(
     public node: NodeId,
     readonly createdAt: Instant,
-    private readonly lifecycle: Lifecycle,
+    readonly requests: Amounts,
+    /** Only the CPU use that is not simulated as work. */
+    private readonly startup: Pick<Lifecycle, 'startCpu' | 'warmUpCpu' | 'warmUp'>,
     private readonly clock: { readonly now: Instant },
   ) {
     this.changedAt = createdAt;
@@ -36,7 +42,7 @@ export class Pod implements Instance {
 
   startupCpu(): number {
     if (this.createdAt === -Infinity) return 0;
-    const { startCpu, warmUpCpu, warmUp } = this.lifecycle;
+    const { startCpu, warmUpCpu, warmUp } = this.startup;
     const { now } = this.clock;
     const starting = Math.max(0, Math.min(now, this.readyAt) - this.startedAt);
     return startCpu * starting + warmUpCpu * Math.min(warmUp, Math.max(0, now - this.readyAt));
@@ -51,6 +57,17 @@ export const RANKS: Readonly<Record<Phase, number>> = {
   terminating: 3,
 };
 
+const requestedOf = ({ guests }: Pod, key: keyof Amounts): number =>
+  sumOf([...guests], ({ requests }) => requests[key] ?? 0);
+
+/** Orders machines by the CPU that their pods request, then by the memory, and then by the number of pods. */
+export const byLoad = (a: Pod, b: Pod): number =>
+  a.guests.size + b.guests.size === 0
+    ? 0
+    : Math.round(1000 * (requestedOf(a, 'cpu') - requestedOf(b, 'cpu'))) ||
+      requestedOf(a, 'memory') - requestedOf(b, 'memory') ||
+      a.guests.size - b.guests.size;
+
 /**
  * Orders pods for removal, as Kubernetes does when it scales down. Pods without a machine go first, then pending pods,
  * unready pods, pods on fuller machines, and pods that became ready more recently. Among machines, the emptiest goes
@@ -59,6 +76,6 @@ export const RANKS: Readonly<Record<Phase, number>> = {
 export const inOrderOfRemoval = (a: Pod, b: Pod): number =>
   RANKS[a.phase] - RANKS[b.phase] ||
   Number(a.host !== undefined) - Number(b.host !== undefined) ||
-  a.guests.size - b.guests.size ||
+  byLoad(a, b) ||
   (b.host?.guests.size ?? 0) - (a.host?.guests.size ?? 0) ||
   (a.changedAt === b.changedAt ? b.node - a.node : b.changedAt - a.changedAt);

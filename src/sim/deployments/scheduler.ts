@@ -3,13 +3,16 @@
  * zones.
  */
 import { greatest } from '../../kernel/collect.js';
+import type { Allocatable } from '../../model/control-plane.js';
 import type { Node } from '../world/node.js';
-import { inOrderOfRemoval, type Pod, RANKS } from './pod.js';
+import { leastAllocated } from './packing.js';
+import { byLoad, inOrderOfRemoval, type Pod, RANKS } from './pod.js';
 
-/** The machines on which a group runs. */
+/** The machines on which a group runs, and the pod that needs one. */
 export interface Pool {
   readonly instances: readonly Pod[];
-  readonly capacity: number;
+  readonly allocatable: Allocatable;
+  readonly pod: Pod;
 }
 
 export interface Spread {
@@ -41,13 +44,12 @@ export function schedule(
 
 export const isLost = ({ site, outages }: Node): boolean => site !== undefined && outages > 0;
 
-/** The ready machine with the fewest pods in a zone, or in a region, if one has room. */
-export function hostIn({ instances, capacity }: Pool, site: Node['site']): Pod | undefined {
-  let host: Pod | undefined;
-  for (const machine of instances)
-    if (machine.phase === 'ready' && machine.isReachable && (site === undefined || machine.site === site))
-      if (machine.guests.size < (host?.guests.size ?? capacity)) host = machine;
-  return host;
+/** The least allocated ready machine in a zone, or in a region, if one has room. */
+export function hostIn({ instances, allocatable, pod }: Pool, site: Node['site']): Pod | undefined {
+  const usable = instances.filter(
+    (each) => each.phase === 'ready' && each.isReachable && (site === undefined || each.site === site),
+  );
+  return leastAllocated(usable, pod, allocatable);
 }
 
 /**
@@ -61,7 +63,7 @@ export function surplusOf(pods: readonly Pod[], count: number, isRollout: boolea
   return Array.from({ length: count }, () => {
     const first = left[0]!;
     const peers = left.filter(
-      ({ phase, guests }) => RANKS[phase] === RANKS[first.phase] && guests.size === first.guests.size,
+      (each) => RANKS[each.phase] === RANKS[first.phase] && byLoad(each, first) === 0,
     );
     const pod = greatest(peers, ({ site }) => counts.get(site)!)!;
     counts.set(pod.site, counts.get(pod.site)! - 1);

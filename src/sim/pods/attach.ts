@@ -5,11 +5,11 @@ import { Cpu } from './cpu.js';
 import { CORES, CPU_LIMIT, type PodSpec, requestsOf, THROTTLED } from './resources.js';
 
 /** Call it before the nodes start. A node whose CPU is neither limited nor shared gets none, and costs nothing. */
-export function attachPods(world: World, group: Group, spec: PodSpec): void {
+export function attachPods(world: World, group: Group, spec: PodSpec, sharesCores: boolean): void {
   const { kernel, nodes, meters, measures } = world;
   const limit = spec.resources?.limits.cpu ?? Infinity;
   const isTimeSliced = spec.runtime?.scheduling === 'time-slicing';
-  if (limit === Infinity && !isTimeSliced) return;
+  if (limit === Infinity && !isTimeSliced && !sharesCores) return;
   const event = kernel.handler((id) => (nodes[id]!.cpu as Cpu).onTimer());
   kernel.describe(event, { describe: (id) => `the CPU of ${nodes[id]!.name} changes its speed` });
   const periodUsed = (isThrottled: boolean) => measures.note(group.name, THROTTLED, isThrottled);

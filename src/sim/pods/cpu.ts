@@ -77,12 +77,22 @@ export class Cpu implements NodeCpu {
     this.weight = settings.request ?? WEIGHT_MIN;
   }
 
+  get limit(): number {
+    return this.settings.limit;
+  }
+
   get isTimeSliced(): boolean {
     return this.settings.sharedCores < Infinity;
   }
 
-  get meter(): Meter | undefined {
-    return this.port.meter;
+  count(jobs: number): void {
+    if (jobs > 0) {
+      this.port.meter?.offered();
+      this.host?.meter?.offered();
+    } else {
+      this.port.meter?.completed();
+      this.host?.meter?.completed();
+    }
   }
 
   used(): number {
@@ -237,13 +247,20 @@ export class Machine implements CpuHost {
   private readonly active = new Set<NodeCpu>();
   private demand = 0;
 
-  constructor(private readonly cores: number) {}
+  constructor(
+    private readonly cores: number,
+    readonly meter: Meter | undefined = undefined,
+  ) {}
 
   share(cpu: NodeCpu, by: number): number {
     const wasShort = this.demand > this.cores;
     this.demand += by;
     if (by !== 0 && cpu.demand > 0) this.active.add(cpu);
     else if (by !== 0) this.active.delete(cpu);
+    // Fractions of threads leave errors of rounding in the sum.
+    if (this.active.size === 0) this.demand = 0;
+    this.meter?.inUse(Math.min(this.demand, this.cores));
+    this.meter?.queued(Math.max(0, this.demand - this.cores));
     if (this.demand <= this.cores && !wasShort) return cpu.demand;
     const all = [...this.active].sort((a, b) => a.demand / a.weight - b.demand / b.weight);
     let [cores, weights, own] = [this.cores, all.reduce((sum, { weight }) => sum + weight, 0), 0];

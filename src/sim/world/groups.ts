@@ -39,6 +39,7 @@ export interface GroupOptions {
   readonly conditions?: readonly string[];
   readonly clock?: { readonly offset: Distribution; readonly drift: Distribution };
   readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
+  readonly requested?: Group['requested'];
   readonly responseSize?: number | undefined;
   /** Call policies of its nodes, by callee. */
   readonly calls?: Readonly<Record<string, Partial<Policy>>>;
@@ -64,6 +65,7 @@ export function createGroup(
     monitor,
     checked,
     onCrash: options.disk?.onCrash ?? 'lose',
+    requested: options.requested ?? { cpu: undefined, memory: undefined },
     responseSize: options.responseSize,
     calls: options.calls ?? {},
     prepared: options.prepared,

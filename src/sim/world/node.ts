@@ -56,6 +56,8 @@ export interface Group {
   peerMessages: number;
   /** The announcements of primaries, oldest first. */
   readonly promotions: Promotion[];
+  /** The cores and the bytes of memory that each node requests. */
+  readonly requested: { readonly cpu: number | undefined; readonly memory: number | undefined };
   /** Set if the group changes size. */
   changes: GroupChanges | undefined;
   /** Set if a model observes the group's responses. */
@@ -166,15 +168,18 @@ export interface NodeCpu {
   readonly speed: number;
   readonly isThrottled: boolean;
   readonly isTimeSliced: boolean;
+  /** In cores; `Infinity` for no limit. */
+  readonly limit: number;
   /** The cores that the runnable threads could use, and their claim to them on a busy machine. */
   readonly demand: number;
   readonly weight: number;
-  readonly meter: Meter | undefined;
   jobs: CpuJobs | undefined;
   /** The CPU time since the run began, in core-ns. */
   used(): number;
   /** The time for which the node has been throttled since the run began. */
   throttledTime(): Duration;
+  /** A job has arrived (1) or left (-1), for the meters of the limit and of the machine. */
+  count(jobs: number): void;
   /** Sets the number of jobs in service, and returns their speed. */
   run(jobs: number): number;
   /** Does work that belongs to no request, on further threads. It continues in a pause, and ends with the process. */
@@ -212,6 +217,7 @@ export interface CpuJobs {
 }
 
 export interface CpuHost {
+  readonly meter: Meter | undefined;
   /** The demand of a node has changed by this many cores. Returns the cores that the node gets. */
   share(cpu: NodeCpu, by: number): number;
 }

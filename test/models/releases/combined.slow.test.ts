@@ -34,7 +34,7 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
     },
   },
   'on machines': {
-    nodes: { pool: { model: 'scaling/machine', count: 4, params: { nodesPerMachine: 2 } } },
+    nodes: { pool: { model: 'scaling/machine', count: 4, params: { maxPods: 2 } } },
     lifecycle: { machines: 'pool' },
   },
 };
@@ -71,7 +71,7 @@ test.each(cases)(
 );
 
 test('blue-green stalls if the machines have no room for a second set of nodes', () => {
-  const nodes = { pool: { model: 'scaling/machine', count: 3, params: { nodesPerMachine: 2 } } };
+  const nodes = { pool: { model: 'scaling/machine', count: 3, params: { maxPods: 2 } } };
   const params = { strategy: 'blue-green', progressDeadline: '30s' };
   const { events } = release({}, params, { nodes, lifecycle: { machines: 'pool' } });
   expect(events.map(({ what }) => what)).toEqual(['begins', 'stalls', 'is rolled back']);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { clientsOf, compared, DURATION, hpa, type Load, percent, pods } from './closed-loops.js';
 
 const onCpu = (api: object, load: Load, more: object = {}) => ({
-  nodes: { api, hpa: hpa({ target: '50%', cpuRequest: '100%', ...more }) },
+  nodes: { api: { ...api, resources: { requests: { cpu: 1 } } }, hpa: hpa({ target: '50%', ...more }) },
   clients: clientsOf('api', percent(load)),
 });
 

@@ -24,7 +24,7 @@ export const parts: Parts = [
             ...serviceOf(work, next, { threads: each }),
             lifecycle: { machines: `${name}-machines` },
           },
-          [`${name}-machines`]: { model: 'scaling/machine', params: { nodesPerMachine: 1 } },
+          [`${name}-machines`]: { model: 'scaling/machine', params: { maxPods: 1 } },
           [`${name}-scaler`]: { model: 'scaling/autoscaler', params: scaling },
         },
         latency: work + next.latency,

@@ -22,7 +22,6 @@ test.each([
   [fileOf(CPU, 'model: consensus/raft, count: 3'), 'consensus/raft', /can change size/],
   [fileOf(CPU, 'model: service, lifecycle: { machines: pool }'), 'pool', /a group of machines/],
   [fileOf('group: api, spec: { minReplicas: 5, maxReplicas: 4 }'), '4 }', /5/],
-  [fileOf(`${CPU}, cpuRequest: 250`), '250', /a percentage/],
   [fileOf('spec: absent.yaml'), 'absent.yaml', /path of a YAML file/],
   [fileOf(CPU, undefined, 'warmUp: mser-5'), 'mser-5', /changes size/],
   [fileOf(CPU, undefined, 'expect: [nodes(hpa) < 3]'), 'hpa) <', /changes size/],
@@ -51,11 +50,6 @@ test.each([
   expect(scenarioOf(fileOf(params, `model: service, count: ${count}`)).nodes[0]!.count).toBe(initial);
 });
 
-test.each(['500m', '50%'])('the CPU request %s is half a core', (request) => {
-  const { params } = scenarioOf(fileOf(`${CPU}, cpuRequest: ${request}`)).nodes[1]!;
-  expect(params.cpuRequest).toMatchObject({ value: 0.5 });
-});
-
 test('a pasted spec and a manifest in a file mean the same', () => {
   const pasted = specOf(fileOf(`spec: ${SPEC}`));
   expect(pasted).toMatchObject({
@@ -76,7 +70,7 @@ test('a printed scenario has the spec of a file, and needs that file no longer',
 test.each([
   fileOf(`spec: ${SPEC}`),
   fileOf(
-    'like: kubernetes@1.34, group: api, metric: [cpu(api), rate(api)], target: [150%, 10/s], cpuRequest: 200%, behavior: {}',
+    'like: kubernetes@1.34, group: api, metric: [cpu(api), rate(api)], target: [150%, 10/s], behavior: {}',
   ),
   fileOf(
     'group: api, adjustments: [{ above: 70%, add: 50% }], cooldown: 2min, schedule: [{ at: 1h, min: 3, every: 24h }]',
@@ -84,7 +78,7 @@ test.each([
   fileOf(
     CPU,
     'model: service, lifecycle: { machines: pool, provision: 1s, start: exponential(9s), ready: 2s, warmUp: 5s, slowdown: 2, startCpu: 150%, warmUpCpu: 20%, discovery: 0s, preStop: 1s, gracePeriod: 9s }',
-    '  pool: { model: scaling/machine }\nexpect: [nodes(api) <= 4]',
+    '  pool: { model: scaling/machine, params: { cpu: 3920m, memory: 15Gi, maxPods: 30 } }\nexpect: [nodes(api) <= 4]',
   ),
 ])('scenario %# survives printing', (text) => {
   const scenario = scenarioOf(text);

@@ -1,13 +1,14 @@
 /** The groups of a scenario as input to demand functions: their sizes, mean parameter values and steps. */
 import { mean } from '../../../language/distributions/index.js';
-import { hostsNodes } from '../../../model/control-plane.js';
 import { type Demand, demand, type Load, type Sized } from '../../../model/demand.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { OperationKinds } from '../../../model/operations.js';
 import type { Policy } from '../../../model/policy.js';
-import { resizedBy } from '../../../scenario/resized.js';
+import { machinesOf, resizedBy } from '../../../scenario/resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import { podsPerMachine } from '../../../sim/deployments/packing.js';
 import type { Placement } from '../../../sim/places/placement.js';
+import { requestsOf } from '../../../sim/pods/resources.js';
 import { type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
 import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
 import type { Step } from '../../../sim/steps/step.js';
@@ -34,11 +35,11 @@ export function membersOf(
 ): ReadonlyMap<string, Member> {
   const resized = nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
   const rangeOf = (name: string) => resized.find(({ group, isRollout }) => group === name && !isRollout);
-  const largest = ({ name, count, lifecycle }: NodeGroup): number => {
-    const machines = nodes.find((each) => each.name === lifecycle?.machines);
-    const slots = machines && hostsNodes.of(models.get(machines.model))?.(machines.params);
-    const room = machines === undefined || slots === undefined ? Infinity : slots * largest(machines);
-    return Math.max(1, Math.min(room, rangeOf(name)?.max ?? count));
+  const largest = (group: NodeGroup): number => {
+    const machines = machinesOf(group, nodes, models);
+    const room =
+      machines && podsPerMachine(machines.allocatable, requestsOf(group)) * largest(machines.group);
+    return Math.max(1, Math.min(room ?? Infinity, rangeOf(group.name)?.max ?? group.count));
   };
   return new Map(
     nodes.map((stated) => {

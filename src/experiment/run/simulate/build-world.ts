@@ -9,11 +9,13 @@ import type { NodeId } from '../../../model/message.js';
 import { conditionsOf } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import { ownMeasuresOf, versionsOf } from '../../../scenario/node-group.js';
+import { sharesCores } from '../../../scenario/resized.js';
 import type { NodeGroup, Preparation, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { type Journal, JournalledWorld } from '../../../sim/journal/world.js';
 import { topologyOf } from '../../../sim/places/regions.js';
 import { attachPods } from '../../../sim/pods/attach.js';
+import { requestsOf } from '../../../sim/pods/resources.js';
 import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
 import { partMeasures } from '../../../sim/world/part-measures.js';
@@ -87,9 +89,10 @@ export function buildWorld(
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,
+      requested: requestsOf(group),
       responseSize: group.price?.responseSize,
     });
-    attachPods(world, added, group);
+    attachPods(world, added, group, sharesCores(group, scenario.nodes, models));
   }
   for (const { name, members } of world.groups.values())
     if (!needsWholeLogs(scenario, name)) for (const id of members) world.nodes[id]!.disk.mayFree = true;

@@ -4,6 +4,7 @@ import type { Json } from '../../../kernel/json.js';
 import { type Node, readDocument } from '../../../language/document.js';
 import { unknownKeyClass } from '../../../language/keys/classes.js';
 import { expandSuffix } from '../../../language/large-number.js';
+import { readCpu, readMemory } from '../../../language/pod-quantity.js';
 import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
 import { isNull, join, type ParseContext, plain, quoted, received } from '../../../language/section.js';
 import { didYouMean, oneOf } from '../../../language/suggest.js';
@@ -123,8 +124,13 @@ class Value implements Given {
   }
 
   quantity(kind: Parameters<Given['quantity']>[0], max?: number): number {
+    if (kind === 'cpu') return this.orFail(readCpu(this.text()));
+    if (kind === 'memory') return this.orFail(readMemory(this.text()));
     if (this.node?.kind !== 'scalar') return this.fail(expectedQuantity(kind));
-    const read = parseQuantity(kind, this.node.text, { max });
+    return this.orFail(parseQuantity(kind, this.node.text, { max }));
+  }
+
+  private orFail(read: ReturnType<typeof readCpu | typeof parseQuantity>): number {
     return read.ok ? read.value : this.fail(read.problem.expected, read.problem.hint);
   }
 

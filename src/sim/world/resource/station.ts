@@ -10,7 +10,6 @@ import type { Kernel } from '../../../kernel/kernel.js';
 import { type Duration, wholeNs } from '../../../kernel/time.js';
 import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
-import type { Meter } from '../../../model/meter.js';
 import type { Resource } from '../../../model/model.js';
 import type { CpuJobs, Node, NodeCpu } from '../node.js';
 import type { JobObserver } from '../observer.js';
@@ -58,7 +57,7 @@ export class Station implements NodeResource, JobOwner {
   /** Whether the order of arrivals matters. */
   private readonly ordered: boolean;
   private order = 0;
-  private readonly cpuMeter: Meter | undefined;
+  private readonly cpu: NodeCpu | undefined;
   /** Whether the CPU is throttled. The jobs in service then count as waiting. */
   private isStalled = false;
   /** The jobs in service that the statistics know of. They lag behind `inService` while a job comes or goes. */
@@ -86,7 +85,7 @@ export class Station implements NodeResource, JobOwner {
     this.waiting =
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline, cpu);
-    this.cpuMeter = cpu?.meter;
+    this.cpu = cpu;
     if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
@@ -395,10 +394,7 @@ export class Station implements NodeResource, JobOwner {
     const present = waiting + serving;
     this.present += present;
     this.counted += serving;
-    if (this.cpuMeter !== undefined) {
-      if (present > 0) this.cpuMeter.offered();
-      else if (present < 0) this.cpuMeter.completed();
-    }
+    if (this.cpu !== undefined && present !== 0) this.cpu.count(present);
     // With more jobs in service than servers, the additional jobs do not count as busy servers.
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
     const busy = idle || this.isStalled ? 0 : serving;
