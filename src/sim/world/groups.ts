@@ -73,6 +73,7 @@ export function createGroup(
     peerMessages: 0,
     promotions: [],
     changes: undefined,
+    restarts: undefined,
     responses: undefined,
   };
 }
@@ -108,6 +109,7 @@ export function addNodes(
       requests: 0,
       plain: !hasModel,
       incarnation: 0,
+      startedAt: -0,
       state: undefined,
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),
