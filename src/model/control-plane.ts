@@ -155,7 +155,7 @@ export interface ControlPlane {
   /** A number that grows whenever the process of the node ends. */
   incarnationOf(node: NodeId): number;
   /**
-   * What the kubelet reports: the bytes of memory that the node uses and requests, and how often its processes have ended
+   * What the kubelet reports: the bytes of memory that the node uses, and how often its processes have ended
    * by themselves. `memory` is `undefined` if the node is down, or if its group has no `runtime.memory`.
    */
   statusOf(node: NodeId): {

@@ -27,7 +27,7 @@ import {
   start,
   stopFailing,
 } from '../world/lifecycle.js';
-import type { FailBy, Group, GroupChanges, Node } from '../world/node.js';
+import { type FailBy, type Group, type GroupChanges, isUpOrCollecting, type Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
 import { machinesNeeded } from './packing.js';
@@ -389,7 +389,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.pods.get(machine)!.isReachable = isReachable;
     this.eachGuest(machine, (tenant, guest) => {
       if (!isReachable && guest.phase === 'ready') tenant.enter(guest, 'unready');
-      else if (isReachable && this.nodeOf(guest).mode === 'up') tenant.awaitReadiness(guest);
+      else if (isReachable && isUpOrCollecting(this.nodeOf(guest))) tenant.awaitReadiness(guest);
     });
     this.placeGuests();
   }

@@ -80,7 +80,7 @@ export const lifecycleFields = (outside: Outside) => {
     warmUpCpu: byDefault(
       cpu(
         'during the warm-up',
-        'Autoscalers see it. It competes with the requests under a CPU limit, with time slicing and on a machine with limited CPU.',
+        'Autoscalers see it. It competes with the requests under a CPU limit, with time slicing, with garbage collection and on a machine with limited CPU.',
       ),
       DEFAULTS.warmUpCpu,
     ),
