@@ -3,6 +3,7 @@
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
+
 import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
@@ -30,10 +31,13 @@ import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
+import { checkFit } from './machines.js';
+import { sketchMemory } from './memory.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
+import { resourceHints } from './resource-hints.js';
 import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
@@ -85,7 +89,7 @@ export function sketchGroups(
     });
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
-    const hints = misplacedParams(entry.value, path, known);
+    const hints = { ...resourceHints(entry.value), ...misplacedParams(entry.value, path, known) };
     const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset, hints);
     const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);
@@ -99,6 +103,7 @@ export function sketchGroups(
         model,
       ),
       versions: versionNames(section),
+      memory: sketchMemory(section),
       operations: accepted && kinds.extend(accepted),
       target: undefined,
       object: undefined,
@@ -252,6 +257,7 @@ export function readNodes(
       sizeMax,
       machines,
     });
+    checkFit(context, section, path, { ...pod, model, machines });
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,

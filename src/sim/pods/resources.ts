@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { byDefault, field } from '../../language/field.js';
 import { printCpu, printMemory, readCpu } from '../../language/pod-quantity.js';
 import { type MeasuresSpec, overTime, share } from '../../model/params.js';
+import { type GcSettings, gcMeasures, printGc } from './gc-settings.js';
 import { type MemoryUse, memoryField, printMemoryUse } from './memory-use.js';
 
 /** CPU is in cores, and memory in bytes. */
@@ -20,6 +21,7 @@ export interface Resources {
 export interface Runtime {
   readonly scheduling: 'run-to-completion' | 'time-slicing';
   readonly memory?: MemoryUse | undefined;
+  readonly gc?: GcSettings | undefined;
 }
 
 /** The parts of a node group that this folder reads. Each is absent if the file does not state it. */
@@ -56,12 +58,15 @@ export const amountFields = {
     cpu: cpuField(
       'The CPU time that a node may use in each period of 100 ms. When it is spent, all threads wait for the next period.',
     ).optional(),
-    memory: memoryField('The memory above which a node is killed.').optional(),
+    memory: memoryField(
+      'The memory above which a node is killed and restarted. It has this effect only with `runtime.memory`.',
+    ).optional(),
   },
 };
 
 export const runtimeFields = {
   memory: z.unknown().optional(),
+  gc: z.unknown().optional(),
   scheduling: byDefault(
     field({
       is: 'name',
@@ -87,11 +92,12 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
   runtime: runtime && {
     scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined,
     memory: runtime.memory && printMemoryUse(runtime.memory),
+    gc: runtime.gc && printGc(runtime.gc),
   },
 });
 
 /** The measures that a group has because of these keys. */
-export const measuresOfPod = ({ resources }: PodSpec): MeasuresSpec =>
-  resources?.limits.cpu === undefined
-    ? {}
-    : { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) };
+export const measuresOfPod = ({ resources, runtime }: PodSpec): MeasuresSpec => ({
+  ...(resources?.limits.cpu !== undefined && { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) }),
+  ...(runtime?.gc && gcMeasures),
+});

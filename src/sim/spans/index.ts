@@ -86,7 +86,7 @@ export class Spans implements Observer {
     const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
     const parts = [this.world.kernel, this.requests, hops, gauge] as const;
     if (node.cpu === undefined || resource !== CORES) return new Jobs(...parts);
-    return new JobsOnCpu(node, ledger.group(node).throttling, ...parts);
+    return new JobsOnCpu(node, ledger.group(node), ...parts);
   }
 
   crashed(node: Node): void {
@@ -111,7 +111,8 @@ export class Spans implements Observer {
     faults,
     endedAt,
     meters,
-  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters'>): Followed {
+    pods = [],
+  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters' | 'pods'>): Followed {
     const { scenario, ledger, world, sample } = this;
     this.calls.close();
     this.requests.close();
@@ -155,7 +156,7 @@ export class Spans implements Observer {
       })),
     };
     const awaited = new Set(awaitedPaths.flatMap(({ hops }) => hops.map(({ at }) => at)));
-    const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
+    const records = { edges, groups, clients, meters, pods, awaited, step: windowStep(scenario.duration) };
     const triggers = triggersOf(scenario.clients, faults, end);
     const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end });
     const windowed = { duration: scenario.duration, step: records.step };

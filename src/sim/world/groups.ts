@@ -39,6 +39,7 @@ export interface GroupOptions {
   readonly conditions?: readonly string[];
   readonly clock?: { readonly offset: Distribution; readonly drift: Distribution };
   readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
+  readonly requested?: Group['requested'];
   readonly responseSize?: number | undefined;
   /** Call policies of its nodes, by callee. */
   readonly calls?: Readonly<Record<string, Partial<Policy>>>;
@@ -64,6 +65,7 @@ export function createGroup(
     monitor,
     checked,
     onCrash: options.disk?.onCrash ?? 'lose',
+    requested: options.requested ?? { cpu: undefined, memory: undefined },
     responseSize: options.responseSize,
     calls: options.calls ?? {},
     prepared: options.prepared,
@@ -71,6 +73,7 @@ export function createGroup(
     peerMessages: 0,
     promotions: [],
     changes: undefined,
+    restarts: undefined,
     responses: undefined,
   };
 }
@@ -106,12 +109,14 @@ export function addNodes(
       requests: 0,
       plain: !hasModel,
       incarnation: 0,
+      startedAt: -0,
       state: undefined,
       ctx,
       clock: clock(() => world.stream(`clock/${name}`)),
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
       cpu: undefined,
       memory: undefined,
+      gc: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,
@@ -120,6 +125,7 @@ export function addNodes(
       inbox: createInbox(),
       delay: undefined,
       failing: [],
+      pauses: 0,
       pausedAt: -0,
       slowBy: [],
       slowness: 1,

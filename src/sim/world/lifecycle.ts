@@ -14,6 +14,7 @@ import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy 
 import type { ProgramHooks } from './program-hooks.js';
 import { setSlowness } from './slowness.js';
 import { track } from './track.js';
+import type { Work } from './work.js';
 
 /** What the life cycle of nodes needs from the world. */
 interface LifecyclePort
@@ -35,6 +36,7 @@ interface LifecyclePort
       | 'step'
     > {
   readonly callers: Callers;
+  readonly work: Work;
   readonly connections: Connections | undefined;
   readonly programs: ProgramHooks | undefined;
 }
@@ -47,6 +49,8 @@ export function start(world: LifecyclePort, node: Node, prepared?: unknown): voi
   setMode(node, 'up');
   if (node.silence !== undefined) world.network.lift(node.silence);
   node.silence = undefined;
+  node.startedAt = now;
+  node.memory?.start();
   node.clock.restart(now);
   node.cpu?.restart();
   if (node.disk.restart() > 0)
@@ -74,10 +78,14 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   );
   setMode(node, 'down');
   node.incarnation++;
+  node.pauses = 0;
+  node.gc?.crashed();
   node.ctx.timers.cancelAll();
   node.processes?.crash();
   node.processes = undefined;
   node.held = undefined;
+  node.memory?.stop();
+  world.work.held?.crashed(node);
   world.connections?.crashed(node);
   world.programs?.crashed(node);
   world.callers.crash(node);
@@ -116,7 +124,8 @@ export function loseMachine({ network }: LifecyclePort, node: Node): void {
 
 /** Pauses a node, as SIGSTOP does: it handles nothing, and its resources stop serving jobs. */
 export function pause(world: LifecyclePort, node: Node): void {
-  invariant(node.mode === 'up', 'only a node that is up can be paused');
+  invariant(node.mode !== 'down', 'a node that is down cannot be paused');
+  if (++node.pauses > 1) return;
   setMode(node, 'paused');
   node.fullSpeed = false;
   node.pausedAt = world.kernel.now;
@@ -126,9 +135,10 @@ export function pause(world: LifecyclePort, node: Node): void {
   world.observers?.changed(node);
 }
 
-/** Resumes a node: it first handles everything that arrived meanwhile, in order. */
+/** Ends one pause. After its last one, the node first handles everything that arrived meanwhile, in order. */
 export function resume(world: LifecyclePort, node: Node): void {
   invariant(node.mode === 'paused', 'only a node that is paused can resume');
+  if (--node.pauses > 0) return;
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
   node.group.monitor?.resumed?.(node.id, world.kernel.now);

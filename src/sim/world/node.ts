@@ -4,6 +4,7 @@
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
 
+import type { Kill } from '../../analysis/results/pods.js';
 import type { Fifo } from '../../kernel/fifo.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
@@ -22,6 +23,7 @@ import type { Process } from '../../model/process.js';
 import type { Edge } from '../calls/edge.js';
 import type { Promotion } from '../calls/primary.js';
 import type { Site } from '../places/regions.js';
+import type { Leak } from '../pods/memory-use.js';
 import type { Clock } from './clock.js';
 import type { NodeDisk } from './disk.js';
 import type { Rule } from './network.js';
@@ -56,8 +58,12 @@ export interface Group {
   peerMessages: number;
   /** The announcements of primaries, oldest first. */
   readonly promotions: Promotion[];
+  /** The cores and the bytes of memory that each node requests. */
+  readonly requested: { readonly cpu: number | undefined; readonly memory: number | undefined };
   /** Set if the group changes size. */
   changes: GroupChanges | undefined;
+  /** Set if its processes can run out of memory, or crash because of a defect. */
+  restarts: GroupRestarts | undefined;
   /** Set if a model observes the group's responses. */
   responses: Responses | undefined;
 }
@@ -68,8 +74,26 @@ export interface GroupChanges {
   outageChanged(): void;
   started(node: Node): void;
   crashed(node: Node): void;
+  /** Starts the process of a node again after a back-off, unless its instance has ended by then. */
+  restart(node: Node, backOff: Duration): void;
   /** The mean number of nodes that have existed since the warm-up. */
   meanSize(): number;
+}
+
+/** Implemented in `sim/pods/restarts.ts`. */
+export interface GroupRestarts {
+  readonly hasEndpoints: boolean;
+  /** Ends the process of a node, and restarts it after a back-off. */
+  kill(
+    node: Node,
+    cause: Kill['cause'],
+    memory?: Pick<Kill, 'requests' | 'held_bytes' | 'leaked_bytes'>,
+  ): void;
+  /** Counts a process that has ended itself. `kill` includes this. */
+  count(node: Node): void;
+  countOf(node: NodeId): number;
+  /** A new instance begins on the node, and inherits no back-off. */
+  replaced(node: Node): void;
 }
 
 export interface Responses {
@@ -115,6 +139,8 @@ export interface Node {
   plain: boolean;
   /** Number of crashes, to ignore events of earlier incarnations. */
   incarnation: number;
+  /** When its present process began. */
+  startedAt: Instant;
   state: unknown;
   readonly ctx: ContextWithTimers;
   readonly clock: Clock;
@@ -123,6 +149,8 @@ export interface Node {
   cpu: NodeCpu | undefined;
   /** Set if the scenario states how much memory it uses. */
   memory: NodeMemory | undefined;
+  /** Set if it collects garbage. */
+  gc: NodeGc | undefined;
   processes: NodeProcesses | undefined;
   /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
@@ -139,6 +167,8 @@ export interface Node {
   readonly failing: FailBy[];
   /** The effects of active faults that model families define, in the order in which they began. See `ctx.fault`. */
   effects?: readonly { readonly name: string; readonly value: unknown; affected: number }[];
+  /** The pauses in effect. That of a fault and that of a garbage collection can overlap. */
+  pauses: number;
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];
@@ -166,15 +196,18 @@ export interface NodeCpu {
   readonly speed: number;
   readonly isThrottled: boolean;
   readonly isTimeSliced: boolean;
+  /** In cores; `Infinity` for no limit. */
+  readonly limit: number;
   /** The cores that the runnable threads could use, and their claim to them on a busy machine. */
   readonly demand: number;
   readonly weight: number;
-  readonly meter: Meter | undefined;
   jobs: CpuJobs | undefined;
   /** The CPU time since the run began, in core-ns. */
   used(): number;
   /** The time for which the node has been throttled since the run began. */
   throttledTime(): Duration;
+  /** A job has arrived (1) or left (-1), for the meters of the limit and of the machine. */
+  count(jobs: number): void;
   /** Sets the number of jobs in service, and returns their speed. */
   run(jobs: number): number;
   /** Does work that belongs to no request, on further threads. It continues in a pause, and ends with the process. */
@@ -195,13 +228,40 @@ export interface NodeMemory {
   /** The live bytes and the overhead, which together count against the limit. */
   used(): number;
   /**
-   * Sets the memory that the process holds beyond its live bytes, such as garbage. A new process begins with none. If the
-   * sum exceeds the limit, the process is killed in a later event at the same instant.
+   * Sets the memory that the process holds outside its heap, and the part of the heap that stays resident however little is
+   * live. A new process begins with neither. Above its limit, the process is killed in a later event at the same instant.
    */
-  setOverhead(bytes: number): void;
+  setOverhead(bytes: number, residentHeap: number): void;
   /** Ends the process in the same way, because its heap is full. */
   exhaust(): void;
+  /** The memory that is reserved for the node. */
+  readonly request: number | undefined;
+  start(): void;
+  stop(): void;
+  /** Sets the leak of the node's version, which adds to that of its group. */
+  setLeak(leak: Leak | undefined): void;
+  /** The node holds `open` more pieces of work, or fewer if it is negative, and has received this many new ones. */
+  change(open: number, received: number): void;
 }
+
+/** The garbage collector of a node's process. Implemented in `sim/pods/gc.ts`. */
+export interface NodeGc {
+  readonly isPausing: boolean;
+  /** The total length of its pauses since the run began, and the part of them in which the CPU was throttled. */
+  pausedTime(): Duration;
+  throttledTime(): Duration;
+  /** Work begins, or ends after it was served. `count` is the number of records or other items that it stands for. */
+  began(count: number): void;
+  ended(count: number): void;
+  crashed(): void;
+}
+
+/**
+ * Whether the node is up, or only waits for its garbage collector. Use it for a decision that looks at one instant, which
+ * must not take a pause of a millisecond for a failure.
+ */
+export const isUpOrCollecting = ({ mode, pauses, gc }: Node): boolean =>
+  mode === 'up' || (pauses === 1 && gc?.isPausing === true);
 
 /** What a CPU tells the jobs that run on it. */
 export interface CpuJobs {
@@ -212,6 +272,7 @@ export interface CpuJobs {
 }
 
 export interface CpuHost {
+  readonly meter: Meter | undefined;
   /** The demand of a node has changed by this many cores. Returns the cores that the node gets. */
   share(cpu: NodeCpu, by: number): number;
 }
