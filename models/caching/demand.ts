@@ -6,7 +6,7 @@ import { headersOf } from './http-head.js';
 import { hasPlainRatio } from './plain-ratio.js';
 
 type Patterns = MeansOf<typeof patternParams>;
-type Stored = Pick<Patterns, 'hitRatio' | 'capacity' | 'memory' | 'valueSize' | 'ttl' | 'eviction'>;
+type Stored = Pick<Patterns, 'hitRatio' | 'capacity' | 'memory' | 'valueSize' | 'ttl' | 'eviction' | 'start'>;
 
 interface Use {
   /** The number of separate caches that share the reads of a key. `shards` is the number of shards per cache. */
@@ -39,8 +39,8 @@ export function lookedUp(p: Stored, load: Load, use: Use, onMiss: (share: number
     unexpired(byKey, at.reads, p.ttl),
   );
   return [
-    demand.cache({ hitRatio, entries, entryBytes: p.valueSize }),
-    p.eviction !== 'lru' && demand.ignores(`the difference between ${p.eviction} and LRU`),
+    demand.cache({ hitRatio, entries, entryBytes: p.valueSize, start: p.start }),
+    p.eviction !== 'lru' && demand.ignores(`the difference between ${p.eviction} and LRU`, 'all'),
     onMiss(1 - hitRatio),
   ];
 }
@@ -75,7 +75,7 @@ export function cached(
   const removes = store && p.writePolicy === 'around' ? allBut(cachedOnes) : among(['invalidate', 'delete']);
   const use = { ...layout, reads, removes, removedCopies: p.invalidation === 'ttl' ? 0 : layout.copies };
   return [
-    p.invalidation === 'versioned-keys' && demand.ignores('the look-ups of versions'),
+    p.invalidation === 'versioned-keys' && demand.ignores('the look-ups of versions', 'all'),
     lookedUp(p, load, use, (missing) => (store ? demand.times(missing, store) : demand.answer({ missing }))),
   ];
 }

@@ -82,6 +82,7 @@ export function estimateText(
     '',
     ...(missing.length === 0 ? [] : wrap(`No data for ${missing.join(', ')}.`, width)),
     ...wrap(`Ignored: ${result.ignored.join(', ')}.`, width),
+    ...omittedLines(result, width),
     'To measure the capacity under the SLO, use foretell limit.',
   ].join('\n')}\n`;
 }
@@ -104,6 +105,22 @@ function headline({ resources: [first], load, clients }: EstimateResult, reached
       ? 'Other work saturates it even without that load.'
       : `It saturates at ${load > 0 ? rate(load * saturatesAt) : `${plain(saturatesAt)} times the load`}.`;
   return `${subject}: ${state}. ${full}${caveat}`;
+}
+
+/** Unlike the other lists, this one is never truncated. */
+function omittedLines({ omitted }: EstimateResult, width: number): readonly string[] {
+  if (omitted.length === 0) return [];
+  const nameOf = ({ kind, name }: (typeof omitted)[number]) =>
+    kind === 'cost' ? `cost of ${name}` : (name ?? 'all resources');
+  const lines = [...groupedBy(omitted, ({ reason }) => reason)].flatMap(([reason, items]) => {
+    const groups = [...groupedBy(items, ({ group }) => group)].map(
+      ([group, own]) => `${group} (${own.map(nameOf).join(', ')})`,
+    );
+    return wrap(`${groups.join(', ')}: ignores ${reason}`, width - 4).map(
+      (part, i) => `${i === 0 ? '  ' : '    '}${part}`,
+    );
+  });
+  return ['Not estimated within 10 %:', ...lines];
 }
 
 function aligned(lines: readonly Line[], width: number): readonly string[] {
@@ -231,12 +248,13 @@ function costLines({ groups, currency }: EstimateResult): Line[] {
   const monthly = formatCost(currency);
   const costOf = ({ costs }: Group) => sumOf(costs, ({ perMonth }) => perMonth);
   const priced = groups.filter((group) => costOf(group) > 0).sort((a, b) => costOf(b) - costOf(a));
-  const amountOf = ({ item, amount }: Group['costs'][number]) =>
-    item.startsWith('transfer')
-      ? `${bytes(amount)} of ${item}`
-      : item === 'execution'
-        ? `${plain(amount)} s of ${item}`
-        : formatPlural(Math.round(amount), item);
+  const amountOf = ({ item, amount }: Group['costs'][number]) => {
+    if (item.startsWith('transfer')) return `${bytes(amount)} of ${item}`;
+    if (item === 'execution') return `${plain(amount)} s of ${item}`;
+    if (item === 'memory') return `${plain(amount)} GiB of ${item}`;
+    const isFraction = item === 'cores' && Math.abs(amount - Math.round(amount)) > 1e-6;
+    return isFraction ? `${plain(amount)} ${item}` : formatPlural(Math.round(amount), item);
+  };
   const itemsOf = ({ costs }: Group) =>
     costs.filter(({ perMonth }) => perMonth > 0).map((each) => `${amountOf(each)} × ${each.price}`);
   return [

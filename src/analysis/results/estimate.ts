@@ -100,7 +100,9 @@ const group = record('A node group.', {
     'The items of the bill at the mean load.',
     record('An item.', {
       item: text('What is paid for, such as nodes or requests.'),
-      amount: number('The number of nodes or cores, or the requests, seconds or bytes of a month.'),
+      amount: number(
+        'The number of nodes, cores or GiB of memory, or the requests, seconds or bytes of a month.',
+      ),
       price: text('The price, as the scenario states it.'),
       perMonth: number('The cost for 730 hours.'),
     }),
@@ -144,6 +146,15 @@ export const estimateResult = record('Output of foretell estimate.', {
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
   availability: list('One entry for each client group.', availability),
   ignored: texts('What the estimate leaves out.'),
+  omitted: list(
+    'The resources and the items of the bill that are missing, or that may be off by more than 10 %.',
+    record('A resource or an item.', {
+      group: text('The name of the group.'),
+      kind: oneOf('Whether it is a resource or an item of the bill.', ['resource', 'cost']),
+      name: text('The name of the resource or item. Null stands for all resources of the group.').nullable(),
+      reason: text('What the estimate ignores.'),
+    }),
+  ),
 });
 
 export type EstimateResult = TypeOf<typeof estimateResult>;

@@ -8,12 +8,12 @@ import { heapSpecOf } from './heap.js';
 import { CORES, CPU_LIMIT, type PodSpec, requestsOf, THROTTLED } from './resources.js';
 
 /** Call it before the nodes start. A node whose CPU is not limited, shared or used by a collector gets none, and costs nothing. */
-export function attachPods(world: World, group: Group, spec: PodSpec): void {
+export function attachPods(world: World, group: Group, spec: PodSpec, sharesCores: boolean): void {
   attachMemory(world, group, spec);
   const { kernel, nodes, meters, measures } = world;
   const limit = spec.resources?.limits.cpu ?? Infinity;
   const isTimeSliced = spec.runtime?.scheduling === 'time-slicing';
-  if (limit === Infinity && !isTimeSliced && spec.runtime?.gc === undefined) return;
+  if (limit === Infinity && !isTimeSliced && !sharesCores && spec.runtime?.gc === undefined) return;
   const event = kernel.handler((id) => (nodes[id]!.cpu as Cpu).onTimer());
   kernel.describe(event, { describe: (id) => `the CPU of ${nodes[id]!.name} changes its speed` });
   const periodUsed = (isThrottled: boolean) => measures.note(group.name, THROTTLED, isThrottled);

@@ -59,6 +59,7 @@ export class Cpu implements NodeCpu {
   /** The cores in use. */
   private rate = 0;
   private at: Instant = 0;
+  private wakesAt: Instant = Infinity;
   private usedBefore = 0;
   private throttledBefore: Duration = 0;
   private readonly quota: number;
@@ -77,12 +78,22 @@ export class Cpu implements NodeCpu {
     this.weight = settings.request ?? WEIGHT_MIN;
   }
 
+  get limit(): number {
+    return this.settings.limit;
+  }
+
   get isTimeSliced(): boolean {
     return this.settings.sharedCores < Infinity;
   }
 
-  get meter(): Meter | undefined {
-    return this.port.meter;
+  count(jobs: number): void {
+    if (jobs > 0) {
+      this.port.meter?.offered();
+      this.host?.meter?.offered();
+    } else {
+      this.port.meter?.completed();
+      this.host?.meter?.completed();
+    }
   }
 
   used(): number {
@@ -138,11 +149,11 @@ export class Cpu implements NodeCpu {
   }
 
   onTimer(): void {
-    const { kernel, timer } = this.port;
+    this.wakesAt = Infinity;
     this.advance();
     // A job that ends just as the quota does must not wait for the next period.
     if (this.jobs?.hasFinishedJob() === true) {
-      kernel.setTimer(timer, kernel.now);
+      this.wakeBy(this.at);
       return;
     }
     const finished = this.background.filter(({ left }) => left < NO_WORK);
@@ -202,13 +213,20 @@ export class Cpu implements NodeCpu {
   }
 
   private use(cores: number): void {
-    const { kernel, timer, meter } = this.port;
+    const { meter } = this.port;
     this.rate = cores;
     this.speed = this.threads > 0 ? cores / this.threads : 1;
     if (cores > 0) this.isUnreported = true;
     meter?.inUse(cores);
     meter?.queued(this.isThrottled ? this.threads : 0);
-    kernel.setTimer(timer, this.nextChange());
+    this.wakeBy(this.nextChange());
+  }
+
+  /** Most jobs end long before the quota does, so a timer that rings too early is cheaper than moving it for each job. */
+  private wakeBy(time: Instant): void {
+    if (time >= this.wakesAt) return;
+    this.wakesAt = time;
+    this.port.kernel.setTimer(this.port.timer, time);
   }
 
   /** When the quota runs out or returns, or background work ends. */
@@ -237,13 +255,20 @@ export class Machine implements CpuHost {
   private readonly active = new Set<NodeCpu>();
   private demand = 0;
 
-  constructor(private readonly cores: number) {}
+  constructor(
+    private readonly cores: number,
+    readonly meter: Meter | undefined = undefined,
+  ) {}
 
   share(cpu: NodeCpu, by: number): number {
     const wasShort = this.demand > this.cores;
     this.demand += by;
     if (by !== 0 && cpu.demand > 0) this.active.add(cpu);
     else if (by !== 0) this.active.delete(cpu);
+    // Fractions of threads leave errors of rounding in the sum.
+    if (this.active.size === 0) this.demand = 0;
+    this.meter?.inUse(Math.min(this.demand, this.cores));
+    this.meter?.queued(Math.max(0, this.demand - this.cores));
     if (this.demand <= this.cores && !wasShort) return cpu.demand;
     const all = [...this.active].sort((a, b) => a.demand / a.weight - b.demand / b.weight);
     let [cores, weights, own] = [this.cores, all.reduce((sum, { weight }) => sum + weight, 0), 0];
