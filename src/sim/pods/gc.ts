@@ -12,7 +12,7 @@ import type { gcMeasures } from './gc-settings.js';
 import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
 
 /** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
-const CPU_PER_SAMPLE: Duration = 100 * MILLISECOND;
+const CPU_PER_SAMPLE: Duration = 10 * MILLISECOND;
 
 /** Call it before the nodes start. They need a CPU and a memory. */
 export function attachGc(world: World, group: Group, spec: HeapSpec): void {

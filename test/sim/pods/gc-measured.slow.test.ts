@@ -116,11 +116,6 @@ function missesOf(simulated: ReturnType<typeof replay>['cells'], measured: Row[3
 
 test.each(Object.entries(MEASURED))('row %s is reproduced', (name, [like, live, kept, measured]) => {
   const { cells, predictedUs } = replay(like, live, kept);
-  console.log(
-    name,
-    JSON.stringify(cells, (_, v) => (typeof v === 'number' ? +v.toPrecision(3) : v)),
-    predictedUs,
-  ); // DEBUG
   expect(missesOf(cells, measured)).toEqual(MISSED[name] ?? []);
   expect(missesOf({ ...cells, cpuUs: predictedUs }, { cpuUs: measured.cpuUs! })).toEqual([]);
 });

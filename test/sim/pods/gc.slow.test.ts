@@ -47,7 +47,7 @@ describe('a pause', () => {
     expect(mean(pausesOf(run))).toBeCloseTo(FULL_MS, 3);
     expect(run.evaluations[0]!.value! / MS).toBeCloseTo(FULL_MS + 1, 3);
     const hops = hopsOf({});
-    expect(hops['garbage collection at api']).toBeCloseTo((FULL_MS * pausesOf(run).length) / 100, 1);
+    expect(hops['garbage collection at api']).toBeCloseTo((FULL_MS * pausesOf(run).length) / 99, 3);
     expect(hops['work at api']).toBeCloseTo(1, 3);
   });
 
@@ -100,26 +100,27 @@ describe('a pause', () => {
 });
 
 describe('a fault', () => {
-  // The first collection lasts from 2.0495 s to 2.2 s.
+  // The first collection lasts from 2.2 s to 2.35 s.
   const withFaults = (faults: string) => evaluated(SERVICE, { duration: '3.5s', faults: `[ ${faults} ]` });
   const longestMs = ({ evaluations }: Run) => evaluations[0]!.value! / MS;
 
   test('that pauses a collecting node outlasts the collection', () => {
-    const run = withFaults('{ at: 2.1s, for: 500ms, pause: api }');
-    expect(longestMs(run)).toBeCloseTo(551.5, 1);
+    const run = withFaults('{ at: 2.25s, for: 500ms, pause: api }');
+    expect(longestMs(run)).toBeCloseTo(551, 3);
+    expect(run.record.faults[0]!.affected).toBe(1);
   });
 
   test('that ends during a collection does not end its pause', () => {
-    const run = withFaults('{ at: 2.1s, for: 10ms, pause: api }');
+    const run = withFaults('{ at: 2.25s, for: 10ms, pause: api }');
     expect(run.record.faults[0]!.affected).toBe(1);
     expect(longestMs(run)).toBeCloseTo(FULL_MS + 1, 3);
   });
 
   test('that crashes a collecting node ends the collection, and the next process has an empty heap', () => {
-    const faults = '[ { at: 2.1s, for: 10ms, crash: api } ]';
+    const faults = '[ { at: 2.25s, for: 10ms, crash: api } ]';
     const run = evaluated(SERVICE, { duration: '5s', faults, expect: '[ availability(users) > 90% ]' });
     expect(pausesOf(run).map(Math.floor)).toEqual([Math.floor(FULL_MS)]);
-    expect(run.evaluations[0]!.value).toBe(24 / 25);
+    expect(run.evaluations[0]!.value).toBe(23 / 24);
   });
 });
 
