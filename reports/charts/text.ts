@@ -1,7 +1,13 @@
 /** Formats numbers, seeds and operations for charts and pages. */
 
 import { currencyOf, formatCost, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
-import { formatDuration, formatNumber, formatRatio, trimZeros } from '../../src/analysis/format.js';
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatRatio,
+  trimZeros,
+} from '../../src/analysis/format.js';
 import { isSteps } from '../../src/analysis/history/transaction.js';
 import type { OperationRow } from '../../src/analysis/results/result.js';
 import type { Provenance } from '../../src/analysis/results/sweep.js';
@@ -32,6 +38,10 @@ export function quantity(value: number | null, unit: string): string {
   if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
   if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
   if (unit === '1/s') return `${number(value)} per s`;
+  // Amounts of CPU and memory are settings, so they keep all digits.
+  if (unit === 'cores')
+    return Number.isInteger(value) ? formatCount(value, 'core') : `${Math.round(1000 * value)}m`;
+  if (unit === 'MiB' && Number.isInteger(value)) return `${formatCount(value)} MiB`;
   const currency = currencyOf(unit);
   if (currency !== undefined) return formatCost(currency)(value);
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;

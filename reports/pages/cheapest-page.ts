@@ -14,9 +14,9 @@ import {
   stepWarnings,
   verdictNote,
 } from '../charts/step-text.js';
-import { counted, listed, quantity } from '../charts/text.js';
+import { capital, counted, listed, quantity } from '../charts/text.js';
 import { measuredCell, withKey } from './metric-cells.js';
-import { basisOf, type ResultPage, remark, resultPage, sentence } from './overview.js';
+import { basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
 import { type Drawn, left, note, questionText, right, table, titled, verdictCell } from './page.js';
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
@@ -26,7 +26,7 @@ const AROUND = 2;
 const ROWS_MAX = 200;
 
 export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPage {
-  const { answer, designs, doubts, notes = [], traffic, rerun, files } = result;
+  const { answer, designs, doubts, notes = [], traffic, rerun, files, pods } = result;
   const sorted = designs.toSorted((a, b) => a.cost - b.cost);
   const at =
     answer === null ? sorted.length - AROUND - 1 : sorted.findIndex(({ text }) => text === answer.text);
@@ -35,6 +35,9 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
   const warnings = [
     ...stop,
     ...doubts,
+    ...(pods?.count === 1 && result.surviving === undefined
+      ? [`One pod has no spare. To survive the loss of a pod, add --surviving 'crash(${pods.group}/1)'`]
+      : []),
     ...notes,
     ...stepWarnings(answer, designs),
     ...unevaluatedTexts(result),
@@ -46,7 +49,10 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     margin !== undefined && near.some(({ text }) => text === margin.text) && isTabulated(margin, result);
   const findings = [
     ...(result.requirements ? [remark('SLO', result.requirements.join('; '))] : []),
+    ...(pods?.memory ? [remark('Memory', capital(pods.memory))] : []),
+    ...(pods?.prices ? [remark('Prices', capital(pods.prices))] : []),
     remark('Search', searchText(result)),
+    ...(pods ? [remark('Range', pods.range)] : []),
     ...(margin === undefined || isListed ? [] : [remark('Margin', marginText(margin, result))]),
     ...(traffic === undefined ? [] : [remark('Traffic', traffic)]),
   ];
@@ -58,7 +64,7 @@ export function composeCheapest(result: CheapestResult, drawn: Drawn): ResultPag
     checks: [],
     numbers: { table: designTable(near, result), noun: 'design' },
     findings,
-    steps: [],
+    steps: pods?.lines.map((line, i) => command(i === 0 ? 'Paste' : '', line)) ?? [],
     basis: basisOf(result),
     rerun,
     files,

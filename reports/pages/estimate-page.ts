@@ -1,6 +1,7 @@
 /** The terminal output of `foretell estimate`: the result, and then each step with its arithmetic. */
 import { formatCost } from '../../src/analysis/cost.js';
 import {
+  formatBytes,
   formatCount,
   formatDuration,
   formatNumber,
@@ -168,7 +169,13 @@ function resourceLine({
   capacity,
   ...of
 }: EstimatedResource): Line {
+  const { base = 0, perRequest = 0 } = of.memory ?? {};
+  const held =
+    perRequest === 0
+      ? ''
+      : `${formatBytes(base)} + ${rate(of.rate)} × ${time(each / perRequest)} × ${formatBytes(perRequest)} = `;
   const sums = {
+    memory: `${held}${formatBytes(used)} of ${formatBytes(capacity)}`,
     servers: `${rate(of.rate)} × ${time(each)} = ${plain(used)} of ${plain(capacity)}`,
     bytes: `${rate(of.rate)} × ${bytes(each)} = ${bytes(used)}/s of ${bytes(capacity)}/s`,
     requests: `${plain(each) === '1' ? '' : `${rate(of.rate)} × ${plain(each)} = `}${rate(used)} of ${rate(capacity)}`,

@@ -7,8 +7,9 @@
  */
 import { expandSuffix } from '../language/large-number.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
+import { type AmountKind, amountKindAt, readAmount } from './swept-amount.js';
 
-export type SweptUnit = 'count' | 'ms' | '1/s' | 'ratio' | 'bytes' | 'bytes/s';
+export type SweptUnit = 'count' | 'ms' | '1/s' | 'ratio' | 'bytes' | 'bytes/s' | 'cores' | 'MiB';
 
 export interface SweptNumbers {
   /** The unit of the numbers, or `null` if the values are not numeric. */
@@ -36,7 +37,8 @@ const KINDS: readonly Kind[] = [
 const NUMBER =
   /(?<![\w./-])[+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?(?:[A-Za-zµμ%]*(?:\/[A-Za-z]+)?)(?![\w./])/g;
 
-export function sweptNumbers(values: readonly string[]): SweptNumbers {
+/** `path` identifies amounts of CPU and memory. */
+export function sweptNumbers(values: readonly string[], path = ''): SweptNumbers {
   const notNumeric: SweptNumbers = { unit: null, numbers: values.map(() => null) };
   const found = values.map((text) => text.match(NUMBER) ?? []);
   const skeletons = new Set(values.map((text) => text.replace(NUMBER, '#').replace(/\s+/g, '')));
@@ -45,7 +47,16 @@ export function sweptNumbers(values: readonly string[]): SweptNumbers {
   const differing = first.map((_, i) => i).filter((i) => found.some((numbers) => numbers[i] !== first[i]));
   const position = values.length === 1 && first.length === 1 ? 0 : differing[0];
   if (position === undefined || differing.length > 1) return notNumeric;
-  return inOneUnit(found.map((numbers) => numbers[position]!)) ?? notNumeric;
+  const texts = found.map((numbers) => numbers[position]!);
+  const amount = amountKindAt(path, values[0]!.split(NUMBER)[position]);
+  return (amount ? asAmounts(amount, texts) : inOneUnit(texts)) ?? notNumeric;
+}
+
+function asAmounts(kind: AmountKind, texts: readonly string[]): SweptNumbers | undefined {
+  const read = texts.map((text) => readAmount(kind, text));
+  if (!read.every((one) => one.ok)) return undefined;
+  const [unit, over] = kind === 'cpu' ? (['cores', 1000] as const) : (['MiB', 1] as const);
+  return { unit, numbers: read.map(({ value }) => value / over) };
 }
 
 /** Converts the numbers to one unit, provided that they are all the same kind of quantity. Zeros need no unit. */

@@ -12,7 +12,8 @@ import { expandSuffix } from '../language/large-number.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { precedesSampleSize } from '../language/sample.js';
-import { endsOf, FROM, NUMBER, ratioOf, written } from './sweep-values.js';
+import { FROM, NUMBER, rangeOf, written } from './sweep-values.js';
+import { type AmountKind, amountKindAt, amountText, readAmount } from './swept-amount.js';
 
 /** A number to vary within a setting, and its range. */
 export interface Varied {
@@ -28,11 +29,15 @@ export interface Varied {
   /** The text around the number, including its unit. */
   readonly before: string;
   readonly after: string;
+  /** Set if the number is in millicores or MiB. Its unit then varies, and is not part of `after`. */
+  readonly amount?: AmountKind;
 }
 
 /** The value with this number, in the notation of settings. */
-export const textOf = ({ before, after }: Pick<Varied, 'before' | 'after'>, number: number): string =>
-  `${before}${written(number)}${after}`;
+export const textOf = (
+  { before, after, amount }: Pick<Varied, 'before' | 'after' | 'amount'>,
+  number: number,
+): string => `${before}${amount ? amountText(amount, number) : written(number)}${after}`;
 
 export interface Current {
   /** The value in the file or its default; `undefined` if unknown. */
@@ -73,19 +78,26 @@ export function parseVary(text: string, current: (path: string) => Current): Rea
   const at = { offset: equals + 1 + (match?.index ?? 0) };
   if (match === null) return fail(at, 'a range such as 1..20 or 100/s..2000/s', given.trim());
   const [range] = match;
-  const [low, lowUnit, high, highUnit] = endsOf(match);
   const after = given.slice(match.index + range.length);
   if (after.trimStart().startsWith(':')) return fail(at, 'a range without steps', given.trim());
-  const unit = lowUnit === '' ? highUnit : lowUnit;
-  const ratio = highUnit === '' ? 1 : ratioOf(highUnit, unit);
-  if (ratio === undefined) return fail(at, 'two units of the same kind', `${lowUnit} and ${highUnit}`);
-  const [from, to] = [Number(low), Number(high) * ratio];
+  const amount = amountKindAt(path, given.slice(0, match.index));
+  const read = rangeOf(match, amount);
+  if (!read.ok) return { ...read, problem: { ...read.problem, ...at } };
+  const { from, to, unit, whole } = read.value;
   if (!(from < to)) return fail(at, 'a range with the smaller number first', range);
-  const whole = unit === '' && Number.isInteger(from) && Number.isInteger(to) && !/\./.test(low + high);
   const isOnlyRange = given.slice(0, match.index).trim() === '' && after.trim() === '';
   const around_ = isOnlyRange ? placeIn(present.text) : undefined;
   const [before, behind] = around_ ?? [given.slice(0, match.index).trimStart(), after.trimEnd()];
-  return ok({ path, from, to, whole, open: false, before, after: `${unit}${behind}` });
+  return ok({
+    path,
+    from,
+    to,
+    whole,
+    open: false,
+    before,
+    after: `${unit}${behind}`,
+    ...(amount && { amount }),
+  });
 }
 
 /** The paths that result from adding the parts that are easily forgotten: `nodes.`, `clients.` and `params.`. */
@@ -148,15 +160,28 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   }
   const [before, after] = place;
   const number = present.slice(before.length, present.length - after.length);
-  const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(String(expandSuffix(number))) ?? [];
+  const amount = amountKindAt(path);
+  const read = amount && readAmount(amount, number);
+  const [, digits = '', unit = ''] =
+    new RegExp(NUMBER).exec(String(read?.ok ? read.value : expandSuffix(number))) ?? [];
   const value = Number(digits);
-  const whole = unit === '' && Number.isInteger(value);
+  const whole = !read?.ok && unit === '' && Number.isInteger(value);
   if (!whole && value <= 0)
     return fail(at, `a range, ${example}`, present, 'a default range cannot be derived from the value 0');
   const from = whole ? Math.max(1, min) : value / AROUND;
   const to = whole ? Math.min(max, Math.max(FAR, value * AROUND)) : value * AROUND;
   if (from >= to) return fail(at, `a range, ${example}`, present, `the only allowed value is ${from}`);
-  return ok({ path, from, to, whole, open: true, current: value, before, after: `${unit}${after}` });
+  return ok({
+    path,
+    from,
+    to,
+    whole,
+    open: true,
+    current: value,
+    before,
+    after: `${unit}${after}`,
+    ...(amount && read?.ok && { amount }),
+  });
 }
 
 /** The position of the `=` that ends a path, or -1. A key may contain one in parentheses, as `batch(size=8)` does. */

@@ -26,6 +26,25 @@ export const products: readonly Product[] = [
 ${api('start: 30s')}`,
   },
   {
+    names: ['kubernetes', 'k8s', 'pod', 'throttling', 'oom'],
+    model: 'service',
+    about:
+      'Pods with requests and limits. A pod is throttled when it has used its CPU quota, and is killed when it exceeds its memory limit. To find the cheapest count, CPU and memory, run "foretell size FILE --pods api". See the guide "Size pods".',
+    approximation:
+      'The quota follows the documentation of Linux, and was not compared with a kernel. Only compute steps and garbage collection use CPU time.',
+    snippet: `api:
+  model: service
+  count: 2
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { cpu: 500m, memory: 512Mi }
+  runtime:
+    memory: { base: 200Mi, perRequest: 2Mi }
+  params:
+    cores: 4
+    operations: [ compute 10ms ]`,
+  },
+  {
     names: ['keda'],
     model: 'scaling/autoscaler',
     about: 'Consumers that scale from zero on their backlog.',

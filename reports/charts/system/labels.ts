@@ -69,6 +69,8 @@ export function groupLine(group: ShownGroup, window: Window): string {
   const { count, countMin = count } = group;
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
+  if (group.throttled !== undefined && window === undefined)
+    return `${replicas && `${replicas} · `}${wholePercent(group.throttled)} throttled`;
   if (longest) return `${replicas && `${replicas} · `}up to ${compact(longest)} queued`;
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
   return group.kind === 'client'

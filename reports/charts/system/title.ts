@@ -43,7 +43,7 @@ export function titleOf(diagram: ShownDiagram): string {
     ({ utilisation }) => utilisation,
   );
   if (most !== undefined)
-    return `${rate > 0 ? `At ${load}, ` : ''}${most.group.name} is busiest, with ${wholePercent(most.utilisation)} utilisation of its ${most.name}`;
+    return `${rate > 0 ? `At ${load}, ` : ''}${most.group.name} is busiest, with ${wholePercent(most.utilisation)} utilisation of its ${most.name}${throttling(most.group)}`;
   if (rate === 0) return 'No client sends requests';
   const [only, ...others] = entries;
   if (others.length > 0 || only!.p99_ms === null)
@@ -87,3 +87,6 @@ function effectOf({ groups }: Diagram, failed: number): string {
   );
   return `no request fails, but the ${isOnly ? '' : 'longest '}queue at ${longest.name} grows to about ${number(Number(longest.peak.toPrecision(2)))}`;
 }
+
+const throttling = ({ throttled }: { readonly throttled?: number }): string =>
+  throttled === undefined ? '' : `, and is throttled in ${wholePercent(throttled)} of its busy periods`;

@@ -1,6 +1,16 @@
 /** The result of `foretell size` with several `--vary`: the cheapest design that meets the SLO. */
 import * as z from 'zod';
-import { count, list, number, numberOrNull, record, type TypeOf, text, texts } from './definition.js';
+import {
+  count,
+  list,
+  number,
+  numberOrNull,
+  record,
+  type TypeOf,
+  text,
+  textOrNull,
+  texts,
+} from './definition.js';
 import { sizingResult, sizingStep } from './sweep.js';
 
 export const testedDesign = record('A design that was tested.', {
@@ -13,7 +23,7 @@ export const testedDesign = record('A design that was tested.', {
   costHigh: numberOrNull('Upper end of the confidence interval.'),
 });
 
-export const cheapestResult = record('Output of foretell size with several --vary.', {
+export const cheapestResult = record('Output of foretell size with several --vary, or with --pods.', {
   ...sizingResult.omit({
     parameter: true,
     goal: true,
@@ -43,6 +53,15 @@ export const cheapestResult = record('Output of foretell size with several --var
     assumedToFail: count('Number of designs that are less safe than a design that fails.'),
     assumedToCostMore: count('Number of designs that are larger than a design that passes.'),
   }),
+  pods: record('Present with --pods.', {
+    group: text('The node group that was sized.'),
+    lines: texts('The lines of YAML to paste into the group. Empty if there is no answer.'),
+    count: numberOrNull('The count of the answer. Null if it was not varied, or if there is no answer.'),
+    peak_bytes: numberOrNull('The most memory that a node of the answer used. Null if memory was not sized.'),
+    memory: textOrNull('How the memory was sized, or why it was not.'),
+    prices: textOrNull('The assumed prices. Null if the group has a price for its cores.'),
+    range: text('The counts and amounts of CPU that were considered.'),
+  }).exactOptional(),
   doubts: texts('Reasons why another design may be the cheapest.'),
 });
 

@@ -65,6 +65,9 @@ const group = record('A client group or a node group.', {
   ),
   countMin: count('For a group that changes size, the smallest desired number of nodes.').exactOptional(),
   places: list('Where the nodes are, if the group has a placement.', place).exactOptional(),
+  throttled: number(
+    'The share of the periods with work in which the CPU limit was reached, if it is notable.',
+  ).exactOptional(),
   resources: list('The resources that were used.', resource),
 });
 

@@ -38,11 +38,14 @@ const resource = record('A limited resource. Its utilisation is rate × each ÷ 
     'key',
     'link',
   ]),
-  unit: oneOf('The unit of used and capacity: servers, requests per second or bytes per second.', [
-    'servers',
-    'requests',
-    'bytes',
-  ]),
+  unit: oneOf(
+    'The unit of used and capacity: servers, requests per second, bytes per second or bytes of memory.',
+    ['servers', 'requests', 'bytes', 'memory'],
+  ),
+  memory: record('Present for memory. Its use is base + rate × each, and each is in byte-seconds.', {
+    base: number('The bytes of an idle node.'),
+    perRequest: number('The bytes that one request holds.'),
+  }).exactOptional(),
   rate: number('Requests or batches per second that use the resource.'),
   each: number('What one of them takes: seconds of a server, requests or bytes.'),
   used: number('The product of rate and each.'),

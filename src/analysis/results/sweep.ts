@@ -43,7 +43,9 @@ const parameter = {
   label: text(
     'A short, unique label for chart axes and table columns, such as "servers" or "users arrivals".',
   ),
-  unit: textOrNull('Unit of the values: 1/s, ms, ratio, count or bytes. Null if the values are not numeric.'),
+  unit: textOrNull(
+    'Unit of the values: 1/s, ms, ratio, count, bytes, cores or MiB. Null if the values are not numeric.',
+  ),
 };
 
 const sweepParameter = record('A parameter.', {

@@ -49,6 +49,7 @@ import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/stati
 import { createTails } from '../evaluate/statistics/tails.js';
 import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
+import { throttlingNotes } from '../evaluate/throttling.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { unmeasuredWarnings } from '../evaluate/unmeasured.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
@@ -204,6 +205,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   const ofFamilies = families.notes([...ofMeasures, ...rows]);
   const onBacklog = isAborted ? undefined : noteOnBacklog(steadiness.steadiness, ofFamilies);
   const notes = [
+    ...throttlingNotes(ofMeasures, merged),
     ...ofFamilies.filter((note) => note !== onBacklog),
     ...warnings.map((text) => ({ text: `${text}.` })),
   ];

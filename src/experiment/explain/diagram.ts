@@ -10,6 +10,7 @@ import {
   windowsOf,
 } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { sampleMean } from '../../analysis/metrics/sample.js';
 import type { Diagram, DiagramEdge } from '../../analysis/results/diagram.js';
 import type { EdgeMetrics, System } from '../../analysis/results/system.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -20,9 +21,11 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { THROTTLED } from '../../sim/pods/resources.js';
 import type { Load, NodeLoad } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { THROTTLED_MIN } from '../evaluate/throttling.js';
 import type { Models } from '../run/simulate.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
 import { busiestOf } from './utilisation.js';
@@ -94,6 +97,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
           count,
         ),
         ...placesOf(scenario, { name, count, placement }, faults),
+        ...throttledOf(record, name),
       })),
     ].map((group) => ({ ...group, resources: resources(group.name) })),
     edges: edges.map((edge) => recordsEdge(edge, scenario, used, metrics) ?? edge),
@@ -111,6 +115,12 @@ function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }:
   const expectation = failed?.text ?? (violation && `invariant(${violation.group}.${violation.rule})`);
   if (expectation !== undefined) return { expectation };
   return isOverloaded ? {} : undefined;
+}
+
+function throttledOf({ measures }: RunRecord, name: string) {
+  const periods = measures.find(({ group, key }) => group === name && key === THROTTLED);
+  const throttled = periods === undefined ? 0 : sampleMean(periods);
+  return throttled >= THROTTLED_MIN ? { throttled } : {};
 }
 
 const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>

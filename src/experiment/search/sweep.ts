@@ -19,7 +19,7 @@ export function parametersOf(swept: readonly SweptPath[], groups: Groups = []): 
     groups,
   );
   return swept.map(({ path, values }, i): SweepParameter => {
-    const { unit, numbers } = sweptNumbers(values);
+    const { unit, numbers } = sweptNumbers(values, path);
     const label = labels[i]!;
     return { path, label, unit, values: values.map((text, k) => ({ text, number: numbers[k]! })) };
   });
@@ -73,6 +73,9 @@ function wordsOf(
       least: Math.max(1, steps.length - (isShared ? 2 : 3)),
     };
   }
+  const [, , key, bound, amount] = steps;
+  if (section === 'nodes' && key === 'resources' && amount !== undefined)
+    return { words: [group!, amount === 'cpu' ? 'CPU' : amount, bound!.replace(/s$/, '')], least: 3 };
   if (section === 'nodes' || section === 'clients')
     return { words: [group ?? '', ...spoken.slice(2)], least: steps.length - 1 };
   if (section === 'faults') return { words: ['fault', ...spoken.slice(1)], least: steps.length };

@@ -1,20 +1,23 @@
-/** `foretell size` with several `--vary`: finds the cheapest design that meets the SLO. */
+/** `foretell size` with several `--vary` or with `--pods`: finds the cheapest design that meets the SLO. */
 import { cheapestCsv, cheapestSummary } from '../../../reports/pages/cheapest-page.js';
 import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
 import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
+import { planPods } from '../../experiment/search/cheapest/pods.js';
 import { type CheapestSearch, findCheapest } from '../../experiment/search/cheapest/run.js';
 import { axisOf } from '../../experiment/search/size/axis.js';
 import { labelsOf } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
+import { amountKindAt, readAmount } from '../../scenario/swept-amount.js';
 import { tryFolder } from '../files/read-write.js';
 import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, originOf, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
+import { formatInOption } from './settings.js';
 import { readVaried } from './sizing.js';
 
-type Search = Omit<CheapestSearch, 'axes' | 'varied'>;
+type Search = Omit<CheapestSearch, 'axes' | 'varied' | 'plan'>;
 
 /** Returns the exit code. */
 export async function sizeSeveral(
@@ -25,7 +28,7 @@ export async function sizeSeveral(
   const { source, fixed, request } = search;
   const loaded = await source.load(fixed);
   const { nodes, expect } = loaded.scenario;
-  if (currencyIn(nodes) === undefined)
+  if (request.pods === undefined && currencyIn(nodes) === undefined)
     throw new UsageError(
       `with several --vary, size finds the cheapest design, but ${source.file} has no prices. Add one to a node group, as in price: { node: $0.096/h }, or vary only one value`,
     );
@@ -35,10 +38,13 @@ export async function sizeSeveral(
   const [unused] =
     Object.entries({ goal, precision, sensitivity: options.sensitivity }).find(([, given]) => given) ?? [];
   if (unused !== undefined) throw new UsageError(`--${unused} applies only to a search with one --vary`);
-  const axes = axesOf(search, varied);
+  const plan = request.pods === undefined ? undefined : planPods(source, fixed, request.pods);
+  const axes = plan?.axes ?? axesOf(search, varied);
   const home = homeOf(options.out, source.file);
   tryFolder(home);
-  const found = await withRunner(options, (runner) => findCheapest({ ...search, axes, varied }, runner));
+  const found = await withRunner(options, (runner) =>
+    findCheapest({ ...search, axes, varied, plan }, runner),
+  );
   if (found === undefined) return exitUnlessInterrupted('inconclusive');
   const result = withInputNotes(found, loaded.scenario, varied);
   const assumptions = assumptionsOf(
@@ -78,17 +84,31 @@ const LIST = /^([^=]+)=\s*([\d.]+([^\d\s,.()]*)(?:\s*,\s*[\d.]+\3)+)\s*$/;
 
 /** Parses `path=range` or `path=list`. */
 function gridAxisOf({ source, fixed }: Search, text: string): GridAxis {
-  const [, path, items, unit] = LIST.exec(text) ?? [];
-  const listed =
-    items && [...new Set(items.split(',').map((item) => Number.parseFloat(item)))].sort((a, b) => a - b);
-  const read = readVaried(
-    source,
-    listed ? `${path}=${listed[0]}${unit}..${listed.at(-1)}${unit}` : text,
-    fixed,
-  );
+  const listed = listIn(text);
+  const read = readVaried(source, listed?.range ?? text, fixed);
   if (read.open)
     throw new UsageError(
       `with several --vary, each needs a range or a list, as in ${read.path}=1..8 or ${read.path}=1,2,4,8`,
     );
-  return { ...axisOf(read), numbers: listed || numbersIn(read) };
+  return { ...axisOf(read), numbers: listed?.numbers ?? numbersIn(read) };
+}
+
+/** Returns the numbers of `path=list` in ascending order, and the range that covers them. Amounts may differ in their units. */
+function listIn(text: string) {
+  const [path = '', list = ''] = text.split('=');
+  const amount = amountKindAt(path.trim());
+  if (amount === undefined ? !LIST.test(text) : !list.includes(',')) return undefined;
+  const items = list.split(',').map((item) => {
+    const read = amount && readAmount(amount, item);
+    if (read?.ok === false)
+      throw new UsageError(
+        formatInOption('--vary', text, { ...read.problem, offset: text.indexOf(item, path.length) }),
+      );
+    return { text: item.trim(), number: read?.value ?? Number.parseFloat(item) };
+  });
+  items.sort((a, b) => a.number - b.number);
+  return {
+    numbers: [...new Set(items.map(({ number }) => number))],
+    range: `${path}=${items[0]!.text}..${items.at(-1)!.text}`,
+  };
 }

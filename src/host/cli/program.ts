@@ -114,11 +114,12 @@ runs(program.command('compare'), 'the file’s runs, or 3 if the file has only o
 searches(program.command('size'), precisionOption(' (default: 1%; integers are exact)'), 100)
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
-  .requiredOption(
+  .option(
     '--vary <path>',
     'the value to vary, such as nodes.db.count or nodes.db.count=1..9; repeat it to find the cheapest combination',
     several('--vary'),
   )
+  .option('--pods <group>', 'find the cheapest count, CPU and memory of a node group', someText('--pods'))
   .option('--slo <expectation>', SLO_HELP, several('--slo'))
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));

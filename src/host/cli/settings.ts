@@ -32,7 +32,7 @@ export function sweptOf(texts: readonly string[]): readonly SweptPath[] {
         `--set ${path} is given twice; list all values in one option: --set ${path}=${all}`,
       );
     }
-    const values = parseValues(value);
+    const values = parseValues(value, path);
     if (!values.ok) {
       const offset = endOfPath(text) + 1 + values.problem.offset;
       throw new UsageError(formatInOption('--set', text, { ...values.problem, offset }));

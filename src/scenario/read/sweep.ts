@@ -83,7 +83,7 @@ function readPath(
     return [];
   }
   const named = value.kind === 'map' && at === 'sweep';
-  const nodes = named ? namesOf(context, value, path, here) : valuesOf(context, value, here);
+  const nodes = named ? namesOf(context, value, path, here) : valuesOf(context, value, here, path);
   for (const node of nodes) {
     const [first] = check(path, node, keyOffset);
     if (first === undefined) continue;
@@ -154,7 +154,7 @@ const within = (offset: number, [from, to]: readonly [number, number]): boolean 
   offset >= from && offset <= to;
 
 /** Returns the items of a list, or expands a text such as `1..16:4` into its values. */
-function valuesOf(context: ScenarioContext, node: Node, path: string): readonly Node[] {
+function valuesOf(context: ScenarioContext, node: Node, path: string, swept: string): readonly Node[] {
   if (node.kind === 'list') {
     if (node.items.length > 0 && node.items.length <= MOST_VALUES) return node.items;
     const many = node.items.length === 0 ? 'an empty list' : `${node.items.length} values`;
@@ -165,7 +165,7 @@ function valuesOf(context: ScenarioContext, node: Node, path: string): readonly 
     context.report(node, path, { expected: VALUES, received: received(node), hint: undefined });
     return [];
   }
-  const values = parseValues(node.text);
+  const values = parseValues(node.text, swept);
   if (!values.ok) {
     context.report(node, path, values.problem);
     return [];

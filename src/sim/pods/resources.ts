@@ -34,6 +34,9 @@ export interface PodSpec {
 export const CORES = 'cores';
 /** The resource that stands for the quota. */
 export const CPU_LIMIT = 'CPU limit';
+export const MEMORY = 'memory';
+/** A recommended memory limit is at least this multiple of the use. */
+export const MEMORY_HEADROOM = 1.25;
 export const THROTTLED = 'throttled';
 
 /** As in Kubernetes, a request that is not stated equals the limit. */
@@ -98,6 +101,8 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
 
 /** The measures that a group has because of these keys. */
 export const measuresOfPod = ({ resources, runtime }: PodSpec): MeasuresSpec => ({
-  ...(resources?.limits.cpu !== undefined && { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) }),
+  ...(resources?.limits.cpu !== undefined && {
+    [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')),
+  }),
   ...(runtime?.gc && gcMeasures),
 });

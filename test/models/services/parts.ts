@@ -28,6 +28,28 @@ export const parts: Parts = [
     },
   },
   {
+    name: 'CPU limit',
+    place: 'middle',
+    build(site, next) {
+      // The quota is the only limit: two cores and the memory suffice for several times the load.
+      const millicores = 100 * site.between(2, 5);
+      const work = millicores / 1000 / site.capacity;
+      const params = { cores: 2, operations: [`compute ${time(work)}`, `call ${next.group}.write`] };
+      const pod = {
+        resources: { limits: { cpu: `${millicores}m`, memory: '1Gi' } },
+        runtime: {
+          scheduling: site.between(0, 1) === 0 ? 'run-to-completion' : 'time-slicing',
+          memory: { base: '100Mi', perRequest: '64Ki' },
+        },
+      };
+      return {
+        nodes: { [site.name]: { model: 'service', ...pod, params, calls: patient(next.group) } },
+        latency: work + next.latency,
+        resource: { group: site.name, resource: 'CPU limit' },
+      };
+    },
+  },
+  {
     name: 'batcher',
     place: 'middle',
     build(site, next) {

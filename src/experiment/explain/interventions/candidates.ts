@@ -22,6 +22,7 @@ import { loadOf } from '../../run/load.js';
 import type { Candidate, Editable } from './candidate.js';
 import { type Changes, changesByKind, LIFECYCLE_CHANGES, MORE_NODES, policyChanges } from './core-changes.js';
 import { ladderOf, type Rung, totalDuration } from './ladder.js';
+import { podCandidates } from './pod-changes.js';
 
 export function candidatesOf(design: Editable): readonly Candidate[] {
   const { scenario, models } = design.source.loadAgain(design.settings);
@@ -33,6 +34,7 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
     ...scenario.nodes.flatMap((group) => [
       ...ofParams(group, models.get(group.model)!, stated),
       ...ofGroup(group, scenario, models, stated),
+      ...podCandidates(group, (key) => stated.pathOf(`nodes.${group.name}.${key}`)),
     ]),
     ...ofPolicies(scenario, models, stated),
     ...Array.from(

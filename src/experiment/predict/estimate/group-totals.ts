@@ -35,7 +35,7 @@ export function groupOf(
         sumOf(tally.sums, ({ group, what, amount }) => (group === name && what === kind ? amount : 0)),
     );
   const needs = loaded
-    .filter(({ nodesOf }) => nodesOf === name)
+    .filter(({ nodesOf, memory }) => nodesOf === name && memory === undefined)
     .map((each) => each.nodesFor(target, 'mean') ?? nodes);
   const nodesMean =
     nodesMin === undefined

@@ -16,6 +16,8 @@ import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { visible } from '../../../scenario/read/params.js';
 import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { PERIOD } from '../../../sim/pods/cpu.js';
+import { CPU_LIMIT } from '../../../sim/pods/resources.js';
 import { groupOf, PRICES } from './group-totals.js';
 import type { Member } from './groups.js';
 import { hasVisitTo, type Loaded, reached, resourcesOf } from './resources.js';
@@ -249,7 +251,11 @@ function delaysOf(
       const random = isIrregular || each.utilisation >= 1 ? waitOf(each) : 0;
       // The requests of a burst wait for each other, however low the load is.
       const ahead = Math.max(0, (bursts.get(each.group) ?? 1) / each.serversPerQueue - 1) / 2;
-      return [`${each.group} ${each.resource}`, random + ahead * each.each * SECOND] as const;
+      const wait = random + ahead * each.each * SECOND;
+      return [
+        `${each.group} ${each.resource}`,
+        each.resource === CPU_LIMIT ? throttled(each, wait) : wait,
+      ] as const;
     });
   return {
     waits: new Map(waits),
@@ -284,6 +290,12 @@ const hasRandomTimes = ({ model, stated }: Member): boolean =>
     ([name, setting]) =>
       (model!.params as ParamsSpec)[name]?.changes?.some(({ role }) => role === 'work') && isRandom(setting),
   );
+
+/** Under a quota of less than one core, a queue moves more slowly, and work that exceeds the quota waits even alone. */
+function throttled({ serversPerQueue, each }: Loaded, wait: number): number {
+  const speed = Math.min(1, serversPerQueue);
+  return wait / speed + Math.max(0, each * SECOND - speed * PERIOD) * (1 / speed - 1);
+}
 
 /** The mean wait of an M/M/c queue in ns. */
 function waitOf({ serversPerQueue, utilisation, each }: Loaded): number {

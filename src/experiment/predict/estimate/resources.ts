@@ -26,49 +26,47 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
 
 export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
   const loaded = usesByResource(visits, isRoot).map((uses): Loaded => {
-    const { group, resource, capacity, unit, per, growsWith } = uses[0]!;
+    const { group, resource, capacity, unit, per, growsWith, memory } = uses[0]!;
+    const idle = memory?.base ?? 0;
     const { nodes } = group;
     const isShared = per === 'group' || per === 'key';
     const spreadOf = ({ spread, visit, busiest }: (typeof uses)[number], size = nodes) =>
       isShared
         ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
         : withUneven(spread, busiest, size);
-    const work = (rateOf: (source: Source) => number, size = nodes) =>
+    const work = (perSecond: (source: Source) => number, size = nodes) =>
       uses.reduce(
         (sum, use) =>
-          added(sum, spreadOf(use, size), rateOf(use.visit.source) * use.visit.ratio * use.times * use.each),
+          added(
+            sum,
+            spreadOf(use, size),
+            perSecond(use.visit.source) * use.visit.ratio * use.times * use.each,
+          ),
         NOWHERE,
       );
     const peak = work((source) => source.peak);
     const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
-    const isEven = per === 'node' && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
+    const isEven =
+      per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
     const at = first >= other ? atPrimary : atReplica;
-    // A request that uses a resource several times counts once, with the sum of its times.
-    const rate = sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
-      const shares = own.map((use) => at(spreadOf(use), nodes));
-      const times = sumOf(own, (use) => use.times * at(spreadOf(use), nodes));
-      return (
-        visit.source.peak *
-        visit.ratio *
-        (isRoot(visit) && visit.group.model ? times : Math.min(times, Math.max(...shares)))
-      );
-    });
+    const rate = rateOf(uses, (use) => at(spreadOf(use), nodes), isRoot);
     const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
     const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
     const hasAffinity =
       !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
     return {
       ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
+      ...(memory && { memory }),
       group: group.name,
       resource,
       unit,
       nodesOf: growsWith?.group ?? group.name,
       scope: isEven || per === 'group' ? 'group' : per === 'key at node' ? 'key' : per,
       rate: rate * scale,
-      each: used / rate,
-      used: used * scale,
+      each: used / rate || 0,
+      used: used * scale + idle,
       capacity: capacity * scale,
-      utilisation: used / capacity,
+      utilisation: (used + idle) / capacity,
       serversPerQueue: capacity,
       isHeld: uses.some(({ isHeld }) => isHeld),
       waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
@@ -86,7 +84,7 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
           );
         const isTooFew = (size: number) =>
           growsWith === undefined
-            ? busiest(size) > target * capacity * SLACK
+            ? busiest(size) > target * (capacity - idle) * SLACK
             : busiest(nodes) > target * growsWith.servers(size) * SLACK;
         const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
         const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
@@ -95,6 +93,23 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
     };
   });
   return loaded.filter(({ used, capacity }) => used > 0 && capacity > 0);
+}
+
+/** A request that uses a resource several times counts once, with the sum of its times. */
+function rateOf<T extends Usage & { readonly visit: Visit }>(
+  uses: readonly T[],
+  shareOf: (use: T) => number,
+  isRoot: (visit: Visit) => boolean,
+): number {
+  return sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
+    const times = sumOf(own, (use) => use.times * shareOf(use));
+    const isBackground = isRoot(visit) && visit.group.model;
+    return (
+      visit.source.peak *
+      visit.ratio *
+      (isBackground ? times : Math.min(times, Math.max(...own.map(shareOf))))
+    );
+  });
 }
 
 function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => boolean) {

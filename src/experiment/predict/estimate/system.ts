@@ -53,7 +53,15 @@ import {
   type Usage,
   type Visit,
 } from './visit.js';
-import { type DemandPosition, noteRoughSpread, type Surroundings, timeUntil, use, walk } from './walk.js';
+import {
+  type DemandPosition,
+  noteRoughSpread,
+  type Surroundings,
+  timeUntil,
+  use,
+  useLimits,
+  walk,
+} from './walk.js';
 
 type Call = Extract<DemandNode, { kind: 'call' }>;
 
@@ -388,7 +396,7 @@ export class System implements Surroundings {
     visit.tally = emptyTally();
     const tree = this.roots.get(visit)?.() ?? this.demandOf(visit, 'request');
     const { spread, busiest, items } = visit;
-    visit.outcome = walk(tree, {
+    const at = {
       visit,
       spread,
       busiest,
@@ -397,7 +405,9 @@ export class System implements Surroundings {
       missing: 0,
       awaited: visit.tally.awaited,
       system: this,
-    });
+    };
+    visit.outcome = walk(tree, at);
+    if (!this.isRoot(visit)) useLimits(at, visit.outcome.time);
     this.finished.push(visit);
     return visit.outcome;
   }

@@ -53,7 +53,9 @@ export interface Usage {
   readonly resource: string;
   /** Servers, or units per second. */
   readonly capacity: number;
-  readonly unit: 'servers' | 'requests' | 'bytes';
+  readonly unit: 'servers' | 'requests' | 'bytes' | 'memory';
+  /** For memory, the bytes of an idle node and of one request. `each` is then in byte-seconds. */
+  readonly memory?: { readonly base: number; readonly perRequest: number };
   readonly per: 'node' | 'group' | 'key' | 'key at node' | 'link';
   /** Whether a request keeps holding this resource while it uses other resources. */
   readonly isHeld?: boolean;

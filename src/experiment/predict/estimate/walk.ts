@@ -3,7 +3,9 @@ import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
 import type { Policy } from '../../../model/policy.js';
+import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
+import { quotaUse, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
 import {
   type Awaited,
@@ -142,7 +144,22 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
     waitsFor,
     growsWith: node.growsWith,
   });
-  return { ...inner, time: time + system.waitFor({ group: owner, resource: node.resource }) };
+  const quota = node.resource === CORES ? quotaUse(owner, time) : [];
+  for (const usage of quota) use(at, usage);
+  const waits = [node.resource, ...(quota.length > 0 ? [CPU_LIMIT] : [])];
+  return { ...inner, time: time + sumOf(waits, (resource) => system.waitFor({ group: owner, resource })) };
+}
+
+/** Tallies what a request, record or job that stays for `time` ns uses of its node's limits. */
+export function useLimits(at: DemandPosition, time: number): void {
+  const { visit, system } = at;
+  const { name, stated } = visit.group;
+  const { memory, gc } = stated?.runtime ?? {};
+  if (memory === undefined) return;
+  for (const usage of usesOfWork(visit.group, time, at.awaited, () => system.load(visit).rate()))
+    use({ ...at, awaited: [] }, usage);
+  if (gc !== undefined) system.ignore('garbage in the heap', name, { resources: [MEMORY] });
+  if (memory.leak !== undefined) system.ignore('the leak', name, { resources: [MEMORY] });
 }
 
 function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
@@ -161,6 +178,7 @@ function walkOn(node: NodeOf<'on'>, at: DemandPosition): Outcome {
 function walkJob(node: NodeOf<'job'>, at: DemandPosition): Outcome {
   const { group, tally } = at.visit;
   const outcome = walk(node.each, { ...at, isInJob: true });
+  useLimits(at, outcome.time);
   const jobs = at.times * totalOf(at.spread, group.nodes);
   tally.sums.push(
     { group: group.name, what: 'jobs', amount: jobs },

@@ -1,9 +1,12 @@
 /** The designs of a search with several `--vary`: every combination of their values for which the scenario is valid. */
-import { costOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
+import { type CostRecord, costOf, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import { UsageError } from '../../../kernel/thrown.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
+import { ROUND_AMOUNTS } from '../../../scenario/swept-amount.js';
+import type { Varied } from '../../../scenario/vary.js';
 import { fixedCostsOf } from '../../run/simulate/costs.js';
 import type { Axis } from '../size/axis.js';
 import type { Design } from './search.js';
@@ -24,7 +27,10 @@ export function numbersIn({
   from,
   to,
   whole,
-}: Pick<Axis['range'], 'from' | 'to' | 'whole'>): readonly number[] {
+  amount,
+}: Pick<Varied, 'from' | 'to' | 'whole' | 'amount'>): readonly number[] {
+  if (amount !== undefined)
+    return [from, ...ROUND_AMOUNTS[amount].filter((each) => each > from && each < to), to];
   const [digits, exponent] = ((to - from) / STEPS_MAX).toExponential(6).split('e');
   const round = Number(`${[1, 2, 5, 10].find((each) => each >= Number(digits))}e${exponent}`);
   const step = whole && to - from < WHOLE_MAX ? 1 : round;
@@ -38,24 +44,34 @@ export function numbersIn({
 export const settingsOf = (axes: readonly GridAxis[], at: Design['at']): readonly Setting[] =>
   axes.flatMap(({ settingsAt, numbers }, i) => settingsAt(numbers[at[i]!]!));
 
+interface GridOptions {
+  /** Returns false for a combination that is not worth testing. */
+  readonly admits?: (at: Design['at']) => boolean;
+  /** Returns the costs that are known without a run. */
+  readonly costsOf?: (scenario: Scenario) => readonly CostRecord[];
+}
+
 /** Throws {@link UsageError} if there are too many combinations, or if none is valid. */
 export function designsOf(
   source: ScenarioFile,
   fixed: readonly Setting[],
   axes: readonly GridAxis[],
+  { admits = () => true, costsOf = fixedCostsOf }: GridOptions = {},
 ): readonly Design[] {
   const count = axes.reduce((product, { numbers }) => product * numbers.length, 1);
   if (count > DESIGNS_MAX)
     throw new UsageError(
       `the values of --vary give ${formatCount(count, 'design')}, but at most ${formatCount(DESIGNS_MAX)} are allowed; narrow the ranges, or list values as in ${axes[0]!.parameter.path}=1,2,4,8`,
     );
-  const all = axes.reduce<readonly Design['at'][]>(
-    (before, { numbers }) => before.flatMap((at) => numbers.map((_, i) => [...at, i])),
-    [[]],
-  );
+  const all = axes
+    .reduce<readonly Design['at'][]>(
+      (before, { numbers }) => before.flatMap((at) => numbers.map((_, i) => [...at, i])),
+      [[]],
+    )
+    .filter(admits);
   const designAt = (at: Design['at']): Design => {
     const { scenario } = source.loadAgain([...fixed, ...settingsOf(axes, at)]);
-    return { at, costMin: Number(costOf(fixedCostsOf(scenario), WHOLE_SYSTEM).toPrecision(12)) };
+    return { at, costMin: Number(costOf(costsOf(scenario), WHOLE_SYSTEM).toPrecision(12)) };
   };
   const valid = all.flatMap((at) => {
     try {

@@ -9,6 +9,7 @@ import type { Duration } from '../../../kernel/time.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { Setting } from '../../../scenario/settings.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
@@ -33,6 +34,7 @@ import {
 } from '../size/run.js';
 import { createValueRuns } from '../size/value-runs.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
+import type { PodPlan, SizedMemory } from './pods.js';
 import { createDesignSearch, type Design, type DesignSearch, type Exclusion, type Trial } from './search.js';
 
 export interface CheapestSearch extends Pick<Sizing, 'source' | 'fixed' | 'request'> {
@@ -41,49 +43,51 @@ export interface CheapestSearch extends Pick<Sizing, 'source' | 'fixed' | 'reque
   readonly axes: readonly GridAxis[];
   /** The values of `--vary`. */
   readonly varied: readonly string[];
+  /** Present with `--pods`. */
+  readonly plan?: PodPlan | undefined;
 }
 
 /** Returns `undefined` if the search was interrupted before the first design was evaluated. */
 export async function findCheapest(
-  { source, fixed, request, losses, axes, varied }: CheapestSearch,
+  { source, fixed, request, losses, axes, varied, plan }: CheapestSearch,
   runner: Runner,
 ): Promise<CheapestResult | undefined> {
   const { file } = source;
   const { confidence, tolerance = TOLERANCE, slo, surviving, unevaluated = [] } = request;
-  const base = await source.load(fixed);
+  const base = await source.load([
+    ...fixed,
+    ...(plan ? [...plan.fixed, ...settingsOf(axes, plan.prior.first.at)] : []),
+  ]);
   const seeds = seedsOf(request.seed ?? base.scenario.seed, Math.max(2, request.runs ?? RUNS_MAX));
 
-  const designs = designsOf(source, fixed, axes);
-  const search = createDesignSearch<DesignTrial>(designs, saferOf);
+  const designs = plan?.designs ?? designsOf(source, fixed, axes);
+  const search = createDesignSearch<DesignTrial>(designs, saferOf, plan?.prior);
   const { run, end } = createValueRuns(file, base, (index) => designName(axes, designs[index]!), runner);
   const trials: DesignTrial[] = [];
   const evaluation = { seeds, confidence, tolerance, isCostApart: true, run };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
-  const test = async (design: Design): Promise<DesignTrial | undefined> => {
+  const testLosses = async (design: Design, more: readonly Setting[]) => {
     const value = { number: designs.indexOf(design), tried: trials.length, left: axes.length };
-    let worst: DesignTrial | undefined;
+    const all: DesignTrial[] = [];
     for (const loss of losses) {
       const scenarioAt = (index: number, duration?: Duration) =>
         source.loadAgain([
           ...loss.fixed,
+          ...(plan?.fixed ?? []),
           ...durationSettings(duration),
           ...settingsOf(axes, designs[index]!.at),
+          ...more,
         ]).scenario;
       const tried = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
       if (tried === undefined) return undefined;
-      const { verdict } = tried.evaluation;
-      const costs = costsIn(tried.evaluation.costs, WHOLE_SYSTEM);
-      const cost = costs.length === 0 ? design.costMin : estimateCost(costs).value;
-      const isOverBudget = overBudget(tried.evaluation).length > 0;
-      const trial = { ...tried, design, verdict, cost, costs, isOverBudget, place: loss.place };
-      if (worst === undefined || worseOf(trial, worst) > 0) worst = trial;
-      if (verdict === 'fail') break;
+      all.push(trialOf(design, tried, loss));
+      if (tried.evaluation.verdict === 'fail') break;
     }
-    return worst;
+    return all;
   };
   try {
     for (let design = search.next(); design !== undefined; design = search.next()) {
-      const trial = await test(design);
+      const trial = await testDesign(design, testLosses, plan);
       if (trial === undefined) break;
       trials.push(trial);
       search.add(trial);
@@ -94,6 +98,7 @@ export async function findCheapest(
   const interrupted = search.next() !== undefined;
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
+  const searched = { scenario: base.scenario, axes, designs, trials, search, plan };
   const { name: scenario, question, expect } = base.scenario;
   const expected = expect.slice(slo.length).map(({ text }) => text);
   const left = [...unevaluated, ...unevaluatedIn(search.best())];
@@ -115,11 +120,33 @@ export async function findCheapest(
     ...(surviving && { surviving }),
     ...(worstPlace && { worstPlace }),
     ...(interrupted && { interrupted }),
-    ...outcomeOf({ scenario: base.scenario, axes, designs, trials, search }),
+    ...outcomeOf(searched),
     ...trafficOf(base.scenario),
     rerun: rerunOf('size', file, { ...request, vary: varied }, seeds, runner.options),
     files: {},
   };
+}
+
+function trialOf(design: Design, tried: TestedValue, { place }: Loss): DesignTrial {
+  const { evaluation } = tried;
+  const costs = costsIn(evaluation.costs, WHOLE_SYSTEM);
+  const cost = costs.length === 0 ? design.costMin : estimateCost(costs).value;
+  const isOverBudget = overBudget(evaluation).length > 0;
+  return { ...tried, design, verdict: evaluation.verdict, cost, costs, isOverBudget, place };
+}
+
+/** Returns the worst trial over all losses. If memory is sized, a design that passes is tested again with its limit. */
+async function testDesign(
+  design: Design,
+  testLosses: (design: Design, more: readonly Setting[]) => Promise<readonly DesignTrial[] | undefined>,
+  plan: PodPlan | undefined,
+): Promise<DesignTrial | undefined> {
+  const worstOf = (all?: readonly DesignTrial[]) => all?.reduce((a, b) => (worseOf(b, a) > 0 ? b : a));
+  const trials = await testLosses(design, []);
+  if (plan?.memory === undefined || worstOf(trials)?.verdict !== 'pass') return worstOf(trials);
+  const memory = plan.memory.sized(trials!.map(({ evaluation }) => evaluation));
+  const limited = worstOf(await testLosses(design, memory.settings));
+  return limited && { ...limited, memory };
 }
 
 const BADNESS = { pass: 0, inconclusive: 1, fail: 2 };
@@ -154,6 +181,7 @@ interface DesignTrial extends Trial, TestedValue {
   readonly costs: readonly number[];
   /** The zone or region that was lost in these runs. */
   readonly place?: string | undefined;
+  readonly memory?: SizedMemory;
 }
 
 interface Searched {
@@ -162,6 +190,7 @@ interface Searched {
   readonly designs: readonly Design[];
   readonly trials: readonly DesignTrial[];
   readonly search: DesignSearch<DesignTrial>;
+  readonly plan: PodPlan | undefined;
 }
 
 const NAMED_MAX = 2;
@@ -176,7 +205,7 @@ const designName = (axes: readonly GridAxis[], design: Design): string =>
     .join(', ');
 
 function outcomeOf(searched: Searched) {
-  const { scenario, axes, designs, trials, search } = searched;
+  const { scenario, axes, designs, trials, search, plan } = searched;
   const best = search.best();
   const cheaper = trials.filter(({ verdict, cost }) => verdict !== 'pass' && cost < (best?.cost ?? Infinity));
   const nearest = greatest(cheaper, ({ cost }) => cost);
@@ -189,7 +218,8 @@ function outcomeOf(searched: Searched) {
     const ends = { costLow: interval ? Math.max(0, interval.low) : null, costHigh: interval?.high ?? null };
     return {
       ...rest,
-      values: valuesOf(axes, trial.design),
+      ...(trial.memory && { text: `${rest.text}, memory = ${trial.memory.text}` }),
+      values: [...valuesOf(axes, trial.design), ...(plan?.memory ? [trial.memory?.text ?? 'no limit'] : [])],
       cost: trial.cost,
       ...ends,
     };
@@ -203,7 +233,8 @@ function outcomeOf(searched: Searched) {
     each.kind === 'cost' && each.of === WHOLE_SYSTEM && each.comparison.startsWith('<') ? each.bound : [],
   );
   return {
-    parameters: axes.map(({ parameter }) => parameter),
+    parameters: [...axes, ...(plan?.memory ? [plan.memory] : [])].map(({ parameter }) => parameter),
+    ...(plan && { pods: plan.describe(best?.design, best?.memory) }),
     deciding: text,
     metric: metric.name,
     unit: metric.unit,
@@ -225,7 +256,7 @@ function outcomeOf(searched: Searched) {
 }
 
 /** The reasons why another design may be the cheapest. */
-function doubtsOf({ scenario, axes, trials, search }: Searched): string[] {
+function doubtsOf({ scenario, axes, trials, search, plan }: Searched): string[] {
   const best = search.best();
   const format = formatCost(currencyIn(scenario.nodes)!);
   const name = ({ design, cost }: DesignTrial) => `${designName(axes, design)} (${format(cost)})`;
@@ -241,10 +272,10 @@ function doubtsOf({ scenario, axes, trials, search }: Searched): string[] {
     (each) => each.verdict === 'pass' && !each.isOverBudget && best !== undefined && mayCostLess(each, best),
   );
   const clash = search.contradiction();
-  // A count of 1 cannot be lowered.
-  const edges = search
-    .edges()
-    .filter((i) => !axes[i]!.range.whole || axes[i]!.numbers[best!.design.at[i]!]! > 1);
+  // A count of 1 cannot be lowered, and the ranges of a plan end where the pods are overloaded.
+  const edges = (plan ? [] : search.edges()).filter(
+    (i) => !axes[i]!.range.whole || axes[i]!.numbers[best!.design.at[i]!]! > 1,
+  );
   return [
     ...named(`More runs may show that a ${best ? 'cheaper ' : ''}design meets the SLO`, undecided),
     ...named('Another design meets the SLO at a cost that is not significantly higher', close),

@@ -32,6 +32,13 @@ interface Trend {
   readonly costsMore: boolean;
 }
 
+/** What is known before the search. It replaces the tests of the ends of each axis. */
+export interface Prior {
+  readonly trends: readonly Trend[];
+  /** The design to test first. */
+  readonly first: Design;
+}
+
 export interface DesignSearch<T extends Trial> {
   /** The next design to test, or `undefined` if the search is over. */
   next(): Design | undefined;
@@ -48,10 +55,11 @@ export interface DesignSearch<T extends Trial> {
 export function createDesignSearch<T extends Trial>(
   designs: readonly Design[],
   saferOf: (a: T, b: T) => number,
+  prior?: Prior,
 ): DesignSearch<T> {
   const trials = new Map<Design, T>();
-  const ends = endsOf(designs);
-  const trends = ends.map((): Trend => ({ safer: 0, costsMore: false }));
+  const ends = prior ? [] : endsOf(designs);
+  const trends = prior?.trends.slice() ?? ends.map((): Trend => ({ safer: 0, costsMore: false }));
   const those = (verdict: SizeVerdict) => [...trials.values()].filter((each) => each.verdict === verdict);
   const isAsSafe = (a: Design, b: Design) =>
     trends.every(({ safer }, i) => a.at[i] === b.at[i] || safer * (a.at[i]! - b.at[i]!) > 0);
@@ -71,7 +79,7 @@ export function createDesignSearch<T extends Trial>(
   };
   return {
     next() {
-      const probe = ends.flat().find((design) => !trials.has(design));
+      const probe = (prior ? [prior.first] : ends.flat()).find((design) => !trials.has(design));
       if (probe !== undefined) return probe;
       const untested = designs.filter((design) => !trials.has(design));
       const open = untested.filter((design) => exclusionOf(design) === undefined);

@@ -51,7 +51,7 @@ export async function inputsIn({ source, settings }: Design): Promise<readonly V
       return [{ path, label: `${placeOf(path)}: all ${kind}s`, ends: ends.filter(isValid) }];
     }
     if (MIX.test(path) && shareOf(value) === 1) return [];
-    const range = endsOf(ranges.find((each) => each.path === path)?.values ?? []);
+    const range = endsOf(ranges.find((each) => each.path === path)?.values ?? [], path);
     return numbers.flatMap((one, i) => {
       const [low, high] = range.map((all) => (all.length === numbers.length ? all[i] : undefined));
       const isRanged = low !== undefined && high !== undefined && shown(low) !== shown(high);
@@ -85,8 +85,8 @@ const wholeStep = (number: number, by: number): number =>
 const shown = ({ number, unit }: NumberIn): string => `${written(number)}${unit}`;
 
 /** The numbers in the lowest and the highest of these values, or empty unless exactly one number differs. */
-function endsOf(values: readonly string[]): readonly (readonly NumberIn[])[] {
-  const numbers = sweptNumbers(values).numbers.filter((number) => number !== null);
+function endsOf(values: readonly string[], path: string): readonly (readonly NumberIn[])[] {
+  const numbers = sweptNumbers(values, path).numbers.filter((number) => number !== null);
   if (numbers.length < 2) return [];
   return [Math.min(...numbers), Math.max(...numbers)].map((end) => numbersIn(values[numbers.indexOf(end)]!));
 }

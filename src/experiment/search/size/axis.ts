@@ -27,7 +27,7 @@ const BISECTIONS_MAX = 12;
 /** Creates the search axis that varies one number in the scenario file. */
 export function axisOf(varied: Varied, groups: Scenario['nodes'] = []): Axis {
   const { path } = varied;
-  const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)]);
+  const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)], path);
   return {
     parameter: { path, label: labelsOf([path], groups)[0]!, unit: unitAt(varied.from).unit },
     range: varied,

@@ -71,6 +71,8 @@ export interface SizeEvaluation extends Busiest {
   readonly fingerprints: readonly string[];
   /** The bill of each run. */
   readonly costs: readonly RunSummary['costs'][];
+  /** The memory and restarts of each group in each run. */
+  readonly pods: NonNullable<RunSummary['pods']>;
   /** The nodes that are down for the whole of the last run. */
   readonly downNodes: readonly string[];
   /** The merged metrics of these runs. */
@@ -167,6 +169,7 @@ function evaluationOf(
     events: runs[0]?.events ?? 0,
     fingerprints: runs.map(fingerprintOf),
     costs: runs.map(({ costs }) => costs),
+    pods: runs.flatMap(({ pods = [] }) => pods),
     downNodes: scenario.faults.flatMap(
       (fault, i) => (keepsDown(fault) && runs.at(-1)?.faults[i]?.nodes) || [],
     ),

@@ -30,7 +30,9 @@ import { isLoad } from './slo.js';
 import { createValueRuns, type RunValue } from './value-runs.js';
 
 export interface SizingRequest {
-  readonly vary?: string;
+  readonly vary?: string | undefined;
+  /** The group whose count, CPU and memory are searched. */
+  readonly pods?: string;
   /** The bounds that a value must meet. They are the first expectations of the scenario. */
   readonly slo: readonly string[];
   /** Expectations of the file that are left out, each with the reason. */
@@ -183,6 +185,7 @@ export function rerunOf(
   file: string,
   {
     vary = [],
+    pods,
     slo,
     goal,
     confidence,
@@ -190,12 +193,13 @@ export function rerunOf(
     tolerance,
     set = [],
     surviving = [],
-  }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] },
+  }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] | undefined },
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {
   const args = [
     `foretell ${command} ${quoted(file)}`,
+    ...(pods === undefined ? [] : [`--pods ${quoted(pods)}`]),
     ...[vary].flat().map((text) => `--vary ${quoted(text)}`),
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),

@@ -16,13 +16,13 @@ import { requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 import { lossesOf, worstOf } from '../surviving.js';
 
 export interface SizeOptions extends Omit<SearchOptions, 'vary'>, OutputOptions, RunnerOptions {
-  readonly vary: readonly [string, ...string[]];
+  readonly vary?: readonly string[];
   readonly sensitivity?: boolean;
 }
 
 /** Returns the exit code. */
-export async function size(file: string, { vary: varied, ...others }: SizeOptions): Promise<number> {
-  const options = { ...others, vary: varied[0] };
+export async function size(file: string, { vary: varied = [], ...others }: SizeOptions): Promise<number> {
+  const options = { ...others, vary: subjectOf(varied, others.pods) };
   const source = openScenario(file);
   const { scenario, slo, expected, unevaluated } = await requirementsOf(source, options);
   if (slo.length === 0)
@@ -32,7 +32,7 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
   const request = { ...options, slo, unevaluated };
   const losses = await lossesOf(source, request, expected, scenario);
   const { fixed } = losses[0]!;
-  if (varied.length > 1)
+  if (varied.length !== 1)
     return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request, losses }, varied, options);
   const axis = variedOf(source, options.vary, fixed);
   const home = homeOf(options.out, file);
@@ -72,4 +72,17 @@ export async function size(file: string, { vary: varied, ...others }: SizeOption
   if (result.identicalTo !== undefined) return EXIT.inconclusive;
   if (result.answer !== null) return EXIT.pass;
   return undecided ? EXIT.inconclusive : EXIT.fail;
+}
+
+/** The first path that the search varies. Throws {@link UsageError} unless exactly one of the two options is given. */
+function subjectOf([first]: readonly string[], pods: string | undefined): string {
+  if (first !== undefined && pods !== undefined)
+    throw new UsageError(
+      '--pods chooses the values to vary, so it cannot be combined with --vary; use --set for other values',
+    );
+  if (first === undefined && pods === undefined)
+    throw new UsageError(
+      'size needs --vary with a path, such as nodes.db.count, or --pods with a node group',
+    );
+  return first ?? `nodes.${pods}.resources`;
 }
