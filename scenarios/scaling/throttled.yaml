@@ -23,7 +23,12 @@ nodes:
         page: [ compute 5ms ]
         report: [ compute 130ms ]
 clients:
-  users: { target: api, arrivals: poisson(30/s), operations: { page: 96%, report: 4% }, history: false }
+  users:
+    target: api
+    arrivals: poisson(30/s)
+    operations: { page: 96%, report: 4% }
+    balance: round-robin
+    history: false
 expect:
   - p99(users) < 160ms
 sweep:
