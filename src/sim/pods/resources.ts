@@ -34,6 +34,9 @@ export interface PodSpec {
 export const CORES = 'cores';
 /** The resource that stands for the quota. */
 export const CPU_LIMIT = 'CPU limit';
+export const MEMORY = 'memory';
+/** A recommended memory limit is at least this multiple of the use. */
+export const MEMORY_HEADROOM = 1.25;
 export const THROTTLED = 'throttled';
 
 /** As in Kubernetes, a request that is not stated equals the limit. */
