@@ -101,6 +101,7 @@ class Gc implements NodeGc {
     const { world, node } = this;
     const live = node.memory!.live();
     if (isExhausted(this.spec, live)) {
+      this.isDue = false;
       node.memory!.exhaust();
       return;
     }

@@ -131,20 +131,30 @@ export class Heap {
   }
 }
 
+/** Times in ns. */
+export interface GcCost {
+  /** All CPU time, and the part of it that concurrent marking uses. */
+  readonly cpu: Duration;
+  readonly marking: Duration;
+  /** The time for which the node is stopped, if its CPU is not throttled. */
+  readonly paused: Duration;
+}
+
 /** Enough for many cycles of the old generation, unless so little is kept that they cost almost nothing. */
 const COLLECTIONS_AVERAGED = 10_000;
 
 /**
- * The mean CPU time of garbage collection for one request, in ns, or `Infinity` if the live data does not fit.
+ * The mean cost of garbage collection for one request, or `undefined` if the live data does not fit.
  *
  * @param live the live data in bytes
  * @param interval the mean time between two requests at one node, in ns. Under a high load, one concurrent marking
  *   spans several young collections, so each request pays less. `Infinity` gives the cost under a low load.
  */
-export function gcCpuPerRequest(spec: HeapSpec, live: number, interval: Duration = Infinity): Duration {
-  if (isExhausted(spec, live)) return Infinity;
+export function gcCostPerRequest(spec: HeapSpec, live: number, interval: Duration): GcCost | undefined {
+  if (isExhausted(spec, live)) return undefined;
   const heap = new Heap(spec, live);
-  let [cpu, requests, markingLeft] = [0, 0, Infinity];
+  const total = { inPauses: 0, marking: 0, paused: 0 };
+  let [requests, markingLeft] = [0, Infinity];
   for (let i = 0; i < COLLECTIONS_AVERAGED; i++) {
     const served = heap.youngSize(live) / spec.allocation;
     requests += served;
@@ -154,10 +164,13 @@ export function gcCpuPerRequest(spec: HeapSpec, live: number, interval: Duration
       markingLeft = Infinity;
     }
     const { pause, marking } = heap.collect(live);
-    for (const { work } of pause) cpu += work;
+    for (const { work, threads } of pause) {
+ total.inPauses += work;
+ total.paused += work / threads;
+}
     if (marking === undefined) continue;
-    cpu += marking.work;
+    total.marking += marking.work;
     markingLeft = marking.work / marking.threads;
   }
-  return cpu / requests;
+  return { cpu: (total.inPauses + total.marking) / requests, marking: total.marking / requests, paused: total.paused / requests };
 }

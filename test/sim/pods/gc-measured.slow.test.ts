@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { MIB } from '../../../src/sim/pods/collectors.js';
-import { gcCpuPerRequest, heapLimitOf, heapSpecOf } from '../../../src/sim/pods/heap.js';
+import { gcCostPerRequest, heapLimitOf, heapSpecOf } from '../../../src/sim/pods/heap.js';
 import type { Node } from '../../../src/sim/world/node.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
@@ -100,7 +100,7 @@ clients:
   return {
     cells,
     predictedUs:
-      gcCpuPerRequest(heapSpecOf(scenario.nodes[0]!, 2)!, base, WORK_US * BATCH * 1000) / BATCH / 1000,
+      gcCostPerRequest(heapSpecOf(scenario.nodes[0]!, 2)!, base, WORK_US * BATCH * 1000)!.cpu / BATCH / 1000,
   };
 }
 

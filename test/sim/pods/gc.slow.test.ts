@@ -1,6 +1,7 @@
 /** Garbage collection in a system: its pauses, its CPU, the live heap, faults, and its settings. */
 import { describe, expect, test } from 'vitest';
 import { trackFamilyNotes } from '../../../src/experiment/evaluate/family-notes.js';
+import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
 import { printScenario } from '../../../src/scenario/print.js';
@@ -153,6 +154,20 @@ describe('the live heap', () => {
     expect(killsOf(limited('200Mi'))).toContain('limit');
     expect(killsOf(limited('310Mi'))).toEqual([]);
   });
+});
+
+test('an estimate counts the CPU time against the limit, and the pauses against the cores', () => {
+  const utilisations = (base: string) => {
+    const { scenario, record } = evaluated(SERVICE, { [BASE]: base, duration: '100s', 'nodes.api.resources.limits.cpu': '2' });
+    const { resources } = estimate(scenario, models, { utilisation: 0.7, nodeAvailability: 0.999 });
+    const of = (name: string) => resources.find(({ resource }) => resource === name)!.utilisation;
+    const { busy, time } = record.meters.find(({ name }) => name === 'CPU limit')!;
+    return { limit: of('CPU limit'), cores: of('cores'), simulated: busy / time };
+  };
+  const [full, roomy] = [utilisations('200Mi'), utilisations('100Mi')];
+  expect(full.limit / full.simulated).toBeCloseTo(1, 1);
+  expect(full.cores / (2 * full.simulated)).toBeCloseTo(1, 1);
+  expect(full.cores).toBeGreaterThan(10 * roomy.cores);
 });
 
 test('an idle node causes no events', () => {
