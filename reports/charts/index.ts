@@ -38,6 +38,7 @@ import {
 } from './sweep-charts.js';
 import { comparedExpectations, hasVariantsOnly } from './sweep-outcomes.js';
 import { subjectsOf } from './sweep-times.js';
+import { throttling } from './throttling.js';
 import { throughput } from './throughput.js';
 import { throughputByVariant } from './throughput-by-variant.js';
 import { worstWindow } from './worst-window.js';
@@ -56,6 +57,7 @@ export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   spaceTime,
   autoscaling,
   memory,
+  throttling,
   ...families.flatMap((family) => family.charts),
   worstWindow,
   latencyOverTime,
@@ -175,7 +177,7 @@ export function chooseCharts(
       ? [
           ...(hasKills(data) ? [memory] : []),
           ...(isResized(data) ? [autoscaling] : []),
-          ...(showsSaturation(data) ? [stationsOverTime] : []),
+          ...(showsSaturation(data) ? [...(isThrottled(data) ? [throttling] : []), stationsOverTime] : []),
         ]
       : [];
   const isProof = leadBound(data) !== undefined || ownProofs(data, lead).length > 0;
@@ -207,6 +209,13 @@ function withCause(chart: Chart, { result }: ReportData): Chart {
 function showsSaturation({ result: { diagnosis, system } }: ReportData): boolean {
   const [cause] = diagnosis?.causes ?? [];
   return cause ? isBottleneck(cause) : system?.timeline.some(({ kind }) => kind === 'full') === true;
+}
+
+/** Whether a group is throttled that is also the confirmed cause, if one is known. */
+function isThrottled({ diagram, result }: ReportData): boolean {
+  const [cause] = result.diagnosis?.causes ?? [];
+  const isCause = (name: string) => cause?.some(({ group }) => group === name) ?? true;
+  return diagram?.groups.some(({ name, throttled }) => throttled !== undefined && isCause(name)) === true;
 }
 
 const hasKills = ({ result }: ReportData): boolean =>

@@ -29,6 +29,6 @@ expect:
   - p99(users) < 150ms
 sweep:
   pods:
-    2 large: {}
-    8 medium: { nodes.api.count: 8, nodes.api.resources.limits.cpu: 1 }
     32 small: { nodes.api.count: 32, nodes.api.resources.limits.cpu: 250m }
+    8 medium: { nodes.api.count: 8, nodes.api.resources.limits.cpu: 1 }
+    2 large: {}

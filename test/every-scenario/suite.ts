@@ -99,6 +99,8 @@ const BEGIN_BADLY = [
   'releases/quiet-canary.yaml',
   'releases/silent-consumers.yaml',
   'scaling/from-zero.yaml',
+  'scaling/pod-sizes.yaml',
+  'scaling/throttled.yaml',
   'streaming/catch-up.yaml',
   'streaming/rolling-restart.yaml',
   'streaming/watermark-delay.yaml',

@@ -70,7 +70,7 @@ export function groupLine(group: ShownGroup, window: Window): string {
   const replicas =
     countMin < count ? `× ${compact(countMin)}–${compact(count)}` : count > 1 ? `× ${compact(count)}` : '';
   if (group.throttled !== undefined && window === undefined)
-    return `${replicas && `${replicas} · `}${wholePercent(group.throttled)} throttled`;
+    return `${replicas && `${replicas} · `}${wholePercent(group.throttled.share)} throttled`;
   if (longest) return `${replicas && `${replicas} · `}up to ${compact(longest)} queued`;
   if (queue >= 1) return `${replicas && `${replicas} · `}${compact(Math.round(queue))} queued`;
   return group.kind === 'client'

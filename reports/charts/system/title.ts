@@ -88,5 +88,5 @@ function effectOf({ groups }: Diagram, failed: number): string {
   return `no request fails, but the ${isOnly ? '' : 'longest '}queue at ${longest.name} grows to about ${number(Number(longest.peak.toPrecision(2)))}`;
 }
 
-const throttling = ({ throttled }: { readonly throttled?: number }): string =>
-  throttled === undefined ? '' : `, and is throttled in ${wholePercent(throttled)} of its busy periods`;
+const throttling = ({ throttled }: Diagram['groups'][number]): string =>
+  throttled === undefined ? '' : `, and is throttled in ${wholePercent(throttled.share)} of its busy periods`;

@@ -65,9 +65,12 @@ const group = record('A client group or a node group.', {
   ),
   countMin: count('For a group that changes size, the smallest desired number of nodes.').exactOptional(),
   places: list('Where the nodes are, if the group has a placement.', place).exactOptional(),
-  throttled: number(
-    'The share of the periods with work in which the CPU limit was reached, if it is notable.',
-  ).exactOptional(),
+  throttled: record('Present if the nodes reach their CPU limit in at least 1 % of the periods with work.', {
+    share: number('The share of these periods in which a node was stopped.'),
+    shares: list('That share in each time window.', numberOrNull('A share, or null if no node had work.')),
+    utilisation: number('The share of the limit that the nodes used.'),
+    utilisations: windows('The used share of the limit'),
+  }).exactOptional(),
   resources: list('The resources that were used.', resource),
 });
 

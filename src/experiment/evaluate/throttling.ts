@@ -28,3 +28,18 @@ export function throttlingNotes(rows: readonly Row[], metrics: Metrics): readonl
   const text = `${limit.group} uses ${formatRatio(utilisationOf(limit) ?? 0, 2)} of its CPU limit of ${printCpu(limit.capacity)} on average, and is stopped in ${formatRatio(share, 2)} of the 100 ms periods in which it has work.${also}`;
   return [{ label: 'Throttled', text }];
 }
+
+/** The utilisation of each CPU limit. Under a limit, that of the cores says little. */
+export const cpuLimitRows = (metrics: Metrics): readonly Row[] =>
+  [...metrics.meters.values()]
+    .filter(({ name }) => name === CPU_LIMIT)
+    .map((limit) => ({
+      metric: 'utilisation',
+      of: `${limit.group} ${CPU_LIMIT}`,
+      operation: 'all',
+      value: utilisationOf(limit) ?? 0,
+      unit: 'ratio',
+      ciLow: null,
+      ciHigh: null,
+      runs: metrics.runs,
+    }));

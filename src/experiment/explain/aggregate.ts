@@ -49,7 +49,7 @@ import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/stati
 import { createTails } from '../evaluate/statistics/tails.js';
 import { backlogReasons, noteOnBacklog, steadinessResultOf } from '../evaluate/steadiness/result.js';
 import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
-import { throttlingNotes } from '../evaluate/throttling.js';
+import { cpuLimitRows, throttlingNotes } from '../evaluate/throttling.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { unmeasuredWarnings } from '../evaluate/unmeasured.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
@@ -213,6 +213,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     expectations,
     rows: [
       ...rows,
+      ...cpuLimitRows(merged),
       ...peakRows(scenario, merged),
       ...sizes.rows(),
       ...podRows(runs),

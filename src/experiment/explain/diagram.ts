@@ -21,7 +21,7 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { THROTTLED } from '../../sim/pods/resources.js';
+import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import type { Load, NodeLoad } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
@@ -68,16 +68,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
       .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics, nodeLoads));
   const failure = failureOf(scenario, run);
   const busiest = busiestOf(scenario, used);
-  const faults = record.faults
-    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
-    .map(({ kind, text, nodes, from, to }) => ({
-      text,
-      kind,
-      nodes,
-      from_s: from / SECOND,
-      to_s: Math.min(to, record.endedAt) / SECOND,
-      isCause: causes.includes(text),
-    }));
+  const faults = faultsOf(record, causes);
   const links = linksOf(scenario, models, edges);
   return {
     step_s: metrics.step / SECOND,
@@ -97,9 +88,11 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
           count,
         ),
         ...placesOf(scenario, { name, count, placement }, faults),
-        ...throttledOf(record, name),
       })),
-    ].map((group) => ({ ...group, resources: resources(group.name) })),
+    ].map((group) => {
+      const own = resources(group.name);
+      return { ...group, ...throttledOf(record, group.name, own), resources: own };
+    }),
     edges: edges.map((edge) => recordsEdge(edge, scenario, used, metrics) ?? edge),
     ...(links.length > 0 && { links }),
     faults,
@@ -107,6 +100,18 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
     ...(failure && { failure }),
   };
 }
+
+const faultsOf = ({ faults, endedAt }: RunRecord, causes: readonly string[]) =>
+  faults
+    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+    .map(({ kind, text, nodes, from, to }) => ({
+      text,
+      kind,
+      nodes,
+      from_s: from / SECOND,
+      to_s: Math.min(to, endedAt) / SECOND,
+      isCause: causes.includes(text),
+    }));
 
 /** What failed. Only the search for a remedy adds a cause. */
 function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }: Run): Diagram['failure'] {
@@ -117,10 +122,15 @@ function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }:
   return isOverloaded ? {} : undefined;
 }
 
-function throttledOf({ measures }: RunRecord, name: string) {
-  const periods = measures.find(({ group, key }) => group === name && key === THROTTLED);
-  const throttled = periods === undefined ? 0 : sampleMean(periods);
-  return throttled >= THROTTLED_MIN ? { throttled } : {};
+function throttledOf({ measures }: RunRecord, name: string, resources: Diagram['groups'][number]['resources']) {
+  const limit = resources.find((each) => each.name === CPU_LIMIT);
+  const periods = limit && measures.find(({ group, key }) => group === name && key === THROTTLED);
+  const share = periods === undefined ? 0 : sampleMean(periods);
+  if (!(share >= THROTTLED_MIN)) return {};
+  const { utilisation, utilisations } = limit!;
+  const windows = periods!.windows!.slice(0, utilisations.length);
+  const shares = windows.map(({ count, sum }) => (count === 0 ? null : rounded([sum / count])[0]!));
+  return { throttled: { share, shares, utilisation: utilisation ?? 0, utilisations } };
 }
 
 const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>

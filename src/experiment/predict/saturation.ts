@@ -56,6 +56,7 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
       group: each.group,
       resource: each.resource,
       used: each.used,
+      utilisation: each.utilisation,
       mustQueue:
         each.utilisation > 1 + LOAD_ROUNDING || each.causedBy((source) => random.includes(source)) > 0,
       holders: resources.filter((other) => other.waitsFor(each)),

@@ -10,7 +10,9 @@ import { correlationTime, type LoadedQueue } from '../../../analysis/stats/corre
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Memory, missingShare } from './length.js';
 
-/** What a scenario states about a group's queues. */
+/** What a scenario states about a group's queues. */import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
+import { stationKey } from '../../../analysis/metrics/station.js';
+
 export interface StatedQueue {
   /** Load of each node's queue, or `undefined` if arrivals are unknown. */
   readonly load: LoadedQueue | undefined;
@@ -26,6 +28,7 @@ export interface StatedQueue {
 export interface Saturation extends Pick<StationMetrics, 'group' | 'resource'> {
   /** The number of servers that the offered work would keep busy. */
   readonly used: number;
+  readonly utilisation: number;
   /** Whether the load exceeds 100 % or arrives at random. Otherwise the system may be regular enough to keep up. */
   readonly mustQueue: boolean;
   /** The resources that requests hold while they wait for this one. */
@@ -99,13 +102,16 @@ export function createSums({
 export function addStation(
   sums: StationSums,
   station: StationMetrics,
-  { step }: Metrics,
+  { step, meters }: Metrics,
   [from, to]: readonly [number, number],
 ): void {
   const { arrivals, nodes, hottest } = station;
   sums.time += station.time;
-  sums.busy += station.areas.busy;
-  sums.busiest += imbalanceOf(station) * station.areas.busy;
+  // Under a CPU limit, the cores are saturated when the quota is used up, so they count as busy in that proportion.
+  const limit = station.resource === CORES ? meters.get(stationKey(station.group, CPU_LIMIT)) : undefined;
+  const scale = limit && station.servers < Infinity ? Math.max(1, station.servers / nodes / limit.capacity) : 1;
+  sums.busy += scale * station.areas.busy;
+  sums.busiest += scale * imbalanceOf(station) * station.areas.busy;
   sums.present += station.areas.present;
   sums.arrivals += arrivals;
   sums.atMost += Math.max(arrivals, nodes * hottest - UNEVEN_MIN * Math.sqrt(nodes * arrivals));
@@ -115,7 +121,7 @@ export function addStation(
   for (const [name, { sojourn }] of station.classes)
     sums.slowest.set(name, Math.max(sums.slowest.get(name) ?? 0, maxOf(sojourn) ?? 0));
   const late = station.windows.slice(from, to);
-  for (const { busy } of late) sums.lateBusy += busy;
+  for (const { busy } of late) sums.lateBusy += scale * busy;
   for (const { capacity = step * station.servers } of late) sums.lateCapacity += capacity;
   sums.lateTime += late.length * step;
 }
@@ -167,10 +173,12 @@ export function confirmedSaturation(sums: StationSums, stated: StatedQueue): Sat
   const { arrivals, served, busy, busiest, time, servers, resource } = sums;
   const offeredPerBusy = arrivals / Math.max(1, served) / Math.max(1, time);
   if (busiest * offeredPerBusy < (1 - SHORTFALL_MAX) * servers) return undefined;
-  const saturation = stated.saturation?.(resource);
+  const ofLimit = resource === CORES ? stated.saturation?.(CPU_LIMIT) : undefined;
+  const saturation = ofLimit ?? stated.saturation?.(resource);
+  const used = ofLimit ? Math.max(ofLimit.used, ofLimit.utilisation * servers) : saturation?.used;
   // The work of n Poisson arrivals with exponential service times has a relative variance of 2 / n.
   const shortfall = Math.min(SHORTFALL_MAX, SHORTFALL_ERRORS * Math.sqrt(2 / arrivals));
-  return saturation && busy * offeredPerBusy >= (1 - shortfall) * saturation.used ? saturation : undefined;
+  return saturation && busy * offeredPerBusy >= (1 - shortfall) * used! ? saturation : undefined;
 }
 
 /**

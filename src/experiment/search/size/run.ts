@@ -88,7 +88,7 @@ export async function runSizing(
 ): Promise<Sized | undefined> {
   const { file } = source;
   const { confidence, tolerance = TOLERANCE, slo, surviving } = request;
-  const precision = request.precision ?? (axis.range.whole ? 0 : 0.01);
+  const precision = request.precision ?? precisionOf(axis);
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
@@ -158,6 +158,10 @@ export async function runSizing(
   };
   return { result, undecided, interrupted, tried, chosen };
 }
+
+/** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
+const precisionOf = ({ range, parameter: { unit } }: Axis): number =>
+  range.whole ? 0 : unit === 'cores' || unit === 'MiB' ? 0.1 : 0.01;
 
 /** The fields of a result that say what a value must meet. */
 export const sloFields = (slo: readonly string[], expected: readonly string[]) => ({
