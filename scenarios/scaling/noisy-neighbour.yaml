@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # An API and a batch job share a machine with two cores. The API needs half a core, but it requests only 100m. When the
-# batch job runs, the machine divides its cores in proportion to the requests, and the API gets a fifth of a core or less.
+# batch job runs, the machine divides its cores in proportion to the requests, and the API gets a fifth of a core.
 # A request is therefore a guarantee as well as a reservation. With 600m or more, the API keeps up with its load.
 #
 #     foretell run scenarios/scaling/noisy-neighbour.yaml

@@ -11,7 +11,7 @@ import { heapLimitOf } from './heap.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
-import { type PodSpec, requestsOf } from './resources.js';
+import type { PodSpec } from './resources.js';
 import { Restarts } from './restarts.js';
 
 type Spec = PodSpec & { readonly versions?: readonly { readonly defects: Defects }[] | undefined };
@@ -40,7 +40,7 @@ export function attachMemory(world: World, group: Group, spec: Spec): void {
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
   const heapLimit = heapLimitOf(spec) ?? Infinity;
   const isLimited = Math.min(limit, heapLimit) < Infinity;
-  const settings = { ...use, limit, heapLimit, request: requestsOf(spec).memory };
+  const settings = { ...use, limit, heapLimit };
   const all = group.members.map((id) => {
     const node = nodes[id]!;
     const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage }, node, settings);

@@ -22,11 +22,9 @@ export interface MemorySettings extends MemoryUse {
   readonly limit: number;
   /** `Infinity` without a garbage collector. */
   readonly heapLimit: number;
-  readonly request: number | undefined;
 }
 
 export class Memory implements NodeMemory {
-  readonly request: number | undefined;
   private isRunning = false;
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
   private open = 0;
@@ -48,7 +46,6 @@ export class Memory implements NodeMemory {
     private readonly node: Node,
     private readonly settings: MemorySettings,
   ) {
-    this.request = settings.request;
   }
 
   live(): number {

@@ -235,7 +235,6 @@ export interface NodeMemory {
   /** Ends the process in the same way, because its heap is full. */
   exhaust(): void;
   /** The memory that is reserved for the node. */
-  readonly request: number | undefined;
   start(): void;
   stop(): void;
   /** Sets the leak of the node's version, which adds to that of its group. */
