@@ -234,7 +234,6 @@ export interface NodeMemory {
   setOverhead(bytes: number, residentHeap: number): void;
   /** Ends the process in the same way, because its heap is full. */
   exhaust(): void;
-  /** The memory that is reserved for the node. */
   start(): void;
   stop(): void;
   /** Sets the leak of the node's version, which adds to that of its group. */
