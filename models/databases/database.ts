@@ -16,6 +16,7 @@ import {
   type NodeId,
   type NodeView,
   type ParamsOf,
+  SECOND,
 } from '../../src/model/index.js';
 import { CAPACITY_APPLIES, capacityResources, servesItemsAt } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
@@ -26,7 +27,15 @@ import { majorityOf } from '../kit/majority.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
 import { callOneOf } from '../kit/routing-demand.js';
-import { acksOf, connected, executed, replicated, transacted } from '../kit/store-demand.js';
+import {
+  acksOf,
+  connected,
+  exchangeOf,
+  executed,
+  heartbeats,
+  replicated,
+  transacted,
+} from '../kit/store-demand.js';
 import { continueWork, engineHandlers } from '../kit/transactions/leader.js';
 import { OPERATIONS } from '../kit/transactions/requests.js';
 import { broker } from '../messaging/api.js';
@@ -35,10 +44,13 @@ import { checkParams, measures, params, sometimes } from './database/params.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
 import { onAdmitted, onRequest, onServed, publishes } from './database/requests.js';
 import { start } from './database/start.js';
-import { bytes, StreamingLog, streamingHandlers } from './database/streaming.js';
+import { bytes, heartbeatOf, StreamingLog, streamingHandlers } from './database/streaming.js';
 import type { Database, State } from './database/types.js';
 
 const WITH_OUTBOX = { outbox: ['poll', 'cdc'] } as const;
+
+/** Spacing of less than this share of a wave changes the capacity of the relay by less than 10 %. */
+const SPACING_MAX = 0.2;
 
 /** The demand of a request to `database`. The caller's `balance` decides which node serves a read. */
 const databaseDemand = (p: MeansOf<typeof params>, load: Load): Demand => [
@@ -55,16 +67,35 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
     return [p.failover === 'automatic' && demand.needs(1), connected(load, executed(load))];
   const acks = acksOf(p, load);
   const elects = p.failover === 'automatic' && nodes > 2;
-  // One relay cycle consists of a pause and one round of calls, and publishes up to `maxBatch` messages.
-  const relayed = demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
-    per: 'group',
-    during: callOneOf(p.upstream, load, { operation: 'publish' }),
-  });
   return demand.on('primary', [
     demand.needs(elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks)),
-    connected(load, transacted(load, replicated(load, acks))),
-    !load.isRead && p.outbox !== 'none' && demand.later(relayed),
+    connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
+    !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load, acks)),
   ]);
+}
+
+/**
+ * A message holds one place in a full batch of the relay. The batch takes a pause, and then one round of parallel calls
+ * for each wave of distinct keys.
+ */
+function relayed(p: MeansOf<typeof params>, load: Load, acks: number): Demand {
+  const waves = load.keys.distinctRuns(p.maxBatch);
+  const burst = p.maxBatch / waves;
+  // Two writes of a key are at least this many rows apart, because the first holds its lock until it has committed.
+  const apart =
+    ((load.rate() - load.rate('read')) * (load.syncTime + (acks > 0 ? load.roundTrip() : 0))) / SECOND;
+  return [
+    waves > 1 + SPACING_MAX &&
+      apart > SPACING_MAX * burst &&
+      demand.ignores('that row locks space out the writes of a hot key, which lets the relay publish more', {
+        resources: ['outbox'],
+      }),
+    demand.use('outbox', p.maxBatch, p.outbox === 'poll' ? p.pollEvery : 0, {
+      per: 'group',
+      during: callOneOf(p.upstream, load, { operation: 'publish', burst }),
+      rounds: waves,
+    }),
+  ];
 }
 
 const store: Model<Database> = {
@@ -125,7 +156,11 @@ const store: Model<Database> = {
         ),
     }),
   ],
-  demand: { request: databaseDemand },
+  demand: {
+    request: databaseDemand,
+    // The resource `replay` is idle without replicas or writes.
+    perSecond: (p) => [heartbeats(heartbeatOf(p.failoverAfter)), demand.use('replay', 1, 0)],
+  },
   init: start,
   after(state, ctx) {
     state.log.flush();

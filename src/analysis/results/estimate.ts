@@ -38,11 +38,14 @@ const resource = record('A limited resource. Its utilisation is rate × each ÷ 
     'key',
     'link',
   ]),
-  unit: oneOf('The unit of used and capacity: servers, requests per second or bytes per second.', [
-    'servers',
-    'requests',
-    'bytes',
-  ]),
+  unit: oneOf(
+    'The unit of used and capacity: servers, requests per second, bytes per second or bytes of memory.',
+    ['servers', 'requests', 'bytes', 'memory'],
+  ),
+  memory: record('Present for memory. Its use is base + rate × each, and each is in byte-seconds.', {
+    base: number('The bytes of an idle node.'),
+    perRequest: number('The bytes that one request holds.'),
+  }).exactOptional(),
   rate: number('Requests or batches per second that use the resource.'),
   each: number('What one of them takes: seconds of a server, requests or bytes.'),
   used: number('The product of rate and each.'),
@@ -146,6 +149,15 @@ export const estimateResult = record('Output of foretell estimate.', {
   currency: oneOf('The currency of the costs. Null without prices.', CURRENCIES).nullable(),
   availability: list('One entry for each client group.', availability),
   ignored: texts('What the estimate leaves out.'),
+  omitted: list(
+    'The resources and the items of the bill that are missing, or that may be off by more than 10 %.',
+    record('A resource or an item.', {
+      group: text('The name of the group.'),
+      kind: oneOf('Whether it is a resource or an item of the bill.', ['resource', 'cost']),
+      name: text('The name of the resource or item. Null stands for all resources of the group.').nullable(),
+      reason: text('What the estimate ignores.'),
+    }),
+  ),
 });
 
 export type EstimateResult = TypeOf<typeof estimateResult>;

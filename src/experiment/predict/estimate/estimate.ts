@@ -12,6 +12,7 @@ import type { Fault } from '../../../sim/faults/index.js';
 import { groupOf } from './group-totals.js';
 import { fewestNodes, type Member } from './groups.js';
 import { covers, touches } from './network.js';
+import { omissionsOf } from './omissions.js';
 import { type Loaded, resourcesOf } from './resources.js';
 import { isClosed, type Started, settle, startSources } from './sources.js';
 import { System } from './system.js';
@@ -34,7 +35,7 @@ export function estimate(
   let isStable = settle(system, sources, 1);
   const loop = isStable ? undefined : endlessLoopIn(system);
   if (loop !== undefined) {
-    const empty = { resources: [], clients: [], groups: [], availability: [], ignored: [] };
+    const empty = { resources: [], clients: [], groups: [], availability: [], ignored: [], omitted: [] };
     return { scenario: scenario.name, loop, load: 0, assumed, currency: null, ...empty };
   }
   let loaded = resourcesOf(system.visits, system.isRoot);
@@ -50,25 +51,12 @@ export function estimate(
   if (!isStable) system.ignore('that the calculated rates did not converge', '');
   const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
   const isScaled = among((each) => each.isScaled);
-  const resources = loaded
-    .map((each) => ({ each, factor: Math.max(0, headroomOf(each, isScaled)) }))
-    .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
-    .sort(
-      (a, b) =>
-        a.rank - b.rank ||
-        Number(a.each.isHeld) - Number(b.each.isHeld) ||
-        a.factor - b.factor ||
-        b.each.utilisation - a.each.utilisation,
-    )
-    .map(({ each: { causedBy, nodesFor, isHeld, waitsFor, ...shown }, factor }) => ({
-      ...shown,
-      saturatesAt: factor < Infinity ? factor : null,
-      nodesNeeded: nodesFor(assumed.utilisation, 'peak'),
-    }));
+  const resources = ranked(loaded, isScaled, assumed.utilisation);
   const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
     group === undefined ? [] : { group, parts },
   );
   const groups = [...system.members.values()].map((member) => groupOf(member, system, loaded, assumed));
+  let omitted: EstimateResult['omitted'] | undefined;
   return {
     scenario: scenario.name,
     load,
@@ -91,7 +79,42 @@ export function estimate(
       ...availabilityOf(parts, system, scenario, assumed),
     })),
     ignored: ignoredIn(scenario, system, groups),
+    // This evaluates the system again, so a search that reads only the resources does not pay for it.
+    get omitted() {
+      omitted ??= omissionsOf(scenario, system, { loaded, groups, assumed }, () =>
+        settle(system, sources, slowed),
+      );
+      return omitted;
+    },
   };
+}
+
+/** Sorts the resources by the load at which they saturate. `target` is the utilisation for the nodes needed. */
+function ranked(
+  loaded: readonly Loaded[],
+  isScaled: (source: Source) => boolean,
+  target: number,
+): EstimateResult['resources'] {
+  return loaded
+    .map((each) => ({ each, factor: Math.max(0, headroomOf(each, isScaled)) }))
+    .map((own, _, all) => ({ ...own, rank: rankOf(own, all) }))
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        Number(a.each.isHeld) - Number(b.each.isHeld) ||
+        a.factor - b.factor ||
+        b.each.utilisation - a.each.utilisation,
+    )
+    .map(
+      ({
+        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
+        factor,
+      }) => ({
+        ...shown,
+        saturatesAt: factor < Infinity ? factor : null,
+        nodesNeeded: nodesFor(target, 'peak'),
+      }),
+    );
 }
 
 /** The availability that a client group sees, from the groups that its operations need. */
@@ -147,11 +170,11 @@ function ignoredIn(
     if (isResized) system.ignore('the time to scale out', name);
   }
   for (const { name, keys, arrivals, transactions, script, driver, maxOperations } of clients) {
-    if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name);
+    if (script !== undefined || driver !== undefined) system.ignore('the script or driver', name, 'all');
     else if (maxOperations < Infinity) system.ignore('maxOperations', name);
     if (['shifting', 'scan', 'trace'].includes(keys.kind))
       system.ignore('the order and popularity of keys', name);
-    if ('keyword' in arrivals) system.ignore('custom arrivals', name);
+    if ('keyword' in arrivals) system.ignore('custom arrivals', name, 'all');
     if (transactions !== undefined) system.ignore('conflicts between transactions', name);
   }
   const others = faults.filter((fault) => downtimeOf(fault) === undefined);

@@ -3,7 +3,7 @@ import type { EstimatedResource } from '../../../analysis/results/estimate.js';
 import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { MOST_NODES } from '../../../language/selectors/selector.js';
 import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
-import { type Awaited, resourceKeyOf, type Source, type Visit } from './visit.js';
+import { type Awaited, resourceKeyOf, type Source, type Usage, type Visit } from './visit.js';
 
 /** Absorbs rounding errors in comparisons. */
 const SLACK = 1 + 1e-9;
@@ -12,8 +12,12 @@ const SIZES_TRIED = 64;
 
 export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNeeded'> {
   readonly isHeld: boolean;
+  /** The capacity of one node, or of what the group or a key shares. */
+  readonly serversPerQueue: number;
   /** Whether the requests that hold this resource wait for the resource `other`. */
   waitsFor(other: Loaded): boolean;
+  /** Whether they wait for a request to this group. */
+  waitsForGroup(group: string): boolean;
   /** The part of the utilisation that these sources cause. */
   causedBy(isCounted: (source: Source) => boolean): number;
   /** The smallest group whose utilisation is at most the target, or `null` if more nodes do not achieve it. */
@@ -21,53 +25,52 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
 }
 
 export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => boolean): readonly Loaded[] {
-  const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
-  const loaded = [...groupedBy(all, resourceKeyOf).values()].map((uses): Loaded => {
-    const { group, resource, capacity, unit, per, growsWith } = uses[0]!;
+  const loaded = usesByResource(visits, isRoot).map((uses): Loaded => {
+    const { group, resource, capacity, unit, per, growsWith, memory } = uses[0]!;
+    const idle = memory?.base ?? 0;
     const { nodes } = group;
     const isShared = per === 'group' || per === 'key';
     const spreadOf = ({ spread, visit, busiest }: (typeof uses)[number], size = nodes) =>
       isShared
         ? { ...NOWHERE, primary: totalOf(spread, visit.group.nodes) }
         : withUneven(spread, busiest, size);
-    const work = (rateOf: (source: Source) => number, size = nodes) =>
+    const work = (perSecond: (source: Source) => number, size = nodes) =>
       uses.reduce(
         (sum, use) =>
-          added(sum, spreadOf(use, size), rateOf(use.visit.source) * use.visit.ratio * use.times * use.each),
+          added(
+            sum,
+            spreadOf(use, size),
+            perSecond(use.visit.source) * use.visit.ratio * use.times * use.each,
+          ),
         NOWHERE,
       );
     const peak = work((source) => source.peak);
     const [first, other] = [atPrimary(peak, nodes), atReplica(peak, nodes)];
-    const isEven = per === 'node' && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
+    const isEven =
+      per === 'node' && !memory && (nodes === 1 || (first <= other * SLACK && other <= first * SLACK));
     const at = first >= other ? atPrimary : atReplica;
-    // A request that uses a resource several times counts once, with the sum of its times.
-    const rate = sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
-      const shares = own.map((use) => at(spreadOf(use), nodes));
-      const times = sumOf(own, (use) => use.times * at(spreadOf(use), nodes));
-      return (
-        visit.source.peak *
-        visit.ratio *
-        (isRoot(visit) && visit.group.model ? times : Math.min(times, Math.max(...shares)))
-      );
-    });
+    const rate = rateOf(uses, (use) => at(spreadOf(use), nodes), isRoot);
     const [used, scale] = [at(peak, nodes), isEven ? nodes : 1];
     const awaited = reached(uses.map(({ waitsFor = [] }) => waitsFor));
     const hasAffinity =
       !isShared && growsWith === undefined && uses.every(({ busiest }) => busiest?.affinity);
     return {
       ...(hasAffinity && { affinity: uses[0]!.busiest!.affinity! }),
+      ...(memory && { memory }),
       group: group.name,
       resource,
       unit,
       nodesOf: growsWith?.group ?? group.name,
       scope: isEven || per === 'group' ? 'group' : per === 'key at node' ? 'key' : per,
       rate: rate * scale,
-      each: used / rate,
-      used: used * scale,
+      each: used / rate || 0,
+      used: used * scale + idle,
       capacity: capacity * scale,
-      utilisation: used / capacity,
+      utilisation: (used + idle) / capacity,
+      serversPerQueue: capacity,
       isHeld: uses.some(({ isHeld }) => isHeld),
       waitsFor: (other) => awaited.has(`${other.group} ${other.resource}`),
+      waitsForGroup: (name) => hasVisitTo(awaited, name),
       causedBy: (isCounted) =>
         at(
           work((source) => (isCounted(source) ? source.peak : 0)),
@@ -81,7 +84,7 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
           );
         const isTooFew = (size: number) =>
           growsWith === undefined
-            ? busiest(size) > target * capacity * SLACK
+            ? busiest(size) > target * (capacity - idle) * SLACK
             : busiest(nodes) > target * growsWith.servers(size) * SLACK;
         const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
         const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
@@ -92,8 +95,44 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
   return loaded.filter(({ used, capacity }) => used > 0 && capacity > 0);
 }
 
+/** A request that uses a resource several times counts once, with the sum of its times. */
+function rateOf<T extends Usage & { readonly visit: Visit }>(
+  uses: readonly T[],
+  shareOf: (use: T) => number,
+  isRoot: (visit: Visit) => boolean,
+): number {
+  return sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
+    const times = sumOf(own, (use) => use.times * shareOf(use));
+    const isBackground = isRoot(visit) && visit.group.model;
+    return (
+      visit.source.peak *
+      visit.ratio *
+      (isBackground ? times : Math.min(times, Math.max(...own.map(shareOf))))
+    );
+  });
+}
+
+function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => boolean) {
+  const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
+  // Background work that takes no time only declares that the resource may be idle.
+  const used = all.filter(({ visit, each }) => each > 0 || !isRoot(visit));
+  return [...groupedBy(used, resourceKeyOf).values()].map(ofBusiestKey);
+}
+
+/** The busiest keys of all sources are assumed to be the same key, except that no source shares a client's own key. */
+function ofBusiestKey<T extends Usage & { readonly visit: Visit }>(uses: readonly T[]): readonly T[] {
+  if (!uses[0]!.per.startsWith('key')) return uses;
+  const workOf = (part: readonly T[]) =>
+    sumOf(part, ({ visit, times, each }) => visit.source.peak * visit.ratio * times * each);
+  const parts = groupedBy(uses, ({ visit: { source } }) => source.keys.areOwn && source.from.name);
+  return [...parts.values()].reduce((a, b) => (workOf(b) > workOf(a) ? b : a));
+}
+
+export const hasVisitTo = (awaited: ReadonlySet<Awaited[number]>, group: string): boolean =>
+  [...awaited].some((each) => typeof each === 'object' && 'group' in each && each.group.name === group);
+
 /** All resources and requests that a piece of work waits for, directly or through its calls. */
-function reached(awaited: Awaited): ReadonlySet<Awaited[number]> {
+export function reached(awaited: Awaited): ReadonlySet<Awaited[number]> {
   const all = new Set(awaited);
   for (const each of all)
     if (typeof each !== 'string')
