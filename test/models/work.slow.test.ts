@@ -24,7 +24,13 @@ interface Kind {
 const STEPS = { operations: ['compute 10ms'], cores: 1 };
 const SERVICE = { model: 'service', params: STEPS };
 const FROM_LOG = { others: { log: { model: 'streaming/log', params: { partitions: 4 } } }, target: 'log' };
-const RESIZING = ['errors of a version', 'slowdown of a version', 'gate', 'autoscaler'];
+const RESIZING = [
+  'errors of a version',
+  'failures of a release',
+  'slowdown of a version',
+  'gate',
+  'autoscaler',
+];
 
 const KINDS: Readonly<Record<string, Kind>> = {
   request: { work: SERVICE, target: 'work' },
@@ -136,6 +142,14 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
     }),
     shows: passes,
   },
+  'failures of a release': {
+    addition: (isOn) => ({
+      work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
+      nodes: { deploy: rollout() },
+      expect: ['max(deploy.failed-requests) > 400'],
+    }),
+    shows: passes,
+  },
   'slowdown of a version': {
     addition: (isOn) => ({
       work: { versions: { v2: isOn ? { slowdown: 3 } : {} } },
@@ -222,6 +236,16 @@ describe.each(Object.entries(KINDS))('%s', (_, kind) => {
     const seconds = spans.reduce((sum, { duration_ms }) => sum + duration_ms / 1000, 0);
     expect(seconds / ((scenario.duration - scenario.warmUp) / S)).toBeCloseTo(0.1, 2);
   });
+});
+
+test('execution that outlasts the run is billed until its end', () => {
+  const work = { model: 'service', params: { operations: ['wait 20s'], schedule: { sweep: '1s' } } };
+  const more = { work: { price: { execution: '$1/h' } }, expect: ['cost < $1/month'] };
+  // From 10 s to 20 s, 14.5 runs are in progress on average, and then 20.
+  expect(evaluated(textOf({ work }, more)).evaluations[0]!.value! / 730).toBeCloseTo(
+    0.2 * 14.5 + 0.8 * 20,
+    1,
+  );
 });
 
 test('every model is in the table, or is known to work only for requests', () => {
