@@ -152,6 +152,15 @@ test('the guide to cost prints what it shows', () => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
 });
 
+test('the guide to pods prints what it shows', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll('docs/how-to/size-pods.md', project);
+  project.remove();
+  expect(ran.map(({ code }) => code)).toEqual([1, 0]);
+  for (const { printed, output } of ran)
+    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+});
+
 test('the guide to miss-ratio curves prints what it shows', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const ran = runAll('docs/how-to/size-a-cache.md', project);

@@ -5,14 +5,13 @@
 
 import { maxOf, meanOf } from '../../../analysis/metrics/histogram.js';
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
-import { imbalanceOf, type StationMetrics } from '../../../analysis/metrics/station.js';
+import { imbalanceOf, type StationMetrics, stationKey } from '../../../analysis/metrics/station.js';
 import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
 import { type Memory, missingShare } from './length.js';
 
-/** What a scenario states about a group's queues. */import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
-import { stationKey } from '../../../analysis/metrics/station.js';
-
+/** What a scenario states about a group's queues. */
 export interface StatedQueue {
   /** Load of each node's queue, or `undefined` if arrivals are unknown. */
   readonly load: LoadedQueue | undefined;
