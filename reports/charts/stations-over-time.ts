@@ -129,7 +129,10 @@ function finding(data: ReportData): string {
   const focus = focusRows(data);
   if (focus?.finding !== undefined) return focus.finding;
   // A bottleneck such as a CPU limit is not a station, and the idle first station of its group does not stand for it.
-  const confirmed = stationsOf(data).filter((rows) => bottlenecksOf(data).includes(rows[0]!.station) && peak(rows, 'waiting') + peak(rows, 'utilisation') > 0);
+  const confirmed = stationsOf(data).filter(
+    (rows) =>
+      bottlenecksOf(data).includes(rows[0]!.station) && peak(rows, 'waiting') + peak(rows, 'utilisation') > 0,
+  );
   const stations = confirmed.length > 0 ? confirmed : stationsOf(data);
   const queued = stations.filter((rows) => peak(rows, 'waiting') >= 1);
   const score = (rows: readonly Window[]) =>

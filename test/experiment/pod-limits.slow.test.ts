@@ -70,26 +70,45 @@ test.each([
 test.each([
   [84, true],
   [60, false],
-])('at %d of the 80 requests per second that the quota allows, a growing backlog is %s', async (rate, grows) => {
-  const set = {
-    'clients.users.arrivals': `poisson(${rate}/s)`,
-    'clients.users.timeout': '1min',
-    'nodes.api.params.operations': '[ compute exponential(5ms) ]',
-    [MEMORY]: '64Gi',
-  };
-  const { reasons } = (await advised(PODS, set, { advice: false })).result;
-  expect(reasons.some(({ kind }) => kind === 'growing backlog')).toBe(grows);
-});
+])(
+  'at %d of the 80 requests per second that the quota allows, a growing backlog is %s',
+  async (rate, grows) => {
+    const set = {
+      'clients.users.arrivals': `poisson(${rate}/s)`,
+      'clients.users.timeout': '1min',
+      'nodes.api.params.operations': '[ compute exponential(5ms) ]',
+      [MEMORY]: '64Gi',
+    };
+    const { reasons } = (await advised(PODS, set, { advice: false })).result;
+    expect(reasons.some(({ kind }) => kind === 'growing backlog')).toBe(grows);
+  },
+);
 
 test('a hunt varies the CPU limit while it injects faults', () => {
-  const settings = { duration: '10s', expect: '[ "recovers(users) within 5s" ]', hunt: `{ vary: { ${CPU}: 400m..2 } }` };
-  const { unknown, failures, checked } = hunted('scaling/pod-sizes.yaml', { ...settings, 'clients.users.arrivals': 'poisson(10/s)' }, 6);
+  const settings = {
+    duration: '10s',
+    expect: '[ "recovers(users) within 5s" ]',
+    hunt: `{ vary: { ${CPU}: 400m..2 } }`,
+  };
+  const { unknown, failures, checked } = hunted(
+    'scaling/pod-sizes.yaml',
+    { ...settings, 'clients.users.arrivals': 'poisson(10/s)' },
+    6,
+  );
   expect([unknown, failures, checked.size]).toEqual([[], {}, 1]);
 });
 
 test('the page runs a throttled service, and its diagram has the throttled share', async () => {
   const text = textOf('scaling/throttled.yaml');
-  const request = { file: 'a.yaml', text, data: [], task: 'runs', fromLink: false, version: '0', advice: false } as const;
+  const request = {
+    file: 'a.yaml',
+    text,
+    data: [],
+    task: 'runs',
+    fromLink: false,
+    version: '0',
+    advice: false,
+  } as const;
   let throttled: { share: number; utilisation: number } | undefined;
   for await (const reply of replies(request)) {
     if (reply.kind !== 'metrics' || reply.stage !== 'complete') continue;
@@ -114,7 +133,10 @@ const ROUND_TRIP_MS = 2;
 
 test('throttled: at 30 % CPU, p99 is at least that of reports that run alone under the quota', () => {
   const file = 'scaling/throttled.yaml';
-  expect(estimated(textOf(file)).resources[0]).toMatchObject({ resource: 'CPU limit', utilisation: expect.closeTo(0.3, 9) });
+  expect(estimated(textOf(file)).resources[0]).toMatchObject({
+    resource: 'CPU limit',
+    utilisation: expect.closeTo(0.3, 9),
+  });
   const alone = PHASES.map((phase) => aloneMs(130, 50, phase)).sort((a, b) => a - b);
   expect([alone[0], alone[99]]).toEqual([180, 230]);
   // Reports are 4 % of the requests, so p99 is their third quartile. Other work can add one more period.

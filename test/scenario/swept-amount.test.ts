@@ -20,13 +20,17 @@ test.each([
 });
 
 test('an amount with a wrong unit is an error with a hint', () => {
-  expect(parseValues('128m..512m:3', MEMORY)).toMatchObject({ problem: { hint: expect.stringContaining('128Mi') } });
+  expect(parseValues('128m..512m:3', MEMORY)).toMatchObject({
+    problem: { hint: expect.stringContaining('128Mi') },
+  });
   expect(parseValues('100ms..2:3', CPU).ok).toBe(false);
 });
 
 test('axes are in cores and MiB, and only at the paths of amounts', () => {
   const axisOf = (path: string, ...values: string[]) => {
-    const [{ unit, values: read }] = parametersOf([{ path, values }]) as [ReturnType<typeof parametersOf>[number]];
+    const [{ unit, values: read }] = parametersOf([{ path, values }]) as [
+      ReturnType<typeof parametersOf>[number],
+    ];
     return [unit, ...read.map(({ number }) => number)];
   };
   expect(axisOf(CPU, '500m', '2')).toEqual(['cores', 0.5, 2]);
@@ -41,7 +45,18 @@ test('a search varies whole millicores, also around a value in cores', () => {
     return read.value;
   };
   const around = varied(CPU);
-  expect([around.from, around.current!, around.to].map((each) => textOf(around, each))).toEqual(['31m', '1', '32']);
+  expect([around.from, around.current!, around.to].map((each) => textOf(around, each))).toEqual([
+    '31m',
+    '1',
+    '32',
+  ]);
   const range = varied(`${CPU}=700m..1.5`);
-  expect(numbersIn(range).map((each) => textOf(range, each))).toEqual(['700m', '800m', '900m', '1', '1250m', '1500m']);
+  expect(numbersIn(range).map((each) => textOf(range, each))).toEqual([
+    '700m',
+    '800m',
+    '900m',
+    '1',
+    '1250m',
+    '1500m',
+  ]);
 });

@@ -122,7 +122,11 @@ function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }:
   return isOverloaded ? {} : undefined;
 }
 
-function throttledOf({ measures }: RunRecord, name: string, resources: Diagram['groups'][number]['resources']) {
+function throttledOf(
+  { measures }: RunRecord,
+  name: string,
+  resources: Diagram['groups'][number]['resources'],
+) {
   const limit = resources.find((each) => each.name === CPU_LIMIT);
   const periods = limit && measures.find(({ group, key }) => group === name && key === THROTTLED);
   const share = periods === undefined ? 0 : sampleMean(periods);

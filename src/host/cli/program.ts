@@ -111,7 +111,11 @@ runs(program.command('compare'), 'the file’s runs, or 3 if the file has only o
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches(program.command('size'), precisionOption(' (default: 1%, or 10% for CPU and memory; integers are exact)'), 100)
+searches(
+  program.command('size'),
+  precisionOption(' (default: 1%, or 10% for CPU and memory; integers are exact)'),
+  100,
+)
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
   .option(

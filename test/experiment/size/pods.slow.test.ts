@@ -53,7 +53,8 @@ test('no design in the whole grid is cheaper than the answer, and few are tested
 
 test('the pasted lines pass, with a quarter more memory than the peak', async () => {
   const { pods } = await sized(scenarioOf(MEMORY));
-  const run = async (set = {}) => (await advised(scenarioOf(MEMORY, ...pods!.lines), set, { advice: false })).result;
+  const run = async (set = {}) =>
+    (await advised(scenarioOf(MEMORY, ...pods!.lines), set, { advice: false })).result;
   const { verdict, pods: used } = await run();
   const { peak_bytes, limit_bytes } = used![0]!.memory!;
   expect(verdict).toBe('pass');

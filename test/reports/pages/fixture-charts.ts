@@ -22,6 +22,7 @@ export const charts = all
         'deliveries',
         'autoscaling',
         'memory',
+        'throttling',
         'rollout',
         'dashboard',
         'holders',

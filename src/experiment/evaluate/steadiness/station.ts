@@ -108,7 +108,8 @@ export function addStation(
   sums.time += station.time;
   // Under a CPU limit, the cores are saturated when the quota is used up, so they count as busy in that proportion.
   const limit = station.resource === CORES ? meters.get(stationKey(station.group, CPU_LIMIT)) : undefined;
-  const scale = limit && station.servers < Infinity ? Math.max(1, station.servers / nodes / limit.capacity) : 1;
+  const scale =
+    limit && station.servers < Infinity ? Math.max(1, station.servers / nodes / limit.capacity) : 1;
   sums.busy += scale * station.areas.busy;
   sums.busiest += scale * imbalanceOf(station) * station.areas.busy;
   sums.present += station.areas.present;

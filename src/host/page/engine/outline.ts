@@ -128,7 +128,9 @@ function nodeParts(
     ...parameter(written, `${path}.count`, 'replicas', '1'),
     about: 'Number of nodes in the group',
   };
-  const devices = ['resources', 'runtime', 'clock', 'disk'].flatMap((key) => below(written, `${path}.${key}`, path));
+  const devices = ['resources', 'runtime', 'clock', 'disk'].flatMap((key) =>
+    below(written, `${path}.${key}`, path),
+  );
   const groups = [
     { title: 'Parameters', parameters: [replicas, ...params.filter(isMain), ...devices] },
     ...Object.keys(specs)
