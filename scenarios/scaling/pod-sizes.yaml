@@ -10,7 +10,8 @@
 #     foretell size scenarios/scaling/pod-sizes.yaml --pods api --surviving 'crash(api/1)'
 name: Pod sizes
 question: Are many small pods better than a few large ones?
-duration: 1min
+duration: 80s
+warmUp: 20s
 nodes:
   api:
     model: service

@@ -87,6 +87,8 @@ test.each([
 test('a hunt varies the CPU limit while it injects faults', () => {
   const settings = {
     duration: '10s',
+    warmUp: '0s',
+    'clients.users.history': 'true',
     expect: '[ "recovers(users) within 5s" ]',
     hunt: `{ vary: { ${CPU}: 400m..2 } }`,
   };
@@ -128,7 +130,7 @@ function aloneMs(work: number, quota: number, phase: number): number {
 
 const PHASES = Array.from({ length: 100 }, (_, i) => i + 0.5);
 const p99Of = (file: string, settings = {}) =>
-  pointOf(file, settings, { runs: 2 }).expectations[0]!.metric!.value!;
+  pointOf(file, settings, { runs: 2 }).expectations![0]!.metric!.value!;
 const ROUND_TRIP_MS = 2;
 
 test('throttled: at 30 % CPU, p99 is at least that of reports that run alone under the quota', () => {
@@ -154,5 +156,5 @@ test('pod sizes: large pods are M/M/4 queues, and small ones stop slow requests 
   expect(Math.abs(slowerThan(large) / 0.01 - 1)).toBeLessThan(0.2);
   const least = Math.min(...PHASES.map((phase) => aloneMs(20 * Math.log(100), 25, phase)));
   expect(least).toBeGreaterThan(92 + 2 * 75);
-  expect(p99Of(file, { pods: '32 small', duration: '20s' })).toBeGreaterThan(least);
+  expect(p99Of(file, { pods: '32 small', duration: '30s' })).toBeGreaterThan(least);
 });

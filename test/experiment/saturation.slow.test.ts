@@ -65,6 +65,7 @@ test('a load is calculated only near saturation, and counts only if the measurem
     group: 'api',
     resource: 'cores',
     used: 4.8,
+    utilisation: 1.2,
     mustQueue: true,
     holders: [],
   }));

@@ -52,9 +52,10 @@ test('no design in the whole grid is cheaper than the answer, and few are tested
 });
 
 test('the pasted lines pass, with a quarter more memory than the peak', async () => {
-  const { pods } = await sized(scenarioOf(MEMORY));
+  const { pods, answer } = await sized(scenarioOf(MEMORY));
+  const duration = `${answer!.duration_s ?? 12}s`;
   const run = async (set = {}) =>
-    (await advised(scenarioOf(MEMORY, ...pods!.lines), set, { advice: false })).result;
+    (await advised(scenarioOf(MEMORY, ...pods!.lines), { duration, ...set }, { advice: false })).result;
   const { verdict, pods: used } = await run();
   const { peak_bytes, limit_bytes } = used![0]!.memory!;
   expect(verdict).toBe('pass');

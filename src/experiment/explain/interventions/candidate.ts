@@ -27,6 +27,8 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp'> {
   readonly direction: 'more' | 'less' | 'other';
   /** Whether the file mentions the value. */
   readonly isStated: boolean;
+  /** Set if the settings of a step are one change, as a request and its limit are. */
+  readonly isOneChange?: true;
   /** A factor on its priority. For example, a short step of a service has a low weight. */
   readonly weight: number;
 }

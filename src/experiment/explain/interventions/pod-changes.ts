@@ -62,6 +62,7 @@ function ofAmount({ name, resources, runtime }: NodeGroup, kind: AmountKind, pat
     against: ['overload', kind === 'cpu' ? 'latency' : 'errors'],
     steps: stepsOf('more'),
     direction: 'more',
+    isOneChange: true,
     isStated: true,
     weight: isLimit ? WEIGHT : 1,
   };
@@ -72,6 +73,7 @@ function ofAmount({ name, resources, runtime }: NodeGroup, kind: AmountKind, pat
     // Without a limit, a lower request would save money only by using what others have paid for.
     steps: isLimit ? stepsOf('less') : [],
     direction: 'less',
+    isOneChange: true,
     isStated: true,
     weight: 1,
   };

@@ -291,10 +291,15 @@ function mostDirect(sorted: readonly (readonly Move[])[]): readonly Move[] | und
   return direct.find((moves) => moves.some(isThere)) ?? direct[0] ?? sorted[0];
 }
 
+const changesIn = (moves: readonly Move[]): number => {
+  const separate = moves.filter(({ candidate }) => !candidate.isOneChange);
+  return settingsOf(separate).length + moves.length - separate.length;
+};
+
 const simplerFirst = (a: readonly Move[], b: readonly Move[], extraCost: number): number =>
   rankOf(a) - rankOf(b) ||
   extraCost ||
-  settingsOf(a).length - settingsOf(b).length ||
+  changesIn(a) - changesIn(b) ||
   Number(isDirect(b)) - Number(isDirect(a));
 
 const betterFirst = (a: Tested, b: Tested): number =>
