@@ -21,6 +21,8 @@ export const charts = all
         'burst-credits',
         'deliveries',
         'autoscaling',
+        'memory',
+        'throttling',
         'rollout',
         'dashboard',
         'holders',
