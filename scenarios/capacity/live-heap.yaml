@@ -26,4 +26,4 @@ clients:
 expect:
   - p99(users) < 25ms
 sweep:
-  nodes.api.runtime.memory.base: [ 64Mi, 100Mi, 128Mi, 160Mi ]
+  nodes.api.runtime.memory.base: [ 160Mi, 128Mi, 100Mi, 64Mi ]

@@ -92,6 +92,7 @@ const OVERLOADED = ['queueing/priority.yaml'];
 /** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
 const BEGIN_BADLY = [
   'caching/cold-restart.yaml',
+  'capacity/live-heap.yaml',
   'coordination/lease-length.yaml',
   'regions/cells.yaml',
   'regions/dns-resolver.yaml',
