@@ -17,7 +17,17 @@ import {
 import { capital, counted, listed, quantity } from '../charts/text.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { aside, basisOf, command, type ResultPage, remark, resultPage, sentence } from './overview.js';
-import { type Drawn, left, note, questionText, type Remark, right, table, titled, verdictCell } from './page.js';
+import {
+  type Drawn,
+  left,
+  note,
+  questionText,
+  type Remark,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
 import { reproduce } from './reproduce.js';
 import { printed } from './terminal.js';
 
