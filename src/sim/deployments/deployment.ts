@@ -16,6 +16,7 @@ import {
 import type { NodeId } from '../../model/message.js';
 import { REFUSED } from '../calls/engine.js';
 import { Machine } from '../pods/cpu.js';
+import { MACHINE_CPU } from '../pods/resources.js';
 import { shutDownTasks } from '../world/background.js';
 import { compileDraw } from '../world/draw.js';
 import {
@@ -252,7 +253,10 @@ export class GroupDeployment implements Deployment, GroupChanges {
     host.guests.add(pod);
     const { cpu: capacity } = this.machines!.allocatable!;
     if (capacity === Infinity) return;
-    host.cores ??= new Machine(capacity, this.world.meters.of(this.nodeOf(host), { name: 'CPU', capacity }));
+    host.cores ??= new Machine(
+      capacity,
+      this.world.meters.of(this.nodeOf(host), { name: MACHINE_CPU, capacity }),
+    );
     this.nodeOf(pod).cpu?.moveTo(host.cores);
   }
 

@@ -45,8 +45,7 @@ export class Memory implements NodeMemory {
     private readonly port: MemoryPort,
     private readonly node: Node,
     private readonly settings: MemorySettings,
-  ) {
-  }
+  ) {}
 
   live(): number {
     if (!this.isRunning) return 0;

@@ -37,6 +37,8 @@ export const CPU_LIMIT = 'CPU limit';
 export const MEMORY = 'memory';
 /** A recommended memory limit is at least this multiple of the use. */
 export const MEMORY_HEADROOM = 1.25;
+/** The resource that stands for the cores of a machine. */
+export const MACHINE_CPU = 'CPU';
 export const THROTTLED = 'throttled';
 
 /** As in Kubernetes, a request that is not stated equals the limit. */

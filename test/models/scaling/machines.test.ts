@@ -1,8 +1,10 @@
 /** Machines, autoscalers and the warm-up read the requests and limits of a group. */
 import { describe, expect, test } from 'vitest';
+import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { expectProblemAt } from '../../support/problem.js';
 import { MS } from '../../support/scenario.js';
+import { models } from '../../support/small-scenario.js';
 import { run, service } from './scaled.js';
 
 const pool = (params: object, count = 1) => ({ model: 'scaling/machine', count, params });
@@ -150,6 +152,24 @@ test('the CPU of the warm-up counts once under the quota, so that a limit prolon
   };
   // Two seconds of CPU time take 40 periods of 50 ms. The last one ends with its quota.
   expect([busyWith('100%'), busyWith('0%')]).toEqual([39, 0]);
+});
+
+test('an estimate and a run agree on the utilisation of the machines', () => {
+  const nodes = {
+    pool: pool({ cpu: 2 }, 2),
+    api: pods(4, { cpu: '500m' }, { operations: ['compute 20ms', 'call db'] }),
+    db: pods(2, { cpu: '500m' }, { operations: 'compute 30ms' }),
+  };
+  const clients = { users: { target: 'api', arrivals: 'constant(40/s)', balance: 'round-robin' } };
+  const { scenario, record } = evaluated(JSON.stringify({ duration: '6s', warmUp: '1s', nodes, clients }));
+  const { resources } = estimate(scenario, models, { utilisation: 0.4, nodeAvailability: 0.999 });
+  expect(resources.find(({ group }) => group === 'pool')).toMatchObject({
+    resource: 'CPU',
+    utilisation: expect.closeTo((40 * 0.05) / 4, 6),
+    nodesNeeded: 3,
+  });
+  const { busy, time } = record.meters.find(({ group }) => group === 'pool')!;
+  expect(busy / time).toBeCloseTo(0.5, 2);
 });
 
 const fileOf = (api: string, more = '') => `duration: 10s

@@ -5,6 +5,7 @@ import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DAY } from '../../../language/arrivals/daily.js';
+import { hostsNodes } from '../../../model/control-plane.js';
 import type { NodeGroup } from '../../../scenario/scenario.js';
 import type { Usage } from '../../../sim/world/usage.js';
 import { itemsOf } from '../../run/simulate/costs.js';
@@ -37,6 +38,8 @@ export function groupOf(
   const needs = loaded
     .filter(({ nodesOf, memory }) => nodesOf === name && memory === undefined)
     .map((each) => each.nodesFor(target, 'mean') ?? nodes);
+  // The number of machines follows requests rather than use, so low use does not shrink it.
+  if (hostsNodes.of(model) !== undefined) needs.push(stated!.count);
   const nodesMean =
     nodesMin === undefined
       ? nodes

@@ -1,4 +1,5 @@
 /** The groups of a scenario as input to demand functions: their sizes, mean parameter values and steps. */
+import { sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import { type Demand, demand, type Load, type Sized } from '../../../model/demand.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -22,6 +23,8 @@ export interface Member extends Sized {
   readonly model?: AnyModel;
   /** The smallest size, if the group is resized. */
   readonly nodesMin?: number;
+  /** The group of machines for whose cores the nodes compete, the cores of each, and the nodes of all groups on them. */
+  readonly machines?: { readonly group: string; readonly cores: number; readonly guests: number } | undefined;
 }
 
 /** The number of nodes that always run. Availability is computed from this number. */
@@ -41,6 +44,12 @@ export function membersOf(
       machines && podsPerMachine(machines.allocatable, requestsOf(group)) * largest(machines.group);
     return Math.max(1, Math.min(room ?? Infinity, rangeOf(group.name)?.max ?? group.count));
   };
+  const sharedBy = (tenant: NodeGroup): Member['machines'] => {
+    const { group, allocatable } = machinesOf(tenant, nodes, models) ?? {};
+    if (group === undefined || allocatable!.cpu === Infinity) return undefined;
+    const tenants = nodes.filter(({ lifecycle }) => lifecycle?.machines === group.name);
+    return { group: group.name, cores: allocatable!.cpu, guests: sumOf(tenants, largest) };
+  };
   return new Map(
     nodes.map((stated) => {
       const { name, placement, calls } = stated;
@@ -49,7 +58,11 @@ export function membersOf(
         key,
         model.params[key]?.kind === 'steps' ? setting : meanOf(setting, kinds),
       ]);
-      const sizes = { nodes: largest(stated), ...(range && { nodesMin: range.min ?? 0 }) };
+      const sizes = {
+        nodes: largest(stated),
+        machines: sharedBy(stated),
+        ...(range && { nodesMin: range.min ?? 0 }),
+      };
       return [name, { name, placement, calls, stated, model, params: Object.fromEntries(means), ...sizes }];
     }),
   );

@@ -2,7 +2,7 @@
 import { cached } from '../../../kernel/cached.js';
 import { SECOND } from '../../../kernel/time.js';
 import { gcCpuPerRequest, heapSpecOf } from '../../../sim/pods/heap.js';
-import { CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
+import { CPU_LIMIT, MACHINE_CPU, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
 import type { Awaited, Usage } from './visit.js';
 
@@ -14,6 +14,28 @@ export function quotaUse(group: Member, time: number): readonly PodUsage[] {
   return capacity === undefined
     ? []
     : [{ group, resource: CPU_LIMIT, capacity, unit: 'servers', per: 'node', each: time / SECOND }];
+}
+
+/** The use of the machines' cores by `time` ns on a core. The load is taken to be even among the machines that have a node. */
+export function machineUse(
+  { machines }: Member,
+  time: number,
+  memberOf: (name: string) => Member,
+): readonly PodUsage[] {
+  if (machines === undefined) return [];
+  const group = memberOf(machines.group);
+  const servers = (size: number) => Math.min(size, machines.guests) * machines.cores;
+  return [
+    {
+      group,
+      resource: MACHINE_CPU,
+      capacity: servers(group.nodes),
+      unit: 'servers',
+      per: 'group',
+      each: time / SECOND,
+      growsWith: { group: group.name, servers },
+    },
+  ];
 }
 
 /**

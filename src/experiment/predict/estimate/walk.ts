@@ -5,7 +5,7 @@ import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.j
 import type { Policy } from '../../../model/policy.js';
 import { CORES, CPU_LIMIT, MEMORY } from '../../../sim/pods/resources.js';
 import type { Member } from './groups.js';
-import { quotaUse, usesOfWork } from './pods.js';
+import { machineUse, quotaUse, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';
 import {
   type Awaited,
@@ -145,7 +145,8 @@ function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
     growsWith: node.growsWith,
   });
   const quota = node.resource === CORES ? quotaUse(owner, time) : [];
-  for (const usage of quota) use(at, usage);
+  const shared = node.resource === CORES ? machineUse(owner, time, (name) => system.member(name)) : [];
+  for (const usage of [...quota, ...shared]) use(at, usage);
   const waits = [node.resource, ...(quota.length > 0 ? [CPU_LIMIT] : [])];
   return { ...inner, time: time + sumOf(waits, (resource) => system.waitFor({ group: owner, resource })) };
 }
