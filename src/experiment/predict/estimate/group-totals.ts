@@ -67,7 +67,7 @@ export function groupOf(
     nodes,
     nodesMin: fewestNodes(member),
     isResized: nodesMin !== undefined,
-    isEstimated: model!.demand !== undefined,
+    isEstimated: model!.demand !== undefined || hostsNodes.of(model) !== undefined,
     operations: [...groupedBy(own, ({ operation }) => operation)]
       .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
       .filter(({ rate }) => rate > 0)
