@@ -10,7 +10,8 @@
 #     foretell size scenarios/scaling/pod-sizes.yaml --pods api --surviving 'crash(api/1)'
 name: Pod sizes
 question: Are many small pods better than a few large ones?
-duration: 1min
+duration: 80s
+warmUp: 20s
 nodes:
   api:
     model: service
@@ -29,6 +30,6 @@ expect:
   - p99(users) < 150ms
 sweep:
   pods:
-    2 large: {}
-    8 medium: { nodes.api.count: 8, nodes.api.resources.limits.cpu: 1 }
     32 small: { nodes.api.count: 32, nodes.api.resources.limits.cpu: 250m }
+    8 medium: { nodes.api.count: 8, nodes.api.resources.limits.cpu: 1 }
+    2 large: {}
