@@ -10,8 +10,7 @@
 #     foretell size scenarios/scaling/pod-sizes.yaml --pods api --surviving 'crash(api/1)'
 name: Pod sizes
 question: Are many small pods better than a few large ones?
-duration: 80s
-warmUp: 20s
+duration: 1min
 nodes:
   api:
     model: service

@@ -1,12 +1,14 @@
 /** Estimates, advice, the test for a backlog, hunts and the page know the CPU limit and the memory limit. */
 import { describe, expect, test } from 'vitest';
 import { candidatesOf } from '../../src/experiment/explain/interventions/candidates.js';
+import { runCase } from '../../src/experiment/hunt/case.js';
 import { replies } from '../../src/host/page/engine/replies.js';
+import { printScenario } from '../../src/scenario/print.js';
 import { estimated } from '../generator/estimated.js';
 import { advised, sourceOfText } from '../support/advice.js';
-import { hunted } from '../support/hunted.js';
 import { metered } from '../support/metered.js';
 import { pointOf, textOf } from '../support/small-scenario.js';
+import { casesOf, generated, models, read } from './hunt/systems.js';
 
 const PODS = `
 duration: 20s
@@ -84,20 +86,16 @@ test.each([
   },
 );
 
-test('a hunt varies the CPU limit while it injects faults', () => {
-  const settings = {
-    duration: '10s',
-    warmUp: '0s',
-    'clients.users.history': 'true',
-    expect: '[ "recovers(users) within 5s" ]',
-    hunt: `{ vary: { ${CPU}: 400m..2 } }`,
-  };
-  const { unknown, failures, checked } = hunted(
-    'scaling/pod-sizes.yaml',
-    { ...settings, 'clients.users.arrivals': 'poisson(10/s)' },
-    6,
-  );
-  expect([unknown, failures, checked.size]).toEqual([[], {}, 1]);
+test('a hunt draws CPU limits from a range, and its cases run and can be printed', () => {
+  const text = `${PODS.replace(', history: false', '')}hunt: { vary: { ${CPU}: 150m..2 } }`;
+  const cases = generated(casesOf(text), 6);
+  const limits = cases.map(({ nodes }) => nodes[0]!.resources!.limits.cpu!);
+  expect(new Set(limits).size).toBe(6);
+  expect(limits.filter((limit) => limit < 0.15 || limit > 2)).toEqual([]);
+  for (const each of cases) {
+    expect(runCase(each, models).unknown).toBeUndefined();
+    expect(read(printScenario(each, models)).scenario.nodes).toEqual(each.nodes);
+  }
 });
 
 test('the page runs a throttled service, and its diagram has the throttled share', async () => {

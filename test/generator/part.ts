@@ -33,6 +33,8 @@ export interface Built {
   readonly delays?: readonly string[];
   /** Entries of `network.links`. */
   readonly links?: readonly object[];
+  /** Whether the latency grows well before the resource saturates, so that the parts in front of it cannot be sized. */
+  readonly slowsEarly?: boolean;
   /** Whether all requests must have the same key; otherwise they all differ. */
   readonly hasOneKey?: boolean;
   /** Whether requests with the same key wait for each other, so that a single key would add a bottleneck. */

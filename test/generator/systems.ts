@@ -75,6 +75,7 @@ export function systemOf(number: number, load?: number, capacities: Capacities =
   }
   if (built.some(({ hasOneKey }) => hasOneKey) && built.some(({ needsManyKeys }) => needsManyKeys))
     return redrawn();
+  if (at > 0 && built[at]!.slowsEarly) return redrawn();
   const title = chain.map(({ name }, i) => (i === at ? `*${name}` : name)).join(' > ');
   const plain = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
   // A single key cannot be divided into classes.

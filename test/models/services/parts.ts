@@ -67,6 +67,7 @@ export const parts: Parts = [
         nodes: { [site.name]: { model: 'service', params, calls: patient(next.group) } },
         latency: fixed + perItem + next.latency,
         resource: { group: site.name, resource: 'batcher' },
+        slowsEarly: true,
       };
     },
   },

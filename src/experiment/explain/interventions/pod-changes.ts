@@ -11,8 +11,9 @@ import { ladderOf } from './ladder.js';
 type PathOf = (key: string) => string;
 
 const FACTOR_MAX = 16;
-/** Throttling and kills happen at a low mean utilisation, so the utilisation alone would rank these changes too low. */
-const WEIGHT = 3;
+/** Throttling and kills happen at a low mean utilisation, so the utilisation alone would rank these changes too low.
+ * With this weight, they come just before more nodes, which help too but name the bottleneck less precisely. */
+const WEIGHT = 3.2;
 /** Millicores in a core, and MiB in a byte. */
 const SCALE = { cpu: 1000, memory: 1 / MEBIBYTE };
 const NOUNS = { cpu: 'CPU', memory: 'memory' };

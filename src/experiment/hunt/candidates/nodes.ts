@@ -7,6 +7,7 @@ import { formatCount } from '../../../analysis/format.js';
 import type { AnyModel } from '../../../model/model.js';
 import { defaultSettings, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { CORES } from '../../../sim/pods/resources.js';
 import { changedParams } from './measure.js';
 import { hasNamedNodes, isSound, withNodes, withoutGroups } from './parts.js';
 import { numbersNamed, renumbered } from './refer.js';
@@ -68,7 +69,9 @@ function* simplificationsOf(
   const defaults = defaultSettings(model);
   const names = changedParams(group, defaults);
   const sound = (settings: NodeGroup['params']) =>
-    settingProblems(model, settings, group.name, nodes).length === 0;
+    settingProblems(model, settings, group.name, nodes).length === 0 &&
+    // Time slicing needs a limited number of cores.
+    !(group.runtime?.scheduling === 'time-slicing' && settings[CORES] === Infinity);
   if (names.length > 1 && sound(defaults)) yield [{ ...group, params: defaults }, 'default parameters'];
   for (const name of names) {
     const plain = { ...params, [name]: defaults[name]! };
