@@ -165,12 +165,16 @@ export function gcCostPerRequest(spec: HeapSpec, live: number, interval: Duratio
     }
     const { pause, marking } = heap.collect(live);
     for (const { work, threads } of pause) {
- total.inPauses += work;
- total.paused += work / threads;
-}
+      total.inPauses += work;
+      total.paused += work / threads;
+    }
     if (marking === undefined) continue;
     total.marking += marking.work;
     markingLeft = marking.work / marking.threads;
   }
-  return { cpu: (total.inPauses + total.marking) / requests, marking: total.marking / requests, paused: total.paused / requests };
+  return {
+    cpu: (total.inPauses + total.marking) / requests,
+    marking: total.marking / requests,
+    paused: total.paused / requests,
+  };
 }

@@ -158,7 +158,11 @@ describe('the live heap', () => {
 
 test('an estimate counts the CPU time against the limit, and the pauses against the cores', () => {
   const utilisations = (base: string) => {
-    const { scenario, record } = evaluated(SERVICE, { [BASE]: base, duration: '100s', 'nodes.api.resources.limits.cpu': '2' });
+    const { scenario, record } = evaluated(SERVICE, {
+      [BASE]: base,
+      duration: '100s',
+      'nodes.api.resources.limits.cpu': '2',
+    });
     const { resources } = estimate(scenario, models, { utilisation: 0.7, nodeAvailability: 0.999 });
     const of = (name: string) => resources.find(({ resource }) => resource === name)!.utilisation;
     const { busy, time } = record.meters.find(({ name }) => name === 'CPU limit')!;
