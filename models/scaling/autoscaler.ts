@@ -78,9 +78,9 @@ function nextSize(
   if (plan.signals.length === 0) return rules.min;
   const requestOf = ({ kind, group }: Signal) =>
     kind === 'memory'
-      ? control.statusOf(control.nodesOf(group)[0]!).memoryRequest!
+      ? control.resourceRequests(group).memory!
       : kind === 'cpu'
-        ? cpuRequest(group, params, control)
+        ? cpuRequest(group, control)
         : 1;
   if (params.adjustments !== undefined) {
     const { value } = samples[0]!;
@@ -115,7 +115,8 @@ function nextSize(
       : sample.value === undefined
         ? undefined
         : { kind: target.isPerNode ? 'average' : 'value', value: sample.value * scale };
-    const size = reading && recommend(reading, goal, counts, signal.kind === 'guests' ? 0 : params.tolerance);
+    const size =
+      reading && recommend(reading, goal, counts, signal.kind === 'machines' ? 0 : params.tolerance);
     // KEDA asks for no more consumers than there are partitions, because the others would be idle.
     return size && params.like === KEDA ? Math.min(size, sample.partitions ?? size) : size;
   };
@@ -158,10 +159,10 @@ const inMillicores = (cores: number): number => Math.ceil(1000 * cores - 1e-6) /
 const meanOf = ({ byNode }: Sample): number | undefined =>
   byNode.size === 0 ? undefined : [...byNode.values()].reduce((sum, value) => sum + value, 0) / byNode.size;
 
-/** Returns the CPU request of one node, in cores. */
-function cpuRequest(group: string, params: Params, control: ControlPlane): number {
+/** Returns the CPU request of one node, in cores. Without one, it is all cores, or one if they are unlimited. */
+function cpuRequest(group: string, control: ControlPlane): number {
   const cores = control.usage(control.nodesOf(group)[0]!, 'cores')?.servers ?? Infinity;
-  return params.cpuRequest || (cores === Infinity ? 1 : cores);
+  return control.resourceRequests(group).cpu ?? (cores === Infinity ? 1 : cores);
 }
 
 /** Returns the minimum size that the most recent schedule entry has set. */
@@ -217,7 +218,7 @@ export const autoscaler: Model<Autoscaler> = {
     const control = ctx.controlPlane();
     const [first] = ctx.params.group;
     const group = ctx.params.spec?.group ?? ctx.groupName(first!);
-    const plan = planOf(ctx.params, group, control.capacityOf(group));
+    const plan = planOf(ctx.params, group, control.deployment(group)!.allocatable !== undefined);
     const state: State = {
       plan,
       memory: emptyMemory(),

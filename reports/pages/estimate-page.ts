@@ -1,6 +1,7 @@
 /** The terminal output of `foretell estimate`: the result, and then each step with its arithmetic. */
 import { formatCost } from '../../src/analysis/cost.js';
 import {
+  formatBytes,
   formatCount,
   formatDuration,
   formatNumber,
@@ -169,7 +170,13 @@ function resourceLine({
   capacity,
   ...of
 }: EstimatedResource): Line {
+  const { base = 0, perRequest = 0 } = of.memory ?? {};
+  const held =
+    perRequest === 0
+      ? ''
+      : `${formatBytes(base)} + ${rate(of.rate)} × ${time(each / perRequest)} × ${formatBytes(perRequest)} = `;
   const sums = {
+    memory: `${held}${formatBytes(used)} of ${formatBytes(capacity)}`,
     servers: `${rate(of.rate)} × ${time(each)} = ${plain(used)} of ${plain(capacity)}`,
     bytes: `${rate(of.rate)} × ${bytes(each)} = ${bytes(used)}/s of ${bytes(capacity)}/s`,
     requests: `${plain(each) === '1' ? '' : `${rate(of.rate)} × ${plain(each)} = `}${rate(used)} of ${rate(capacity)}`,
@@ -249,12 +256,13 @@ function costLines({ groups, currency }: EstimateResult): Line[] {
   const monthly = formatCost(currency);
   const costOf = ({ costs }: Group) => sumOf(costs, ({ perMonth }) => perMonth);
   const priced = groups.filter((group) => costOf(group) > 0).sort((a, b) => costOf(b) - costOf(a));
-  const amountOf = ({ item, amount }: Group['costs'][number]) =>
-    item.startsWith('transfer')
-      ? `${bytes(amount)} of ${item}`
-      : item === 'execution'
-        ? `${plain(amount)} s of ${item}`
-        : formatPlural(Math.round(amount), item);
+  const amountOf = ({ item, amount }: Group['costs'][number]) => {
+    if (item.startsWith('transfer')) return `${bytes(amount)} of ${item}`;
+    if (item === 'execution') return `${plain(amount)} s of ${item}`;
+    if (item === 'memory') return `${plain(amount)} GiB of ${item}`;
+    const isFraction = item === 'cores' && Math.abs(amount - Math.round(amount)) > 1e-6;
+    return isFraction ? `${plain(amount)} ${item}` : formatPlural(Math.round(amount), item);
+  };
   const itemsOf = ({ costs }: Group) =>
     costs.filter(({ perMonth }) => perMonth > 0).map((each) => `${amountOf(each)} × ${each.price}`);
   return [

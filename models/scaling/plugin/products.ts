@@ -26,6 +26,25 @@ export const products: readonly Product[] = [
 ${api('start: 30s')}`,
   },
   {
+    names: ['kubernetes', 'k8s', 'pod', 'throttling', 'oom'],
+    model: 'service',
+    about:
+      'Pods with requests and limits. A pod is throttled when it has used its CPU quota, and is killed when it exceeds its memory limit. To find the cheapest count, CPU and memory, run "foretell size FILE --pods api". See the guide "Size pods".',
+    approximation:
+      'The quota follows the documentation of Linux, and was not compared with a kernel. Only compute steps and garbage collection use CPU time.',
+    snippet: `api:
+  model: service
+  count: 2
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { cpu: 500m, memory: 512Mi }
+  runtime:
+    memory: { base: 200Mi, perRequest: 2Mi }
+  params:
+    cores: 4
+    operations: [ compute 10ms ]`,
+  },
+  {
     names: ['keda'],
     model: 'scaling/autoscaler',
     about: 'Consumers that scale from zero on their backlog.',
@@ -70,18 +89,18 @@ ${api('provision: 1min, start: 30s')}`,
     names: ['cluster-autoscaler', 'karpenter'],
     model: 'scaling/machine',
     about: 'A pool of machines that grows when pods have no room.',
-    approximation:
-      'This product was not measured. All machines are alike, and each has room for a fixed number of pods.',
+    approximation: 'This product was not measured. All machines of a pool are alike.',
     snippet: `pool:
   model: scaling/machine
   lifecycle: { provision: 2min }
-  params: { nodesPerMachine: 4 }
+  params: { cpu: 4, memory: 16Gi }
 pool-scaler:
   model: scaling/autoscaler
   params: { group: pool, max: 5 }
 hpa:
   model: scaling/autoscaler
   params: { group: api, min: 2, max: 20, target: 60% }
-${api('start: 30s, machines: pool')}`,
+${api('start: 30s, machines: pool')}
+  resources: { requests: { cpu: 1, memory: 2Gi } }`,
   },
 ];

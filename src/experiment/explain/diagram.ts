@@ -10,6 +10,7 @@ import {
   windowsOf,
 } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
+import { sampleMean } from '../../analysis/metrics/sample.js';
 import type { Diagram, DiagramEdge } from '../../analysis/results/diagram.js';
 import type { EdgeMetrics, System } from '../../analysis/results/system.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -20,9 +21,11 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { groupsInSteps, pullersOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { CPU_LIMIT, THROTTLED } from '../../sim/pods/resources.js';
 import type { Load, NodeLoad } from '../../sim/spans/loads.js';
 import { ratio } from '../../sim/spans/series.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { THROTTLED_MIN } from '../evaluate/throttling.js';
 import type { Models } from '../run/simulate.js';
 import { linksOf, placesOf, roleOf } from './diagram/places.js';
 import { busiestOf } from './utilisation.js';
@@ -65,16 +68,7 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
       .map((each) => resourceOf(hasWindows ? each : { ...each, windows: [] }, metrics, nodeLoads));
   const failure = failureOf(scenario, run);
   const busiest = busiestOf(scenario, used);
-  const faults = record.faults
-    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
-    .map(({ kind, text, nodes, from, to }) => ({
-      text,
-      kind,
-      nodes,
-      from_s: from / SECOND,
-      to_s: Math.min(to, record.endedAt) / SECOND,
-      isCause: causes.includes(text),
-    }));
+  const faults = faultsOf(record, causes);
   const links = linksOf(scenario, models, edges);
   return {
     step_s: metrics.step / SECOND,
@@ -95,7 +89,10 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
         ),
         ...placesOf(scenario, { name, count, placement }, faults),
       })),
-    ].map((group) => ({ ...group, resources: resources(group.name) })),
+    ].map((group) => {
+      const own = resources(group.name);
+      return { ...group, ...throttledOf(record, group.name, own), resources: own };
+    }),
     edges: edges.map((edge) => recordsEdge(edge, scenario, used, metrics) ?? edge),
     ...(links.length > 0 && { links }),
     faults,
@@ -104,6 +101,18 @@ export function diagramOf(scenario: Scenario, models: Models, run: Run): Diagram
   };
 }
 
+const faultsOf = ({ faults, endedAt }: RunRecord, causes: readonly string[]) =>
+  faults
+    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+    .map(({ kind, text, nodes, from, to }) => ({
+      text,
+      kind,
+      nodes,
+      from_s: from / SECOND,
+      to_s: Math.min(to, endedAt) / SECOND,
+      isCause: causes.includes(text),
+    }));
+
 /** What failed. Only the search for a remedy adds a cause. */
 function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }: Run): Diagram['failure'] {
   const [violation] = record.violations;
@@ -111,6 +120,21 @@ function failureOf({ expect }: Scenario, { expectations, record, isOverloaded }:
   const expectation = failed?.text ?? (violation && `invariant(${violation.group}.${violation.rule})`);
   if (expectation !== undefined) return { expectation };
   return isOverloaded ? {} : undefined;
+}
+
+function throttledOf(
+  { measures }: RunRecord,
+  name: string,
+  resources: Diagram['groups'][number]['resources'],
+) {
+  const limit = resources.find((each) => each.name === CPU_LIMIT);
+  const periods = limit && measures.find(({ group, key }) => group === name && key === THROTTLED);
+  const share = periods === undefined ? 0 : sampleMean(periods);
+  if (!(share >= THROTTLED_MIN)) return {};
+  const { utilisation, utilisations } = limit!;
+  const windows = periods!.windows!.slice(0, utilisations.length);
+  const shares = windows.map(({ count, sum }) => (count === 0 ? null : rounded([sum / count])[0]!));
+  return { throttled: { share, shares, utilisation: utilisation ?? 0, utilisations } };
 }
 
 const sizeOf = (deployment: DeploymentRecord | undefined, count: number) =>

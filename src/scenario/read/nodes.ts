@@ -25,16 +25,19 @@ import { groupsCalledBy, groupsNamed } from '../called-groups.js';
 import { type AllFields, type ScenarioContext, TOTAL_MAX } from '../fields.js';
 import { stepsOf } from '../node-group.js';
 import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
+import { billedAmountsOf } from '../price.js';
 import type { NodeGroup } from '../scenario.js';
 import { fieldsFor, MISPLACED, readCalls } from './calls.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
+import { checkFit } from './machines.js';
 import { sketchMemory } from './memory.js';
 import { checkDriver, type KnownModels, misplacedParams, readEnv, readModel } from './model.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
+import { resourceHints } from './resource-hints.js';
 import { withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
@@ -86,7 +89,7 @@ export function sketchGroups(
     });
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
-    const hints = misplacedParams(entry.value, path, known);
+    const hints = { ...resourceHints(entry.value), ...misplacedParams(entry.value, path, known) };
     const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset, hints);
     const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);
@@ -225,9 +228,10 @@ export function readNodes(
     const count = sketch.groups.get(entry.key)!.initialCount ?? section.values.count;
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
+    const pod = params && readPod(context, section, path, { model, params });
     const price = readPrice(context, section.node('price'), join(path, 'price'), {
       model,
-      params,
+      billed: params && billedAmountsOf({ ...pod, params }),
       currency,
       traffic,
     });
@@ -253,10 +257,11 @@ export function readNodes(
       sizeMax,
       machines,
     });
+    checkFit(context, section, path, { ...pod, model, machines });
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
     const parts = {
       calls,
-      ...readPod(context, section, path, { model, params }),
+      ...pod,
       ...(placement && { placement }),
       ...(versions.length > 0 && { versions }),
       ...(lifecycle && { lifecycle }),

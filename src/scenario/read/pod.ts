@@ -15,6 +15,7 @@ import {
 } from '../../sim/pods/resources.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../node-group.js';
+import { readGc } from './gc.js';
 import { readMemoryUse } from './memory.js';
 import { reportNoEffect } from './no-effect.js';
 import { visible } from './params.js';
@@ -104,8 +105,11 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resourc
     });
   const memory = read.node('memory');
   const limited = { model: owner.model, limit: resources?.limits.memory };
+  const use = memory && readMemoryUse(context, memory, join(path, 'memory'), limited);
+  const gc = read.node('gc');
   return {
     ...(read.values as Runtime),
-    ...(memory && { memory: readMemoryUse(context, memory, join(path, 'memory'), limited) }),
+    ...(use && { memory: use }),
+    ...(gc && { gc: readGc(context, gc, join(path, 'gc'), { memory: use, memoryLimit: limited.limit }) }),
   };
 }

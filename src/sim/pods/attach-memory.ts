@@ -7,10 +7,11 @@ import { scalable } from '../../model/control-plane.js';
 import type { Defects } from '../deployments/defects.js';
 import type { Group } from '../world/node.js';
 import type { World } from '../world/world.js';
+import { heapLimitOf } from './heap.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
-import { type PodSpec, requestsOf } from './resources.js';
+import type { PodSpec } from './resources.js';
 import { Restarts } from './restarts.js';
 
 type Spec = PodSpec & { readonly versions?: readonly { readonly defects: Defects }[] | undefined };
@@ -37,7 +38,9 @@ export function attachMemory(world: World, group: Group, spec: Spec): void {
   const usage = new MemoryUsage(world.measures.timing!);
   const event = kernel.handler((id) => (nodes[id]!.memory as Memory).onTimer());
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
-  const settings = { ...use, limit, request: requestsOf(spec).memory };
+  const heapLimit = heapLimitOf(spec) ?? Infinity;
+  const isLimited = Math.min(limit, heapLimit) < Infinity;
+  const settings = { ...use, limit, heapLimit };
   const all = group.members.map((id) => {
     const node = nodes[id]!;
     const memory = new Memory({ kernel, timer: kernel.timer(event, id, 0), usage }, node, settings);
@@ -50,12 +53,12 @@ export function attachMemory(world: World, group: Group, spec: Spec): void {
       const forecast = node.isListed && !restarts.wasKilled(node) ? memory.forecast() : undefined;
       return forecast === undefined ? [] : { node, ...forecast };
     });
-    const first = greatest(leaking, ({ exhaustedAt, rate }) => (limit < Infinity ? -exhaustedAt : rate));
+    const first = greatest(leaking, ({ exhaustedAt, rate }) => (isLimited ? -exhaustedAt : rate));
     const leak = first && {
       node: first.node.name,
       ...(spec.versions && { version: first.node.version }),
       bytes_per_s: first.rate * SECOND,
-      exhausted_s: limit < Infinity ? first.exhaustedAt / SECOND : null,
+      exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
     };
     const memory = { limit_bytes: limit < Infinity ? limit : null, ...usage.course(), ...(leak && { leak }) };
     return {

@@ -20,17 +20,18 @@ export interface MemoryPort {
 export interface MemorySettings extends MemoryUse {
   /** `Infinity` for no limit. */
   readonly limit: number;
-  readonly request: number | undefined;
+  /** `Infinity` without a garbage collector. */
+  readonly heapLimit: number;
 }
 
 export class Memory implements NodeMemory {
-  readonly request: number | undefined;
   private isRunning = false;
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
   private open = 0;
   private buffered = 0;
   private leaked = 0;
   private overhead = 0;
+  private residentHeap = 0;
   private leakPerNs = 0;
   private leakPerRequest = 0;
   private received = 0;
@@ -44,9 +45,7 @@ export class Memory implements NodeMemory {
     private readonly port: MemoryPort,
     private readonly node: Node,
     private readonly settings: MemorySettings,
-  ) {
-    this.request = settings.request;
-  }
+  ) {}
 
   live(): number {
     if (!this.isRunning) return 0;
@@ -56,7 +55,7 @@ export class Memory implements NodeMemory {
   }
 
   used(): number {
-    return this.live() + this.overhead;
+    return Math.max(this.live(), this.residentHeap) + this.overhead;
   }
 
   start(): void {
@@ -68,7 +67,7 @@ export class Memory implements NodeMemory {
   stop(): void {
     this.advance();
     this.isRunning = false;
-    this.open = this.buffered = this.leaked = this.overhead = this.received = 0;
+    this.open = this.buffered = this.leaked = this.overhead = this.residentHeap = this.received = 0;
     this.end = undefined;
     this.wakeAt(Infinity);
   }
@@ -81,10 +80,11 @@ export class Memory implements NodeMemory {
     this.check();
   }
 
-  setOverhead(bytes: number): void {
+  setOverhead(bytes: number, residentHeap: number): void {
     if (!this.isRunning) return;
     this.advance();
     this.overhead = bytes;
+    this.residentHeap = residentHeap;
     this.check();
   }
 
@@ -127,7 +127,8 @@ export class Memory implements NodeMemory {
     const { at, node, settings } = this;
     const rate = this.leakPerNs + (this.leakPerRequest * this.received) / Math.max(1, at - node.startedAt);
     if (!this.isRunning || rate === 0) return undefined;
-    return { rate, exhaustedAt: at + (settings.limit - settings.base - this.leaked) / rate };
+    const limit = Math.min(settings.limit - this.overhead, settings.heapLimit);
+    return { rate, exhaustedAt: at + (limit - settings.base - this.leaked) / rate };
   }
 
   /** Accounts for the time since the last change. */
@@ -135,15 +136,16 @@ export class Memory implements NodeMemory {
     if (!this.isRunning) return;
     const { now } = this.port.kernel;
     const grown = this.leakPerNs * (now - this.at);
-    this.port.usage.add(this.at, now, this.used() - grown, this.leakPerNs);
+    const before = Math.max(this.live() - grown, this.residentHeap) + this.overhead;
+    this.port.usage.add(this.at, now, before, grown === 0 ? 0 : (this.used() - before) / (now - this.at));
     this.leaked += grown;
     this.at = now;
   }
 
   private check(): void {
     if (!this.isRunning) return;
-    const room = this.settings.limit - this.used();
-    if (room < 0) this.doom('limit');
+    const room = this.settings.limit - this.overhead - this.live();
+    if (this.used() > this.settings.limit) this.doom('limit');
     else if (this.leakPerNs > 0) {
       // The timer only moves forward when it fires, because requests would otherwise move it back and forth.
       const due = this.at + Math.floor(room / this.leakPerNs) + 1;

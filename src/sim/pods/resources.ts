@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { byDefault, field } from '../../language/field.js';
 import { printCpu, printMemory, readCpu } from '../../language/pod-quantity.js';
 import { type MeasuresSpec, overTime, share } from '../../model/params.js';
+import { type GcSettings, gcMeasures, printGc } from './gc-settings.js';
 import { type MemoryUse, memoryField, printMemoryUse } from './memory-use.js';
 
 /** CPU is in cores, and memory in bytes. */
@@ -20,6 +21,7 @@ export interface Resources {
 export interface Runtime {
   readonly scheduling: 'run-to-completion' | 'time-slicing';
   readonly memory?: MemoryUse | undefined;
+  readonly gc?: GcSettings | undefined;
 }
 
 /** The parts of a node group that this folder reads. Each is absent if the file does not state it. */
@@ -32,6 +34,11 @@ export interface PodSpec {
 export const CORES = 'cores';
 /** The resource that stands for the quota. */
 export const CPU_LIMIT = 'CPU limit';
+export const MEMORY = 'memory';
+/** A recommended memory limit is at least this multiple of the use. */
+export const MEMORY_HEADROOM = 1.25;
+/** The resource that stands for the cores of a machine. */
+export const MACHINE_CPU = 'CPU';
 export const THROTTLED = 'throttled';
 
 /** As in Kubernetes, a request that is not stated equals the limit. */
@@ -64,6 +71,7 @@ export const amountFields = {
 
 export const runtimeFields = {
   memory: z.unknown().optional(),
+  gc: z.unknown().optional(),
   scheduling: byDefault(
     field({
       is: 'name',
@@ -89,11 +97,14 @@ export const printPod = ({ resources, runtime }: PodSpec) => ({
   runtime: runtime && {
     scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined,
     memory: runtime.memory && printMemoryUse(runtime.memory),
+    gc: runtime.gc && printGc(runtime.gc),
   },
 });
 
 /** The measures that a group has because of these keys. */
-export const measuresOfPod = ({ resources }: PodSpec): MeasuresSpec =>
-  resources?.limits.cpu === undefined
-    ? {}
-    : { [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')) };
+export const measuresOfPod = ({ resources, runtime }: PodSpec): MeasuresSpec => ({
+  ...(resources?.limits.cpu !== undefined && {
+    [THROTTLED]: overTime(share('periods with work in which the CPU limit was reached')),
+  }),
+  ...(runtime?.gc && gcMeasures),
+});

@@ -52,6 +52,7 @@ export class Work {
       error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
     const status = result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status;
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
+    if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     this.countUnawaited(status, request.items ?? 1);
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
@@ -64,6 +65,7 @@ export class Work {
   responded(node: Node, request: Request, status: Reply['status']): void {
     const { responses, model } = node.group;
     this.held?.release(request.id);
+    if (node.gc !== undefined && status !== 'fail') node.gc.ended(1);
     if (this.unawaited !== undefined && isDelivery(request) && enqueues.of(model) !== true)
       this.countUnawaited(status, 1);
     if (responses !== undefined && request.kind === 'request')
@@ -82,6 +84,7 @@ export class Work {
     lineage?.began(node, request);
     node.requests += count;
     this.held?.hold(node, request, count, count);
+    node.gc?.began(count);
     node.group.responses?.received(node.id, request);
   }
 }

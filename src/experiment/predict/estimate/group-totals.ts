@@ -5,6 +5,7 @@ import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { groupedBy, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DAY } from '../../../language/arrivals/daily.js';
+import { hostsNodes } from '../../../model/control-plane.js';
 import type { NodeGroup } from '../../../scenario/scenario.js';
 import type { Usage } from '../../../sim/world/usage.js';
 import { itemsOf } from '../../run/simulate/costs.js';
@@ -35,8 +36,10 @@ export function groupOf(
         sumOf(tally.sums, ({ group, what, amount }) => (group === name && what === kind ? amount : 0)),
     );
   const needs = loaded
-    .filter(({ nodesOf }) => nodesOf === name)
+    .filter(({ nodesOf, memory }) => nodesOf === name && memory === undefined)
     .map((each) => each.nodesFor(target, 'mean') ?? nodes);
+  // The number of machines follows requests rather than use, so low use does not shrink it.
+  if (hostsNodes.of(model) !== undefined) needs.push(stated!.count);
   const nodesMean =
     nodesMin === undefined
       ? nodes
@@ -64,7 +67,7 @@ export function groupOf(
     nodes,
     nodesMin: fewestNodes(member),
     isResized: nodesMin !== undefined,
-    isEstimated: model!.demand !== undefined,
+    isEstimated: model!.demand !== undefined || hostsNodes.of(model) !== undefined,
     operations: [...groupedBy(own, ({ operation }) => operation)]
       .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
       .filter(({ rate }) => rate > 0)
@@ -111,7 +114,7 @@ function cacheOf(
 function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult['groups'][number]['costs'] {
   return itemsOf(group, nodes, usage).map(({ item, perMonth }) => {
     const { text, each } = group.price![PRICES[item]]!;
-    const months = item === 'nodes' || item === 'cores' ? SECONDS_PER_MONTH : 1;
+    const months = item === 'nodes' || item === 'cores' || item === 'memory' ? SECONDS_PER_MONTH : 1;
     return { item, price: text, amount: each === 0 ? 0 : perMonth / each / months, perMonth };
   });
 }
@@ -119,6 +122,7 @@ function costsOf(group: NodeGroup, nodes: number, usage: Usage): EstimateResult[
 export const PRICES = {
   nodes: 'node',
   cores: 'core',
+  memory: 'memory',
   requests: 'request',
   execution: 'execution',
   transfer: 'transfer',

@@ -1,13 +1,15 @@
 /** The groups of a scenario as input to demand functions: their sizes, mean parameter values and steps. */
+import { sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
-import { hostsNodes } from '../../../model/control-plane.js';
 import { type Demand, demand, type Load, type Sized } from '../../../model/demand.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { OperationKinds } from '../../../model/operations.js';
 import type { Policy } from '../../../model/policy.js';
-import { resizedBy } from '../../../scenario/resized.js';
+import { machinesOf, resizedBy } from '../../../scenario/resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import { podsPerMachine } from '../../../sim/deployments/packing.js';
 import type { Placement } from '../../../sim/places/placement.js';
+import { requestsOf } from '../../../sim/pods/resources.js';
 import { type OperationSteps, OTHER } from '../../../sim/steps/compile.js';
 import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
 import type { Step } from '../../../sim/steps/step.js';
@@ -21,6 +23,8 @@ export interface Member extends Sized {
   readonly model?: AnyModel;
   /** The smallest size, if the group is resized. */
   readonly nodesMin?: number;
+  /** The group of machines for whose cores the nodes compete, the cores of each, and the nodes of all groups on them. */
+  readonly machines?: { readonly group: string; readonly cores: number; readonly guests: number } | undefined;
 }
 
 /** The number of nodes that always run. Availability is computed from this number. */
@@ -34,11 +38,17 @@ export function membersOf(
 ): ReadonlyMap<string, Member> {
   const resized = nodes.flatMap(({ model, params }) => resizedBy(models.get(model), params) ?? []);
   const rangeOf = (name: string) => resized.find(({ group, isRollout }) => group === name && !isRollout);
-  const largest = ({ name, count, lifecycle }: NodeGroup): number => {
-    const machines = nodes.find((each) => each.name === lifecycle?.machines);
-    const slots = machines && hostsNodes.of(models.get(machines.model))?.(machines.params);
-    const room = machines === undefined || slots === undefined ? Infinity : slots * largest(machines);
-    return Math.max(1, Math.min(room, rangeOf(name)?.max ?? count));
+  const largest = (group: NodeGroup): number => {
+    const machines = machinesOf(group, nodes, models);
+    const room =
+      machines && podsPerMachine(machines.allocatable, requestsOf(group)) * largest(machines.group);
+    return Math.max(1, Math.min(room ?? Infinity, rangeOf(group.name)?.max ?? group.count));
+  };
+  const sharedBy = (tenant: NodeGroup): Member['machines'] => {
+    const { group, allocatable } = machinesOf(tenant, nodes, models) ?? {};
+    if (group === undefined || allocatable!.cpu === Infinity) return undefined;
+    const tenants = nodes.filter(({ lifecycle }) => lifecycle?.machines === group.name);
+    return { group: group.name, cores: allocatable!.cpu, guests: sumOf(tenants, largest) };
   };
   return new Map(
     nodes.map((stated) => {
@@ -48,7 +58,11 @@ export function membersOf(
         key,
         model.params[key]?.kind === 'steps' ? setting : meanOf(setting, kinds),
       ]);
-      const sizes = { nodes: largest(stated), ...(range && { nodesMin: range.min ?? 0 }) };
+      const sizes = {
+        nodes: largest(stated),
+        machines: sharedBy(stated),
+        ...(range && { nodesMin: range.min ?? 0 }),
+      };
       return [name, { name, placement, calls, stated, model, params: Object.fromEntries(means), ...sizes }];
     }),
   );

@@ -30,7 +30,9 @@ import { isLoad } from './slo.js';
 import { createValueRuns, type RunValue } from './value-runs.js';
 
 export interface SizingRequest {
-  readonly vary?: string;
+  readonly vary?: string | undefined;
+  /** The group whose count, CPU and memory are searched. */
+  readonly pods?: string;
   /** The bounds that a value must meet. They are the first expectations of the scenario. */
   readonly slo: readonly string[];
   /** Expectations of the file that are left out, each with the reason. */
@@ -86,7 +88,7 @@ export async function runSizing(
 ): Promise<Sized | undefined> {
   const { file } = source;
   const { confidence, tolerance = TOLERANCE, slo, surviving } = request;
-  const precision = request.precision ?? (axis.range.whole ? 0 : 0.01);
+  const precision = request.precision ?? precisionOf(axis);
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
@@ -157,6 +159,10 @@ export async function runSizing(
   return { result, undecided, interrupted, tried, chosen };
 }
 
+/** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
+const precisionOf = ({ range, parameter: { unit } }: Axis): number =>
+  range.whole ? 0 : unit === 'cores' || unit === 'MiB' ? 0.1 : 0.01;
+
 /** The fields of a result that say what a value must meet. */
 export const sloFields = (slo: readonly string[], expected: readonly string[]) => ({
   slo: slo.join(' and '),
@@ -183,6 +189,7 @@ export function rerunOf(
   file: string,
   {
     vary = [],
+    pods,
     slo,
     goal,
     confidence,
@@ -190,12 +197,13 @@ export function rerunOf(
     tolerance,
     set = [],
     surviving = [],
-  }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] },
+  }: Omit<SizingRequest, 'vary'> & { readonly vary?: string | readonly string[] | undefined },
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {
   const args = [
     `foretell ${command} ${quoted(file)}`,
+    ...(pods === undefined ? [] : [`--pods ${quoted(pods)}`]),
     ...[vary].flat().map((text) => `--vary ${quoted(text)}`),
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
