@@ -102,6 +102,7 @@ const BEGIN_BADLY = [
   'scaling/pod-sizes.yaml',
   'scaling/throttled.yaml',
   'streaming/catch-up.yaml',
+  'scaling/noisy-neighbour.yaml',
   'streaming/rolling-restart.yaml',
   'streaming/watermark-delay.yaml',
 ];
