@@ -23,6 +23,7 @@ import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-
 import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { acksWithinGroup } from '../kit/rule.js';
 import { acksOf, exchangeOf, heartbeats, leaderDemand } from '../kit/store-demand.js';
 
 const store: Model<LeaderFollower> = {
@@ -51,7 +52,8 @@ const store: Model<LeaderFollower> = {
     electionTimeout: { detector: ['timeout'] },
     phiThreshold: { detector: ['phi'] },
   },
-  checkParams: ({ replication, heartbeat, syncTimeout }) => [
+  checkParams: ({ replication, acks, heartbeat, syncTimeout }, _groupsOf, _changesSize, _duration, nodes) => [
+    acksWithinGroup({ replication, acks }, nodes),
     replication === 'sync' &&
       heartbeat >= syncTimeout && { param: 'heartbeat', problem: 'an interval shorter than syncTimeout' },
   ],
