@@ -14,7 +14,7 @@ sweep:
       nodes.it.params.scaleUpWindow: 1s
     cpu:
       nodes.it.params.target: 30%
-      nodes.it.params.cpuRequest: 100m
+      nodes.a.resources.requests.cpu: 100m
     steps:
       nodes.it.params.target: null
       nodes.it.params.adjustments: [ { above: 20%, add: 1 } ]
