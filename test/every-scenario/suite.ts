@@ -103,6 +103,7 @@ const BEGIN_BADLY = [
   'scaling/pod-sizes.yaml',
   'scaling/throttled.yaml',
   'streaming/catch-up.yaml',
+  'scaling/noisy-neighbour.yaml',
   'streaming/rolling-restart.yaml',
   'streaming/watermark-delay.yaml',
 ];
