@@ -163,6 +163,7 @@ describe('against a brute-force scheduler', () => {
   const CASES: Record<string, [pods: Partial<Pod>[], machineCores?: number]> = {
     'an event loop': [[{ cores: 1 }]],
     'four cores': [[{}]],
+    'a core for each thread': [[{ cores: Infinity }]],
     'time slicing on two cores': [[{ cores: 2, isTimeSliced: true }]],
     'three nodes on two cores': [
       [{ weight: 0.5 }, { weight: 0.2, cores: 1, isTimeSliced: true }, { quota: Infinity }],

@@ -94,6 +94,8 @@ export class Job {
   event = NONE;
   /** The work time at which the job completes. Used by servers that schedule an event for each job. */
   ends: Duration = 0;
+  /** For a job on a CPU, the instant at which `left` remained. */
+  since: Instant = 0;
   /** Whether all servers were busy when it arrived. */
   delayed = false;
   /** Whether it arrived after the warm-up. */

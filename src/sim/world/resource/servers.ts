@@ -1,4 +1,4 @@
-/** The servers of a station, which do the work of jobs. Implemented in `plain.ts` and `shared.ts`. */
+/** The servers of a station, which do the work of jobs. Implemented in `plain.ts`, `shared.ts` and `on-cpu.ts`. */
 import type { Job } from './job.js';
 
 export interface Servers {

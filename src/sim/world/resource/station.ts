@@ -29,6 +29,7 @@ import {
   WAITING,
 } from './job.js';
 import type { JobOptions, NodeResource } from './node-resource.js';
+import { ServersOnCpu } from './on-cpu.js';
 import { Orbit } from './orbit.js';
 import { ControlledQueue } from './overload.js';
 import { PlainServers } from './plain.js';
@@ -86,13 +87,13 @@ export class Station implements NodeResource, JobOwner {
       spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline, cpu);
     this.cpu = cpu;
-    if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers);
+    if (cpu !== undefined) cpu.jobs = this.jobsOnCpu(this.servers as SharedServers | ServersOnCpu);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     watch.join(spec.servers, spec.isHeld, spec.queueLimit);
   }
 
-  private jobsOnCpu(servers: SharedServers): CpuJobs {
+  private jobsOnCpu(servers: SharedServers | ServersOnCpu): CpuJobs {
     return {
       changeRate: () => servers.changeRate(),
       hasFinishedJob: () => servers.hasFinishedJob(),
@@ -419,6 +420,8 @@ function createServers(
   cpu: NodeCpu | undefined,
 ): Servers {
   const shares = ['preemptive', 'processor-sharing', 'srpt'].includes(discipline);
+  if (cpu !== undefined && !shares && spec.pace === undefined && spec.servers < Infinity)
+    return new ServersOnCpu(port.kernel, port.event, node, cpu);
   return shares || spec.pace !== undefined || cpu !== undefined
     ? new SharedServers(port, node, index, spec, discipline, cpu)
     : new PlainServers(port.kernel, port.event, node);
