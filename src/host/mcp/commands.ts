@@ -78,9 +78,11 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
       vary: z
         .array(z.string())
         .min(1)
+        .optional()
         .describe(
           'Ranges, such as "nodes.db.count=1..9". With several, size finds the cheapest combination.',
         ),
+      pods: z.string().optional().describe('In place of vary: a node group whose count, CPU and memory to size.'),
     },
     budget,
   },
