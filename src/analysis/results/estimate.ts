@@ -158,6 +158,7 @@ export const estimateResult = record('Output of foretell estimate.', {
       reason: text('What the estimate ignores.'),
     }),
   ),
+  warnings: texts('Present if the scenario has unknown or guessed settings.').exactOptional(),
 });
 
 export type EstimateResult = TypeOf<typeof estimateResult>;

@@ -82,7 +82,10 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
         .describe(
           'Ranges, such as "nodes.db.count=1..9". With several, size finds the cheapest combination.',
         ),
-      pods: z.string().optional().describe('In place of vary: a node group whose count, CPU and memory to size.'),
+      pods: z
+        .string()
+        .optional()
+        .describe('In place of vary: a node group whose count, CPU and memory to size.'),
     },
     budget,
   },
