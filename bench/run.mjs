@@ -8,7 +8,7 @@ import { BUILD, runByName } from '../test/support/by-name.mjs';
 
 const STANDARD =
   `orders kernel mm1 memory sweep queue random histogram check transactions counting partitioning hunt spans
-  placement raft capacity limiters key-limit swim monitoring caching programs`.split(/\s+/);
+  placement raft capacity limiters key-limit swim monitoring pods caching programs`.split(/\s+/);
 
 /** These benchmarks measure memory, which needs collections on demand, or no work on other threads. */
 const NODE = {

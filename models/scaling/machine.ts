@@ -14,12 +14,12 @@ const MEBIBYTE = 1024 * 1024;
 
 const params = withChanges(
   {
-    cpu: structured(
+    allocatableCpu: structured(
       'The allocatable CPU of a machine, such as `4` or `3920m`. The CPU requests of its nodes must fit into it, and the nodes compete for it. The default is unlimited',
       (given) => given.quantity('cpu'),
       'cores or millicores',
     ),
-    memory: structured(
+    allocatableMemory: structured(
       'The allocatable memory of a machine, such as `15Gi`. The memory requests of its nodes must fit into it. The default is unlimited',
       (given) => {
         const bytes = given.quantity('memory');
@@ -32,7 +32,10 @@ const params = withChanges(
       max: 1000,
     }),
   },
-  { cpu: change.hardware('CPU'), memory: { ...change.more('overload'), role: 'hardware' } },
+  {
+    allocatableCpu: change.hardware('CPU'),
+    allocatableMemory: { ...change.more('overload'), role: 'hardware' },
+  },
 );
 
 export const machine = defineModel({
@@ -48,7 +51,11 @@ export const machine = defineModel({
   traits: [
     scalable(true),
     hostsNodes((given) => {
-      const { cpu = Infinity, memory = Infinity, maxPods } = given as ParamsOf<typeof params>;
+      const {
+        allocatableCpu: cpu = Infinity,
+        allocatableMemory: memory = Infinity,
+        maxPods,
+      } = given as ParamsOf<typeof params>;
       return { cpu, memory, pods: maxPods };
     }),
   ],

@@ -13,7 +13,7 @@ question: Which CPU request protects a service from its neighbours?
 duration: 60s
 warmUp: 5s
 nodes:
-  pool: { model: scaling/machine, params: { cpu: 2, memory: 8Gi } }
+  pool: { model: scaling/machine, params: { allocatableCpu: 2, allocatableMemory: 8Gi } }
   api:
     model: service
     lifecycle: { machines: pool }

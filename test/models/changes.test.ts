@@ -7,6 +7,7 @@ import { models } from '../support/small-scenario.js';
 /** Models create their meters during a run, so they do not list them. */
 const METERS = [
   'compaction',
+  'CPU',
   'connection slots',
   'disk',
   'outbox',

@@ -93,7 +93,7 @@ ${api('provision: 1min, start: 30s')}`,
     snippet: `pool:
   model: scaling/machine
   lifecycle: { provision: 2min }
-  params: { cpu: 4, memory: 16Gi }
+  params: { allocatableCpu: 4, allocatableMemory: 16Gi }
 pool-scaler:
   model: scaling/autoscaler
   params: { group: pool, max: 5 }

@@ -27,7 +27,7 @@ export function checkFit(
     context.report(node, path, {
       expected: 'no resources, because machines request none',
       received: received(node),
-      hint: 'state what a machine offers, as in params: { cpu: 4, memory: 16Gi }',
+      hint: 'state what a machine offers, as in params: { allocatableCpu: 4, allocatableMemory: 16Gi }',
     });
   const params = machines?.params?.();
   const allocatable = params && hostsNodes.of(machines!.model)?.(params);

@@ -23,19 +23,25 @@ function readyAtEnd(nodes: object, duration = '1s') {
 
 describe('packing', () => {
   test.each([
-    [{ cpu: 1 }, { cpu: '100m' }, 10],
-    [{ cpu: '3920m' }, { cpu: '500m' }, 7],
-    [{ cpu: 4, memory: '5Gi' }, { cpu: '500m', memory: '1Gi' }, 5],
-    [{ cpu: 4, maxPods: 3 }, { cpu: '500m' }, 3],
-    [{ cpu: 1 }, {}, 12],
+    [{ allocatableCpu: 1 }, { cpu: '100m' }, 10],
+    [{ allocatableCpu: '3920m' }, { cpu: '500m' }, 7],
+    [{ allocatableCpu: 4, allocatableMemory: '5Gi' }, { cpu: '500m', memory: '1Gi' }, 5],
+    [{ allocatableCpu: 4, maxPods: 3 }, { cpu: '500m' }, 3],
+    [{ allocatableCpu: 1 }, {}, 12],
   ])('a machine with %o has room for pods of %o', (machine, requests, fitting) => {
     expect(readyAtEnd({ pool: pool(machine), api: pods(12, requests) }).api).toBe(fitting);
   });
 
   test('a large pod stays pending if the free CPU is spread over several machines', () => {
     const [small, large] = [pods(2, { cpu: 1 }), pods(1, { cpu: 4 })];
-    expect(readyAtEnd({ pool: pool({ cpu: 4 }, 2), small, large })).toMatchObject({ small: 2, large: 0 });
-    expect(readyAtEnd({ pool: pool({ cpu: 4 }, 2), large, small })).toMatchObject({ small: 2, large: 1 });
+    expect(readyAtEnd({ pool: pool({ allocatableCpu: 4 }, 2), small, large })).toMatchObject({
+      small: 2,
+      large: 0,
+    });
+    expect(readyAtEnd({ pool: pool({ allocatableCpu: 4 }, 2), large, small })).toMatchObject({
+      small: 2,
+      large: 1,
+    });
   });
 
   test('machines are added for pending pods, and removed when their pods fit on the others', () => {
@@ -58,7 +64,7 @@ describe('packing', () => {
       },
       nodes: {
         small: pods(3, { cpu: 1 }),
-        pool: { ...pool({ cpu: 4 }, 2), lifecycle: { provision: '10s' } },
+        pool: { ...pool({ allocatableCpu: 4 }, 2), lifecycle: { provision: '10s' } },
         grower: { model: 'scaling/autoscaler', params: grower },
       },
     });
@@ -74,7 +80,7 @@ describe('packing', () => {
       scaleDownWindow: '0s',
     };
     const nodes = {
-      pool: pool({ cpu: 4 }, 3),
+      pool: pool({ allocatableCpu: 4 }, 3),
       large: pods(1, { cpu: 4 }),
       small: pods(4, { cpu: '500m' }),
       grower: { model: 'scaling/autoscaler', params: grower },
@@ -93,7 +99,7 @@ describe('a noisy neighbour', () => {
         warmUp: '2s',
         network: { latency: '0ms' },
         nodes: {
-          pool: pool({ cpu: 2 }),
+          pool: pool({ allocatableCpu: 2 }),
           api: pods(1, { cpu: request }, { operations: 'compute 10ms' }),
           noisy: { ...pods(1, { cpu: '900m' }, { operations }), ...neighbour },
         },
@@ -156,7 +162,7 @@ test('the CPU of the warm-up counts once under the quota, so that a limit prolon
 
 test('an estimate and a run agree on the utilisation of the machines', () => {
   const nodes = {
-    pool: pool({ cpu: 2 }, 2),
+    pool: pool({ allocatableCpu: 2 }, 2),
     api: pods(4, { cpu: '500m' }, { operations: ['compute 20ms', 'call db'] }),
     db: pods(2, { cpu: '500m' }, { operations: 'compute 30ms' }),
   };
@@ -174,7 +180,7 @@ test('an estimate and a run agree on the utilisation of the machines', () => {
 
 const fileOf = (api: string, more = '') => `duration: 10s
 nodes:
-  pool: { model: scaling/machine, params: { cpu: 2, memory: 4Gi } }
+  pool: { model: scaling/machine, params: { allocatableCpu: 2, allocatableMemory: 4Gi } }
   api: { model: service, ${api} }
 ${more}`;
 const ON_POOL = 'lifecycle: { machines: pool }, resources:';

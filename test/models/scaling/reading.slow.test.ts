@@ -78,7 +78,7 @@ test.each([
   fileOf(
     CPU,
     'model: service, lifecycle: { machines: pool, provision: 1s, start: exponential(9s), ready: 2s, warmUp: 5s, slowdown: 2, startCpu: 150%, warmUpCpu: 20%, discovery: 0s, preStop: 1s, gracePeriod: 9s }',
-    '  pool: { model: scaling/machine, params: { cpu: 3920m, memory: 15Gi, maxPods: 30 } }\nexpect: [nodes(api) <= 4]',
+    '  pool: { model: scaling/machine, params: { allocatableCpu: 3920m, allocatableMemory: 15Gi, maxPods: 30 } }\nexpect: [nodes(api) <= 4]',
   ),
 ])('scenario %# survives printing', (text) => {
   const scenario = scenarioOf(text);
