@@ -158,6 +158,13 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
     }),
     shows: passes,
   },
+  'fault and bound on errors': {
+    addition: (isOn) => ({
+      faults: isOn ? [{ at: '15s', for: '40s', fail: 'work', share: '50%' }] : [],
+      expect: ['errors(work) > 20%', 'availability(work) < 80%'],
+    }),
+    shows: ({ verdicts }) => verdicts.every((verdict) => verdict === 'pass'),
+  },
   'fault and alert on errors': {
     addition: (isOn) => ({
       nodes: { prom: monitoring('errors(work) > 20%') },

@@ -26,7 +26,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { LOST_WRITES } from '../../model/data-loss.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
-import { measuresOfPart } from '../../sim/world/part-measures.js';
+import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
 import type { Bound } from './bound.js';
 import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
@@ -108,6 +108,7 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
   }
   if (group.kind === 'nodes')
     return (
+      ofWholeGroup(read, group) ??
       ofPart(read, group) ??
       ofKeyClass(read, group, known) ??
       ofModel(read, group) ??
@@ -182,6 +183,25 @@ function ofPart(read: Bound | Measured, { name, versions, regions }: Group): Mea
         measure: metric.kind === 'errors' ? keys.errors : keys.availability,
         unit: 'ratio',
       };
+}
+
+/** Resolves a bound on the outcomes of all work of a node group, as in `errors(cron) < 1%`. */
+function ofWholeGroup(read: Bound | Measured, { name, model }: Group): Measured | undefined {
+  if (read.kind !== 'bound' || read.operation !== undefined || read.during !== 'always' || model?.program)
+    return undefined;
+  const { text, metric, comparison, bound } = read;
+  if (metric.kind !== 'errors' && metric.kind !== 'availability') return undefined;
+  const measure = measuresOfPart(WHOLE_GROUP)[metric.kind];
+  return {
+    kind: 'measured',
+    text,
+    group: name,
+    comparison,
+    bound,
+    metric: { kind: 'mean' },
+    measure,
+    unit: 'ratio',
+  };
 }
 
 /** The measures of a group's model and steps, by name. */

@@ -7,7 +7,7 @@ import {
   parseDistribution,
   quantile,
 } from '../../language/distributions/index.js';
-import type { Node } from '../../language/document.js';
+import type { Entry, Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
 import { expandSuffix } from '../../language/large-number.js';
 import { NOTHING_OUTSIDE, type Outside } from '../../language/outside.js';
@@ -22,6 +22,7 @@ import {
   unknownKey,
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
+import { hostsNodes } from '../../model/control-plane.js';
 import { enqueues } from '../../model/extensions.js';
 import type { AnyModel, NamedGroup } from '../../model/model.js';
 import {
@@ -71,7 +72,13 @@ export function readParams(
   let isValid = true;
   for (const entry of entries) {
     if (Object.hasOwn(spec, entry.key)) continue;
-    unknownKey(context, entry, path, known, entry.key === 'zones' ? ZONES_HINT : resourceHint(entry));
+    unknownKey(
+      context,
+      entry,
+      path,
+      known,
+      entry.key === 'zones' ? ZONES_HINT : ownHint(entry, model, known),
+    );
     isValid = false;
   }
   const like = given.get('like')?.value;
@@ -398,4 +405,11 @@ export function visible(settings: Settings): Readonly<Record<string, unknown>> {
     return 'names' in setting ? setting.names : setting.nodes.map((name) => groups.indexOf(name));
   };
   return Object.fromEntries(Object.entries(settings).map(([name, setting]) => [name, of(setting)]));
+}
+
+/** A machine offers CPU and memory, so it needs its own parameter and not a block of resources. */
+function ownHint(entry: Entry, model: AnyModel, known: readonly string[]): string | undefined {
+  if (hostsNodes.of(model) === undefined) return resourceHint(entry);
+  const meant = known.find((name) => name.toLowerCase().endsWith(entry.key.toLowerCase()));
+  return meant && `did you mean ${meant}?`;
 }

@@ -19,8 +19,6 @@ export interface OutgoingRequest extends Identity {
   readonly cameWithKey?: boolean | undefined;
   /** For a client's operation, its number within the client group, from 1. */
   readonly ordinal?: number;
-  /** For a client's operation, the time at which it was meant to begin. */
-  readonly intendedAt?: Instant;
   /** The receivers of the first attempts, in place of the balancer's choices. */
   readonly receivers?: readonly NodeId[];
 }

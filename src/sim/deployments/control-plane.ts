@@ -15,7 +15,7 @@ import { CORES } from '../pods/resources.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
 import { type Group, isUpOrCollecting, type Node, type Responses } from '../world/node.js';
-import { measuresOfPart } from '../world/part-measures.js';
+import { measuresOfPart, WHOLE_GROUP } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import { Arrivals } from './arrivals.js';
 import { type Deployed, type DeploymentPort, GroupDeployment } from './deployment.js';
@@ -32,6 +32,7 @@ export class Control implements ControlPlane, DeploymentPort {
   /** Sets up the groups that change size. Call it once, after all node groups have been added. */
   deploy(groups: readonly Deployed[]): void {
     const { deployments, world } = this;
+    for (const group of world.groups.values()) this.measureOutcomes(group);
     for (const each of groups) {
       deployments.set(each.name, new GroupDeployment(this, world.groups.get(each.name)!, each));
       if (each.versions.length > 0) this.measureVersions(each);
@@ -62,8 +63,18 @@ export class Control implements ControlPlane, DeploymentPort {
     };
     const listeners = this.listenersOf(group);
     listeners.add((node, _, status, latency) => record(node, isSuccess(status) ? latency : Infinity));
-    const onLost = (node: NodeId) => record(node, Infinity);
-    listeners.onLost = onLost;
+    listeners.onLost.push((node) => record(node, Infinity));
+  }
+
+  private measureOutcomes({ name: group }: Group): void {
+    const { measures } = this.world;
+    const { errors, availability } = measuresOfPart(WHOLE_GROUP);
+    for (const key of [errors, availability].filter((each) => measures.has(group, each))) {
+      const record = (isOk: boolean) => measures.note(group, key, isOk === (key === availability));
+      const listeners = this.listenersOf(group);
+      listeners.add((_node, _operation, status) => status === 'redirect' || record(isSuccess(status)));
+      listeners.onLost.push(() => record(false));
+    }
   }
 
   private listenersOf(name: string): ResponseListeners {
@@ -231,7 +242,7 @@ export class Control implements ControlPlane, DeploymentPort {
 /** Tells listeners about the responses of one group, with their latencies. */
 class ResponseListeners implements Responses {
   /** Receives each request that a crash has left without a response. */
-  onLost: ((node: NodeId) => void) | undefined;
+  readonly onLost: ((node: NodeId) => void)[] = [];
   private listeners: { readonly listener: ResponseListener; readonly isAlive: () => boolean }[] = [];
   private readonly open = new Arrivals();
 
@@ -257,6 +268,7 @@ class ResponseListeners implements Responses {
   }
 
   crashed(node: NodeId): void {
-    for (let lost = this.open.clear(node); lost > 0; lost--) this.onLost?.(node);
+    for (let lost = this.open.clear(node); lost > 0; lost--)
+      for (const listener of this.onLost) listener(node);
   }
 }

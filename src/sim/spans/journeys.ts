@@ -44,7 +44,7 @@ export class Journeys implements JourneyObserver {
   }
 
   finished(stage: string, message: Stored): void {
-    const isDone = (by: Cause) => by.stage === stage && by.traced instanceof Span && !isOpen(by.traced);
+    const isDone = (by: Cause) => by.source === stage && by.traced instanceof Span && !isOpen(by.traced);
     const legs: Cause[] = [];
     for (let by = message.handledBy.findLast(isDone); by !== undefined; by = by.message?.publishedBy)
       legs.unshift(by);
@@ -66,11 +66,11 @@ export class Journeys implements JourneyObserver {
     this.operations.add(journey, stage);
   }
 
-  private waitOf({ message, stage }: Cause): Hop {
+  private waitOf({ message, source: stage }: Cause): Hop {
     const { store } = message!;
     return this.hop(
       `wait for delivery from ${store}${stage === store ? '' : ` to ${stage}`}`,
-      stage!,
+      stage,
       'queue',
     );
   }

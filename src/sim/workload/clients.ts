@@ -215,7 +215,10 @@ class Driver {
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
     this.regions?.began(client, session.number, intendedAt);
+    const operationSeed = this.firstOperationSeed + ordinal;
+    world.lineage?.actionBegan(operationSeed, this.edges[client]!.group, drawn.f, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
+      world.lineage?.actionEnded(operationSeed, false);
       this.regions?.ended(client, intendedAt, false);
       world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations in flight');
@@ -227,7 +230,7 @@ class Driver {
       request,
       session: session.number,
       sequence: ++session.sequence,
-      operationSeed: this.firstOperationSeed + ordinal,
+      operationSeed,
       tokens: session.tokens,
       priority: group.priority,
       parent: undefined,
@@ -268,6 +271,7 @@ class Driver {
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
+    world.lineage?.actionEnded(outgoing.operationSeed, outcome !== 'fail' && outcome !== 'info');
     this.nodes.responses?.ended(edge.caller, request.f, status, world.kernel.now - intendedAt);
     this.regions?.ended(client, intendedAt, outcome !== 'fail' && outcome !== 'info');
     if (ordinal < this.awaitedBelow) this.awaited();

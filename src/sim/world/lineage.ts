@@ -22,12 +22,18 @@ export interface Stage {
   readonly upstream: ReadonlySet<string> | undefined;
 }
 
+/** The work of one stage, or the actions of one kind. */
 interface Tally {
-  readonly stage: Stage;
+  /** The group from which this work leads on. */
+  readonly group: string;
   finished: number;
-  /** The messages that were lost, or that remain at the end of the run. */
-  readonly unfinished: { readonly message: Stored; readonly isLost: boolean }[];
-  /** How many messages of each later stage descend from those of this stage. */
+  /** The work that has failed for good, or that remains at the end of the run. `causes` are the attempts at it. */
+  readonly unfinished: {
+    readonly since: Instant;
+    readonly isLost: boolean;
+    readonly causes: readonly Cause[];
+  }[];
+  /** How many messages of each later stage descend from this work. */
   readonly descendants: Map<string, number>;
 }
 
@@ -39,43 +45,78 @@ type LineagePort = Pick<WorldCore, 'kernel' | 'kinds' | 'nodes' | 'measures' | '
 export class Lineage implements LineageHooks {
   /** The causes of the requests that have no response yet, by id. */
   private readonly open = new Map<number, Cause>();
+  /** The stores that these requests have reached, for those that publish a message. */
+  private readonly publishing = new Map<number, string>();
   /** Each message in the last store that it has reached, by id. */
   private readonly messages = new Map<number, Stored>();
+  /** The actions in progress, by `operationSeed`. */
+  private readonly actions = new Map<number, Cause>();
+  /** By `Cause.source`. */
   private readonly tallies = new Map<string, Tally>();
+  private readonly stages: ReadonlyMap<string, Stage>;
   private readonly stores: ReadonlySet<string>;
   private isOver = false;
 
-  /** @param startOf returns the intended start of the operation for which a client has sent a request */
+  /** @param seedOf returns the `operationSeed` of the operation for which a client has sent a request */
   constructor(
     private readonly world: LineagePort,
     stages: readonly Stage[],
-    private readonly startOf: (client: NodeId, request: number) => Instant | undefined,
+    private readonly seedOf: (client: NodeId, request: number) => number | undefined,
   ) {
-    for (const stage of stages)
-      this.tallies.set(stage.name, { stage, finished: 0, unfinished: [], descendants: new Map() });
+    this.stages = new Map(stages.map((stage) => [stage.name, stage]));
     this.stores = new Set(stages.map(({ store }) => store));
     world.measures.onMessage = this.finished.bind(this);
   }
 
+  /** An action begins. Its work enters the system at `group`. */
+  actionBegan(seed: number, group: string, operation: string, since: Instant): Cause {
+    const source = `${group}.${operation}`;
+    this.tallyOf(source, group);
+    return put(this.actions, seed, { since, source, published: [], traced: undefined });
+  }
+
+  actionEnded(seed: number, isOk: boolean): void {
+    const cause = this.actions.get(seed);
+    if (cause === undefined) return;
+    this.actions.delete(seed);
+    const tally = this.tallies.get(cause.source)!;
+    if (isOk) tally.finished++;
+    else tally.unfinished.push({ since: cause.since, isLost: !this.isOver, causes: [cause] });
+  }
+
   sent(from: NodeId, message: Message): void {
-    if (message.kind === 'reply') this.ended((message as Reply).id);
+    if (message.kind === 'reply') this.responded(message as Reply);
     if (message.kind !== 'request') return;
     const { id, parent, operationSeed } = message as Request;
     const { group } = this.world.nodes[from]!;
     const cause =
       group.model === undefined
-        ? actionAt(this.startOf(from, id) ?? this.world.kernel.now)
+        ? this.actions.get(this.seedOf(from, id) ?? Number.NaN)
         : parent === undefined
           ? this.handling(group.name, operationSeed)
           : this.open.get(parent);
     if (cause !== undefined && !this.open.has(id)) this.open.set(id, cause);
   }
 
-  beganOwn({ group }: Node, { id, operationSeed, meta }: Request): void {
-    const isMessage = meta?.operationSeed !== undefined;
-    const cause = isMessage ? this.handling(group.name, operationSeed) : actionAt(this.world.kernel.now);
+  private responded({ id, status }: Reply): void {
+    const store = this.publishing.get(id);
+    if (store !== undefined && status === 'ok') this.open.get(id)?.published.push(store);
+    this.publishing.delete(id);
+    this.ended(id);
+  }
+
+  beganOwn({ group }: Node, request: Request): void {
+    const { id, f, operationSeed } = request;
+    const cause = isAction(request)
+      ? this.actionBegan(operationSeed, group.name, f, this.world.kernel.now)
+      : this.handling(group.name, operationSeed);
     if (cause === undefined) this.open.delete(id);
     else this.open.set(id, cause);
+  }
+
+  endedOwn(request: Request, isOk: boolean): void {
+    this.ended(request.id);
+    if (isAction(request)) this.actionEnded(request.operationSeed, isOk);
   }
 
   began(node: Node, { id, f, operationSeed }: Request): void {
@@ -87,6 +128,7 @@ export class Lineage implements LineageHooks {
     const stored = isStored
       ? (this.find(operationSeed, store) ?? this.add(operationSeed, store, cause))
       : undefined;
+    if (isStored) this.publishing.set(id, store);
     spans?.journeys.reached(node, id, cause, stored?.publishedBy.since === cause.since ? stored : undefined);
   }
 
@@ -107,59 +149,70 @@ export class Lineage implements LineageHooks {
   /** From now on, the stages report the messages that remain. */
   end(): void {
     this.isOver = true;
+    for (const seed of this.actions.keys()) this.actionEnded(seed, false);
   }
 
   /**
-   * A message that is stuck or lost in an earlier stage must count, or a stalled pipeline would look fast. Not every
-   * such message would have led to the later stage, so they count in the proportion in which the finished ones did.
+   * An action or a message that is stuck or has failed before a stage must count there, or a stalled pipeline would look
+   * fast. Not all of them would have led to that stage, so they count in the proportion in which the finished ones did.
    */
   countUnfinished(): void {
     const { kernel, measures } = this.world;
-    for (const { stage: last } of this.tallies.values())
-      for (const { stage, finished, unfinished, descendants } of this.tallies.values()) {
-        if (stage === last || last.upstream?.has(stage.name) !== true) continue;
-        const share = finished === 0 ? 1 : (descendants.get(last.name) ?? 0) / finished;
-        const leadsOn = (store: string) => store === last.store || last.upstream!.has(store);
+    for (const { name, upstream } of this.stages.values())
+      for (const [source, { group, finished, unfinished, descendants }] of this.tallies) {
+        if (source === name || upstream?.has(group) !== true) continue;
+        const hasLedOn = ({ published }: Cause) => published.some((store) => upstream.has(store));
+        const stuck = unfinished.filter(({ causes }) => !causes.some(hasLedOn));
+        const passed = finished + unfinished.length - stuck.length;
+        const share = passed === 0 ? 1 : (descendants.get(name) ?? 0) / passed;
         let due = 0.5;
-        for (const { message, isLost } of unfinished) {
-          const { since } = message.publishedBy;
-          if (message.handledBy.some((by) => by.stage === stage.name && by.published.some(leadsOn))) continue;
+        for (const { since, isLost } of stuck)
           for (due += share; due >= 1; due--)
-            measures.noteSince(last.name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
-        }
+            measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
       }
   }
 
   private finished(name: string, id: number, timeInStage: number): void {
-    const tally = this.tallies.get(name);
-    if (tally === undefined) return;
+    const stage = this.stages.get(name);
+    if (stage === undefined) return;
     const { kernel, measures, spans } = this.world;
-    const message = this.find(id, tally.stage.store);
+    const message = this.find(id, stage.store);
     const isLost = timeInStage === Infinity;
     const isFinished = !isLost && !this.isOver;
-    if (isFinished) tally.finished++;
-    else if (message !== undefined) tally.unfinished.push({ message, isLost });
-    if (tally.stage.upstream === undefined) return;
     if (message === undefined) {
       // The action is unknown, so the time in this stage is only a lower limit.
-      measures.note(name, END_TO_END, timeInStage, { isUndecided: !isLost });
+      if (stage.upstream !== undefined)
+        measures.note(name, END_TO_END, timeInStage, { isUndecided: !isLost });
       return;
     }
     const { since } = message.publishedBy;
+    const tally = this.tallyOf(name, name);
+    if (isFinished) tally.finished++;
+    else
+      tally.unfinished.push({ since, isLost, causes: message.handledBy.filter((by) => by.source === name) });
+    if (stage.upstream === undefined) return;
     measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
-    for (let by = message.publishedBy; by.message !== undefined; by = by.message.publishedBy) {
-      const { descendants } = this.tallies.get(by.stage!)!;
+    for (let by: Cause | undefined = message.publishedBy; by !== undefined; by = by.message?.publishedBy) {
+      const { descendants } = this.tallyOf(by.source, by.source);
       descendants.set(name, (descendants.get(name) ?? 0) + 1);
     }
     if (isFinished) spans?.journeys.finished(name, message);
   }
 
+  private tallyOf(source: string, group: string): Tally {
+    const { tallies } = this;
+    return (
+      tallies.get(source) ??
+      put(tallies, source, { group, finished: 0, unfinished: [], descendants: new Map() })
+    );
+  }
+
   /** Returns a new cause if the group is a stage that holds a message with this id. */
-  private handling(stage: string, id: number): Cause | undefined {
-    const store = this.tallies.get(stage)?.stage.store;
+  private handling(source: string, id: number): Cause | undefined {
+    const store = this.stages.get(source)?.store;
     const message = store === undefined ? undefined : this.find(id, store);
     if (message === undefined) return undefined;
-    const cause = { since: message.publishedBy.since, message, stage, published: [], traced: undefined };
+    const cause = { since: message.publishedBy.since, message, source, published: [], traced: undefined };
     message.handledBy.push(cause);
     return cause;
   }
@@ -173,10 +226,11 @@ export class Lineage implements LineageHooks {
   private add(id: number, store: string, publishedBy: Cause): Stored {
     if (this.messages.size === MESSAGES_MAX)
       this.world.giveUp(`followed more than ${MESSAGES_MAX} messages for the measure ${END_TO_END}`);
-    publishedBy.published.push(store);
     const earlier = this.messages.get(id);
     return put(this.messages, id, { store, publishedBy, earlier, handledBy: [], traced: undefined });
   }
 }
 
-const actionAt = (since: Instant): Cause => ({ since, published: [], traced: undefined });
+/** Own work is an action, unless it handles a message or the records of a fetch. */
+const isAction = ({ meta, items }: Request): boolean =>
+  meta?.operationSeed === undefined && items === undefined;

@@ -68,10 +68,11 @@ export interface JobObserver {
 export interface Cause {
   /** When the action began. */
   readonly since: Instant;
-  /** Both are absent for an action. */
+  /** Absent for an action. */
   readonly message?: Stored;
-  readonly stage?: string;
-  /** The stores to which it has published. */
+  /** The stage, or for an action, its group and operation. */
+  readonly source: string;
+  /** The stores that have confirmed a message from it. */
   readonly published: string[];
   /** Data that the tracing observer attaches, if there is an observer. */
   traced: unknown;
@@ -90,6 +91,7 @@ export interface Stored {
 /** What the world reports to the lineage of messages; see `lineage.ts`. */
 export interface LineageHooks {
   beganOwn(node: Node, request: Request): void;
+  endedOwn(request: Request, isOk: boolean): void;
   began(node: Node, request: Request): void;
   batched(id: number, members: readonly Request[]): void;
   ended(request: number): void;

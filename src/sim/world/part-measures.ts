@@ -11,6 +11,16 @@ export const measuresOfPart = (part: string) => ({
   availability: `${part}.availability`,
 });
 
+/** The part that stands for a whole node group, as in `errors(worker)`. No version can have this name. */
+export const WHOLE_GROUP = 'all work';
+
+/** Declares the shares of all of a group's work that expectations bound. */
+export function wholeMeasures(bounded: readonly string[]): MeasuresSpec {
+  const { errors, availability } = measuresOfPart(WHOLE_GROUP);
+  const all = { [errors]: share('work that failed'), [availability]: share('work that succeeded') };
+  return Object.fromEntries(Object.entries(all).filter(([key]) => bounded.includes(key)));
+}
+
 /**
  * Declares the measures of each part. `bounded` lists the measures that expectations refer to. Availability follows
  * from the errors, so it is measured only on demand. `prefix` precedes the name of the part in descriptions.

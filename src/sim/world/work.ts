@@ -56,7 +56,7 @@ export class Work {
     this.countUnawaited(status, request.items ?? 1);
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
-    lineage?.ended(request.id);
+    lineage?.endedOwn(request, isSuccess(status));
     this.held?.release(request.id);
     return result;
   }

@@ -111,6 +111,46 @@ test('dropped messages count only in the proportion in which others lead to the 
   expect(unfinished! / values.length).toBeLessThan(1.33);
 });
 
+test('a request that fails before it publishes never finishes, and one of another operation does not count', () => {
+  const failing = (operation: string) =>
+    evaluated(PIPELINE, {
+      'nodes.api.params.operations': JSON.stringify({
+        write: ['call db'],
+        read: ['wait 1ms'],
+        [operation]: ['fail 60%', 'call db'],
+      }),
+      'clients.users.operations': '{ write: 50%, read: 50% }',
+    });
+  const { values, unfinished } = measureOf(failing('write'), 'indexer')!;
+  expect(unfinished! / (unfinished! + values.length)).toBeCloseTo(0.6, 0.4);
+  expect(measureOf(failing('read'), 'indexer')!.unfinished).toBeUndefined();
+});
+
+test('a scheduled job that hangs before it publishes counts with its age', () => {
+  const cron = {
+    model: 'service',
+    calls: { mailer: { timeout: 'unlimited' } },
+    params: { schedule: { report: '5s' }, operations: ['call mailer.read', 'publish first'] },
+  };
+  const settings = {
+    'nodes.cron': JSON.stringify(cron),
+    'clients.users.arrivals': 'constant(1/min)',
+    expect: '["max(first.end-to-end) < 1s"]',
+  };
+  const hung = evaluated(TWO_QUEUES, { ...settings, faults: '[{ at: 19s, partition: isolate(cron) }]' });
+  expect(hung.evaluations[0]!.value! / S).toBeCloseTo(40, 0);
+  expect(evaluated(TWO_QUEUES, settings).verdicts).toEqual(['pass']);
+});
+
+test('a message that a full queue refuses never finishes', () => {
+  const run = evaluated(TWO_QUEUES, {
+    'nodes.second.params': '{ consumers: mailer, prefetch: 1, maxLength: 1, overflow: reject-publish }',
+    'nodes.mailer.params.operations': 'wait 250ms',
+  });
+  const { values, unfinished } = measureOf(run, 'second')!;
+  expect(unfinished! / (unfinished! + values.length)).toBeCloseTo(1 - 4 / 10, 1);
+});
+
 test('a batch passes on the action of its oldest member', () => {
   const operations = '[{ "batch(size=5, wait=1s)": [publish second] }]';
   const run = evaluated(TWO_QUEUES, { 'nodes.resizer.params.operations': operations });

@@ -18,7 +18,7 @@ import { attachPods } from '../../../sim/pods/attach.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
 import { compileLink, type LinkRule } from '../../../sim/world/network.js';
 import type { WorldOptions } from '../../../sim/world/options.js';
-import { partMeasures } from '../../../sim/world/part-measures.js';
+import { partMeasures, wholeMeasures } from '../../../sim/world/part-measures.js';
 import type { WatchFor } from '../../../sim/world/resource/watch.js';
 import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
@@ -85,7 +85,11 @@ export function buildWorld(
         preparation &&
         ((id) => preparation.initial(group.name, id - numbers.get(group.name)![0]!, options.seed)),
       bounded,
-      measures: { ...ownMeasuresOf(group), ...(versions && partMeasures(versions, bounded)) },
+      measures: {
+        ...ownMeasuresOf(group),
+        ...wholeMeasures(bounded),
+        ...(versions && partMeasures(versions, bounded)),
+      },
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,

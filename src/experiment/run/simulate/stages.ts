@@ -22,6 +22,6 @@ export function lineageOf(scenario: Scenario, world: World, { measures }: Needs)
   return new Lineage(
     world,
     stages,
-    (client, id) => calls.attemptOf(client, id)?.operation.outgoing.intendedAt,
+    (client, id) => calls.attemptOf(client, id)?.operation.outgoing.operationSeed,
   );
 }
