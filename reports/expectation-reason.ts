@@ -39,6 +39,8 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
       return `observed ${observed}, but the runs are too short; the steady-state value may be ${rangeText(reason, 2)}`;
     case 'inputs':
       return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
+    case 'periods':
+      return `observed ${observed}, but the runs do not cover whole periods of ${reason.job}, so the cost may be ${rangeText(reason)}`;
     case 'backlog': {
       const growth = `the backlog of ${reason.backlog.group} ${growthText(reason.backlog)}`;
       return `observed ${reason.observed} so far, but ${growth}`;
@@ -73,6 +75,8 @@ const hasMargin = ({ value, bound, unit }: MetricResult): boolean =>
   Math.abs(value - bound) > MARGIN_CLEAR * Math.abs(unit === 'ratio' ? Math.min(bound, 1 - bound) : bound);
 
 function adviceText({ reason, metric }: ExpectationResult): string | undefined {
+  if (reason?.kind === 'periods')
+    return `Use --set warmUp=${reason.warmUpNeeded_s}s --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;
   if (kind === 'close' && (runsNeeded ?? Infinity) > RUNS_WORTHWHILE)

@@ -25,6 +25,10 @@ export function reasonText(reason: Reason): string {
       return reason.needs_s === null
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
         : `runs are too short; each would have to last ${formatDuration(reason.needs_s * SECOND)}`;
+    case 'never due':
+      return `${reason.job} starts every ${formatDuration(reason.period_s * SECOND)}, and never in the measured period. To include it, use --set duration=${reason.needs_s}s`;
+    case 'slowing':
+      return `the runs of ${reason.job} outlast their period of ${formatDuration(reason.period_s * SECOND)}, and each takes longer than the one before. To see whether the delay grows without bound, use --set duration=${reason.needs_s}s`;
     case 'no success':
       return `no operation of ${reason.client} succeeded: ${failuresText(reason)}`;
     case 'idle fault':

@@ -2,6 +2,7 @@
 import {
   choice,
   demand,
+  followsSchedule,
   type Model,
   type Request,
   SECOND,
@@ -11,6 +12,7 @@ import {
 import {
   followSchedule,
   runTick,
+  type Schedule,
   type ScheduleMessage,
   scheduleParam,
   startSchedule,
@@ -46,7 +48,11 @@ export const service: Model<Service> = {
   params,
   kind: ({ kind }) => kind,
   callees: ['named'],
-  traits: [scalable(true), startsOperations((p) => Object.keys(p.schedule ?? {}))],
+  traits: [
+    scalable(true),
+    startsOperations((p) => Object.keys(p.schedule ?? {})),
+    followsSchedule((p) => (p.schedule ?? {}) as Schedule),
+  ],
   checkParams: checkService,
   resources: serviceResources,
   demand: {

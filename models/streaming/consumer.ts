@@ -43,6 +43,7 @@ const measures = {
   done: {
     ...elapsed(duration('time from publishing until the record is processed or the run ends')),
     isOfStage: true as const,
+    whenLost: { items: 'records', fate: 'were skipped or dead-lettered' },
   },
   ...stageMeasures,
   'partition-lag': overTime(count('unprocessed records in the partition with the most')),

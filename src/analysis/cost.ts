@@ -24,11 +24,26 @@ export interface CostRecord {
     | 'transfer between zones'
     | 'transfer between regions';
   readonly perMonth: number;
+  /**
+   * Present if scheduled work contributes to the item, and the bill does not cover whole periods of it. `perMonth` is
+   * then between these shares of the true amount.
+   */
+  readonly covers?: { readonly least: number; readonly most: number };
 }
 
 /** The monthly cost of a group, or of {@link WHOLE_SYSTEM}. */
 export const costOf = (costs: readonly CostRecord[], of: string): number =>
   sumOf(costs, ({ group, perMonth }) => (of === WHOLE_SYSTEM || of === group ? perMonth : 0));
+
+/** The range of the true monthly cost; see `CostRecord.covers`. `high` may be `Infinity`. */
+export function costRangeOf(costs: readonly CostRecord[], of: string) {
+  const corrected = (end: 'least' | 'most') =>
+    costs.map(({ covers, ...item }) => {
+      const share = covers?.[end] ?? 1;
+      return { ...item, perMonth: share === 0 ? Infinity : item.perMonth / share };
+    });
+  return { low: costOf(corrected('most'), of), high: costOf(corrected('least'), of) };
+}
 
 /** The name of the cost metric, as it is written in an expectation. */
 export const costName = (of: string): string => (of === WHOLE_SYSTEM ? 'cost' : `cost(${of})`);

@@ -65,6 +65,8 @@ export interface RunRecord extends Observed {
   readonly pods?: readonly PodUse[];
   /** The items of the bill, if the scenario has prices. */
   readonly costs?: readonly CostRecord[];
+  /** The scheduled operations, if there are any. */
+  readonly schedules?: readonly ScheduleRecord[];
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */
   readonly slices?: ReadonlyMap<string, Slices>;
   /** The per-key values for each bound on the worst key, keyed by the text of the expectation. */
@@ -215,6 +217,23 @@ export interface MeasureRecord extends Sample {
   readonly theory?: number;
   /** The time since a reference event, in ns, for a measure that is plotted against that time. */
   readonly after?: Duration;
+}
+
+/** The runs of one scheduled operation at all nodes of a group. */
+export interface ScheduleRecord {
+  readonly group: string;
+  readonly operation: string;
+  readonly period: Duration;
+  /** The longest run. One that has not ended counts with its age. */
+  readonly longest: Duration;
+  /**
+   * The runs that began in the measured period and have ended, and those of them that failed or crashed. If only some
+   * nodes pass a step such as `if leader`, all runs of a period count as one, which fails if all of them do.
+   */
+  readonly ended: number;
+  readonly failed: number;
+  /** Whether the later runs at some node outlast the period, and each takes longer than the one before. */
+  readonly isSlowing: boolean;
 }
 
 /** A condition that tests should reach, such as `a snapshot is installed`. */

@@ -128,6 +128,15 @@ export const readsStoredValues =
 export const startsOperations =
   defineTrait<(params: Readonly<Record<string, unknown>>) => readonly string[]>('starts operations');
 
+/**
+ * Declares the operations that each node begins with `ctx.begin` at every multiple of a period, and those periods in ns.
+ * Costs and verdicts then take into account how many whole periods a run covers.
+ */
+export const followsSchedule =
+  defineTrait<(params: Readonly<Record<string, unknown>>) => Readonly<Record<string, number>>>(
+    'follows a schedule',
+  );
+
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
   /** The `operationSeed` of the original request, if this request replays one. It is kept under every call policy. */

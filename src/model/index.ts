@@ -39,6 +39,7 @@ export {
   delivers,
   electsLeader,
   enqueues,
+  followsSchedule,
   forwards,
   limitsDeliveries,
   pullsFrom,

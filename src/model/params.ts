@@ -163,6 +163,11 @@ export interface MeasureSpec {
   readonly growsWith?: string;
   /** Marks the time of a message in one stage of a pipeline. A bound on it warns of a backlog in an earlier stage. */
   readonly isOfStage?: true;
+  /**
+   * Marks a duration whose infinite values are work that was lost without any client seeing it. A run then warns that,
+   * for example, 5 % of the `records` of the group `were skipped`.
+   */
+  readonly whenLost?: { readonly items: string; readonly fate: string };
   /** Marks a share whose values are parts of a whole, such as a budget, and not outcomes. They may exceed 100 %. */
   readonly isAmount?: true;
   /** What an infinite duration means, as a clause such as `the release was not stopped`. */

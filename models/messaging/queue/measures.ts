@@ -19,7 +19,11 @@ import type { Broker, State } from './types.js';
 const OF_STAGE = { byKey: true, isOfStage: true } as const;
 
 export const measures = {
-  done: { ...elapsed(duration('time from publishing to the acknowledgement')), ...OF_STAGE },
+  done: {
+    ...elapsed(duration('time from publishing to the acknowledgement')),
+    ...OF_STAGE,
+    whenLost: { items: 'messages', fate: 'were lost or dead-lettered' },
+  },
   wait: { ...elapsed(duration('time from publishing to the first delivery')), ...OF_STAGE },
   ...stageMeasures,
   length: count('length of the longest subscription after a publish'),

@@ -41,6 +41,12 @@ export const expectationReason = z
     }),
     worded('too short', 'The runs end before a steady state is reached.', { ...range }),
     worded('inputs', 'The measured inputs are too uncertain.', { ...range }),
+    worded('periods', 'The cost depends on scheduled work, and the runs do not cover whole periods of it.', {
+      job: text('The group and the scheduled operation, such as cron.report.'),
+      ...range,
+      warmUpNeeded_s: number('A warm-up with which the runs would cover whole periods.'),
+      durationNeeded_s: number('The duration that goes with that warm-up.'),
+    }),
     worded('backlog', 'The metric depends on a growing backlog.', {
       backlog: growingBacklog,
       observed: text('The value in these runs.'),

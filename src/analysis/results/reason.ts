@@ -19,6 +19,11 @@ import { growingBacklog, unclearTrend } from './steadiness.js';
 
 const seeds = texts('Seeds of the runs concerned.');
 const unfinished = { why: text('The error, or the limit that was reached.'), seeds };
+const scheduled = {
+  job: text('The group and the scheduled operation, such as cron.report.'),
+  period_s: number('The period of the operation.'),
+  needs_s: number('The duration that each run would need.'),
+};
 const done = count('Number of completed runs.');
 
 export const interruption = worded('interrupted', 'The command was stopped before all runs had ended.', {
@@ -47,6 +52,8 @@ export const reason = z
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
       needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
     }),
+    worded('never due', 'A scheduled operation never starts in the measured period.', scheduled),
+    worded('slowing', 'Each run of a scheduled operation takes longer than the one before.', scheduled),
     worded('no success', 'No operation of a client group succeeded.', {
       client: text('The client group.'),
       failed: count('Number of operations that failed without a timeout.'),

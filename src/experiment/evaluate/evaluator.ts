@@ -33,6 +33,7 @@ import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { isNamedBy } from './reasons.js';
+import { overWholePeriods } from './schedules.js';
 import { createShares, isSteady } from './statistics/shares.js';
 import { metricsOf } from './statistics/statistics.js';
 import { createTails } from './statistics/tails.js';
@@ -208,7 +209,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           reason: undefined,
           test: undefined,
         };
-      return behindBacklog(expectation, found, all, scenario);
+      return behindBacklog(expectation, overWholePeriods(expectation, found, scenario, runs), all, scenario);
     },
   };
 }

@@ -34,9 +34,11 @@ import { typicalRun } from '../evaluate/bounds/per-run.js';
 import { bySeedOf, createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackFamilyNotes } from '../evaluate/family-notes.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
+import { lostWorkWarnings } from '../evaluate/lost-work.js';
 import { neverSucceeded } from '../evaluate/never-succeeded.js';
 import { memoryWarnings, podFieldsOf, podRows } from '../evaluate/pods.js';
 import { outcomeOf, type RunFacts } from '../evaluate/reasons.js';
+import { fewPeriodsWarnings, scheduleReasons } from '../evaluate/schedules.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
 import { failureRows } from '../evaluate/statistics/failures.js';
@@ -238,6 +240,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
       : [
           ...backlogReasons(steadiness.steadiness, scenario, onBacklog),
           ...neverSucceeded(scenario, expectations, merged),
+          ...scheduleReasons(scenario, evaluator),
           ...(inputs === 'incomplete' ? [{ kind: 'inputs incomplete' } as const] : []),
         ],
   );
@@ -267,6 +270,10 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
 
 const warningsOf = ({ scenario, evaluator }: Tracked, isAborted: boolean, hasInputs: boolean) => [
   ...(isAborted ? [] : unmeasuredWarnings(scenario, evaluator.merged)),
+  ...(isAborted ? [] : lostWorkWarnings(scenario, evaluator.runs)),
+  ...(isAborted || scheduleReasons(scenario, evaluator).length > 0
+    ? []
+    : fewPeriodsWarnings(scenario, evaluator)),
   ...memoryWarnings(scenario, evaluator.runs),
   ...(hasInputs ? unknownNotes(scenario) : inputNotes(scenario)),
 ];

@@ -6,14 +6,16 @@
 
 import type { Selector } from '../../language/selectors/selector.js';
 import type { Policy } from '../../model/policy.js';
+import { reachedFrom, upstreamOf } from '../../scenario/called-groups.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { policyOf } from '../../sim/calls/defaults.js';
 import type { Crash } from '../../sim/faults/crash.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { LOAD_ROUNDING, type Saturation, type StatedQueue } from '../evaluate/steadiness/station.js';
 import { changeOf } from '../run/constant-load.js';
+import { loading, type Scheduled, schedulesOf } from '../run/schedules.js';
 import type { Models } from '../run/simulate.js';
-import { resourcesOf } from './estimate/resources.js';
+import { type Loaded, resourcesOf } from './estimate/resources.js';
 import { isClosed, settle, startSources } from './estimate/sources.js';
 import { RETRIES, System } from './estimate/system.js';
 
@@ -24,20 +26,34 @@ export function withSaturation(
   models: Models,
 ): ReadonlyMap<string, StatedQueue> {
   let found: readonly Saturation[] | undefined;
+  const jobs = schedulesOf(scenario);
   return new Map(
     scenario.nodes.map(({ name }) => {
       const saturation = (resource: string) => {
         found ??= saturationsOf(scenario, models);
         return found.find((each) => each.group === name && each.resource === resource);
       };
-      return [name, { load: undefined, bounded: false, next: undefined, ...loads.get(name), saturation }];
+      const own = loading(name, jobs, scenario);
+      const scheduled = own.length > 0 && { scheduledShare: scheduledShareOf(own, scenario) };
+      return [
+        name,
+        { load: undefined, bounded: false, next: undefined, ...loads.get(name), saturation, ...scheduled },
+      ];
     }),
   );
 }
 
+function scheduledShareOf(jobs: readonly Scheduled[], { warmUp, duration }: Scenario): number {
+  const from = Math.max(warmUp, ...jobs.map(({ period }) => period));
+  return Math.max(0, duration - from) / (duration - warmUp);
+}
+
 function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] {
   const scenario = withoutCrashedNodes(stated);
-  if (scenario === undefined || changeOf(scenario) !== undefined || canLoseWork(scenario)) return [];
+  if (scenario === undefined || canLoseWork(scenario)) return [];
+  const [change, jobs] = [changeOf(scenario), schedulesOf(scenario)];
+  // A schedule is a constant load, although its work does not arrive at random.
+  if (change !== undefined && (change.why.kind !== 'own work' || jobs.length === 0)) return [];
   const system = new System(scenario, models);
   const sources = startSources(scenario, system);
   if (sources.some(isClosed) || !settle(system, sources, 1)) return [];
@@ -47,11 +63,16 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
     clients?.arrivals.kind === 'poisson' ? root.source : [],
   );
   const resources = resourcesOf(system.visits, system.isRoot);
+  const isScheduled = (each: Loaded) =>
+    each.utilisation > 1 + LOAD_ROUNDING &&
+    each.causedBy(({ from }) => jobs.some(({ group }) => group === from.name)) > 0 &&
+    !dependsOnGap(each, system, scenario);
   return resources
     .filter(
       ({ scope, unit, utilisation }) =>
-        scope === 'group' && unit === 'servers' && utilisation >= 1 - LOAD_ROUNDING && utilisation <= loadMax,
+        scope === 'group' && unit === 'servers' && utilisation >= 1 - LOAD_ROUNDING,
     )
+    .filter((each) => each.utilisation <= loadMax || isScheduled(each))
     .map((each) => ({
       group: each.group,
       resource: each.resource,
@@ -59,6 +80,7 @@ function saturationsOf(stated: Scenario, models: Models): readonly Saturation[] 
       utilisation: each.utilisation,
       mustQueue:
         each.utilisation > 1 + LOAD_ROUNDING || each.causedBy((source) => random.includes(source)) > 0,
+      isScheduled: isScheduled(each),
       holders: resources.filter((other) => other.waitsFor(each)),
     }));
 }
@@ -94,6 +116,24 @@ function canLoseWork({ network, clients, nodes }: Scenario): boolean {
   const sheds = ({ deadline = Infinity, cancel = 'never', breaker, pace }: Partial<Policy>) =>
     deadline < Infinity || cancel !== 'never' || [breaker, pace].some((each) => each && each.kind !== 'none');
   return [network, ...network.links].some(({ loss }) => loss > 0) || policies.some(sheds);
+}
+
+/** Whether the load of a resource depends on a hit ratio, or on something ignored that can change loads. */
+function dependsOnGap(resource: Loaded, { gaps, visits }: System, scenario: Scenario): boolean {
+  const upstream = upstreamOf(scenario, resource.group);
+  const rough = [
+    ...gaps.flatMap(({ group, affects }) =>
+      affects === 'all' ? group : affects.resources === undefined ? [] : (affects.group ?? group),
+    ),
+    ...visits.flatMap(({ group, tally }) => (tally.caches.length > 0 ? group.name : [])),
+  ];
+  const callers = [...upstream].filter((group) => group !== resource.group);
+  return rough.some(
+    (group) =>
+      upstream.has(group) ||
+      resource.waitsForGroup(group) ||
+      callers.some((caller) => reachedFrom(scenario.nodes, caller).has(group)),
+  );
 }
 
 /** Whether the true load may be lower than the estimate. Retries only add to it. */

@@ -57,6 +57,7 @@ import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
 import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
+import { recordScheduledRuns } from './simulate/scheduled-runs.js';
 import { type OnSend, watchMessages } from './simulate/sent-messages.js';
 import { createSliceRecorder } from './simulate/slices.js';
 import { lineageOf } from './simulate/stages.js';
@@ -138,6 +139,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   recordOrders(world, scenario, needs);
   world.storedValues = storedValuesOf(scenario.nodes, world);
   const billing = observe(world, scenario, needs);
+  const scheduledRuns = recordScheduledRuns(scenario, world);
   const { kernel } = world;
   const driver = createRunDriver(scenario, world, needs);
   driver.runTo(scenario.duration);
@@ -177,6 +179,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...(pods.length > 0 && { pods }),
     audits,
     ...(deployments.length > 0 && { deployments }),
+    ...(scheduledRuns && { schedules: scheduledRuns() }),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
   };

@@ -36,6 +36,7 @@ export interface RunSummary
     | 'pods'
     | 'aborted'
     | 'costs'
+    | 'schedules'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -88,6 +89,7 @@ export function summarise(
     ...(record.deployments && { deployments: record.deployments }),
     ...(record.pods && { pods: record.pods }),
     ...(record.costs && { costs: record.costs }),
+    ...(record.schedules && { schedules: record.schedules }),
     metrics,
     outages,
     collected,

@@ -53,6 +53,8 @@ export interface StepKeyword<S extends Step> extends Keyword {
   mayEnd?(step: S): boolean;
   /** Whether it tests the result of the last call. */
   readonly testsResult?: true;
+  /** Set if only some nodes pass the step. It describes a period in which none did, such as `no leader started it`. */
+  readonly whenNonePass?: string;
   /** Roles that the step gives to nodes with `ctx.track('role', …)`. Faults can select them, as in `leader(workers)`. */
   readonly roles?: readonly string[];
   /** The measures that this step adds to its group, and the family's observer that records them in every run. */

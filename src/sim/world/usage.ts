@@ -20,6 +20,8 @@ export interface Metered {
   readonly group: string;
   readonly hasExecution: boolean;
   readonly hasTransfer: boolean;
+  /** When the metering of this group begins. */
+  readonly from: Instant;
 }
 
 interface Arrival {
@@ -32,14 +34,14 @@ interface Arrival {
 const UNANSWERED_MAX = 1_000_000;
 
 /**
- * Returns an observer whose result is the usage of each group from `from` to `to`. The execution of a request ends when
+ * Returns an observer whose result is the usage of each group until `end`. The execution of a request ends when
  * the node answers or forwards it, or when its sender cancels it. One that a process is still working on when the
  * run ends counts until then. Any other has no execution time.
  */
 export const usageObserver = (
   world: World,
   groups: readonly Metered[],
-  { from: start, to: end }: { readonly from: Instant; readonly to: Instant },
+  end: Instant,
 ): FamilyObserver<ReadonlyMap<string, Usage>> =>
   defineObserver('usage', ({ now }) => {
     const { nodes } = world;
@@ -54,17 +56,17 @@ export const usageObserver = (
       ]),
     );
     const byNode = nodes.map(({ group }) => meters.get(group.name));
-    const isMeasured = () => now() >= start && now() < end;
+    const isMeasured = ({ from }: Metered) => now() >= from && now() < end;
     const finish = (meter: ReturnType<typeof meters.get>, id: number) => {
       const arrival = meter?.arrivals.get(id);
       if (meter === undefined || arrival === undefined) return;
       meter.arrivals.delete(id);
-      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival.at, start));
+      meter.usage.execution += Math.max(0, Math.min(now(), end) - Math.max(arrival.at, meter.from));
     };
     const begin = ({ id: node, incarnation }: ObservedNode, id: number, count: number) => {
       const meter = byNode[node];
       if (meter === undefined) return;
-      if (isMeasured()) meter.usage.requests += count;
+      if (isMeasured(meter)) meter.usage.requests += count;
       if (!meter.hasExecution || meter.arrivals.has(id)) return;
       if (meter.arrivals.size === UNANSWERED_MAX)
         meter.arrivals = new Map([...meter.arrivals].slice(UNANSWERED_MAX / 2));
@@ -87,7 +89,7 @@ export const usageObserver = (
         if (meter === undefined || node.mode === 'down') return;
         if (meter.hasExecution && (kind === 'reply' || kind === 'request'))
           finish(meter, (message as Reply).id);
-        if (!meter.hasTransfer || from === to || !isMeasured()) return;
+        if (!meter.hasTransfer || from === to || !isMeasured(meter)) return;
         const bytes = bytesOf(world, node, nodes[to]!, message);
         meter.usage.bytes += bytes;
         const here = node.site;

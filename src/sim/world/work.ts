@@ -14,7 +14,15 @@ import type { HeldWorkHooks } from './observer.js';
 
 type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage'>;
 
+/** Learns of the work that nodes begin themselves. */
+interface OwnWorkHooks {
+  began(node: Node, request: Request): void;
+  ended(request: Request, isOk: boolean): void;
+}
+
 export class Work {
+  /** Set if any group has a schedule. */
+  own: OwnWorkHooks | undefined = undefined;
   /** Set if any group states its memory. */
   held: HeldWorkHooks | undefined = undefined;
   /** If set, counts the outcomes of the work for which no client waits: deliveries, records and scheduled jobs. */
@@ -37,6 +45,7 @@ export class Work {
     const by = node.failing.length === 0 ? undefined : failureOf(node, true);
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);
+    this.own?.began(node, request);
     this.began(node, request, request.items ?? 1);
     if (by === undefined) return undefined;
     if (by.failure.kind !== 'reset') return { ok: false, status: 'failed', error: by.error };
@@ -54,6 +63,7 @@ export class Work {
     node.group.responses?.responded(node.id, request, status, request.items ?? 1);
     if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     this.countUnawaited(status, request.items ?? 1);
+    this.own?.ended(request, isSuccess(status));
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.ended(request.id);

@@ -79,6 +79,7 @@ function certainBacklog(
   );
   const longest = greatest(queues, ({ series }) => series.within)!;
   const { series } = longest;
+  if (saturation.isScheduled) return series.within > 0 ? longest : undefined;
   const isQueued = saturation.mustQueue ? series.within > EMPTY_LENGTH * series.runs : hasBuiltUp(series);
   return isQueued ? longest : undefined;
 }

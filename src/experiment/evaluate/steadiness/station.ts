@@ -21,6 +21,8 @@ export interface StatedQueue {
   readonly next: readonly string[] | undefined;
   /** Describes a resource of the group if its calculated load is at least 100 %. The first call may be slow. */
   readonly saturation?: (resource: string) => Saturation | undefined;
+  /** Set if scheduled work reaches the group. It is the share of the measured time in which all schedules have begun. */
+  readonly scheduledShare?: number;
 }
 
 /** A resource that a constant, open-loop load saturates. */
@@ -30,6 +32,8 @@ export interface Saturation extends Pick<StationMetrics, 'group' | 'resource'> {
   readonly utilisation: number;
   /** Whether the load exceeds 100 % or arrives at random. Otherwise the system may be regular enough to keep up. */
   readonly mustQueue: boolean;
+  /** Whether the load exceeds 100 % and includes scheduled work, whose jobs may be too few to show a rate or a trend. */
+  readonly isScheduled: boolean;
   /** The resources that requests hold while they wait for this one. */
   readonly holders: readonly Pick<StationMetrics, 'group' | 'resource'>[];
 }
@@ -172,9 +176,15 @@ export const isOverloaded = ({ load, variability }: LoadedQueue): boolean =>
 export function confirmedSaturation(sums: StationSums, stated: StatedQueue): Saturation | undefined {
   const { arrivals, served, busy, busiest, time, servers, resource } = sums;
   const offeredPerBusy = arrivals / Math.max(1, served) / Math.max(1, time);
-  if (busiest * offeredPerBusy < (1 - SHORTFALL_MAX) * servers) return undefined;
+  const isNearlyFull = busiest * offeredPerBusy >= (1 - SHORTFALL_MAX) * servers;
+  const { scheduledShare = 0 } = stated;
+  const staysBusy =
+    scheduledShare > 0 && (isBusy(sums) || busy >= (1 - SHORTFALL_MAX) * scheduledShare * time * servers);
+  if (!isNearlyFull && !staysBusy) return undefined;
   const ofLimit = resource === CORES ? stated.saturation?.(CPU_LIMIT) : undefined;
   const saturation = ofLimit ?? stated.saturation?.(resource);
+  if (saturation?.isScheduled && staysBusy) return saturation;
+  if (!isNearlyFull) return undefined;
   const used = ofLimit ? Math.max(ofLimit.used, ofLimit.utilisation * servers) : saturation?.used;
   // The work of n Poisson arrivals with exponential service times has a relative variance of 2 / n.
   const shortfall = Math.min(SHORTFALL_MAX, SHORTFALL_ERRORS * Math.sqrt(2 / arrivals));

@@ -2,13 +2,15 @@
 import { type CostRecord, SECONDS_PER_MONTH } from '../../../analysis/cost.js';
 import { resultOf } from '../../../analysis/observed.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Money } from '../../../scenario/money.js';
 import { billedAmountsOf, currencyIn } from '../../../scenario/price.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Wanted } from '../../../sim/world/family-observers.js';
 import { type Usage, usageObserver } from '../../../sim/world/usage.js';
 import type { World } from '../../../sim/world/world.js';
+import { changeOf } from '../constant-load.js';
+import { coverageOf, cycleOf, loading, schedulesOf, settledAt } from '../schedules.js';
 
 export interface Billing {
   /** Adds the metering of usage to what the run observes, if a price depends on usage. */
@@ -18,15 +20,16 @@ export interface Billing {
 }
 
 /** Returns `undefined` if the scenario has no prices. */
-export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): Billing | undefined {
+export function billingOf(scenario: Scenario, world: World): Billing | undefined {
+  const { nodes, warmUp, duration } = scenario;
   if (currencyIn(nodes) === undefined) return undefined;
   const metered = nodes.flatMap(({ name: group, price }) => {
     const { request, execution } = price ?? {};
     const transfer = price?.transfer ?? price?.betweenZones ?? price?.betweenRegions;
     const has = { hasExecution: execution !== undefined, hasTransfer: transfer !== undefined };
-    return (request ?? execution ?? transfer) ? { group, ...has } : [];
+    return (request ?? execution ?? transfer) ? { group, ...has, from: meteredFrom(group, scenario) } : [];
   });
-  const observer = metered.length > 0 && usageObserver(world, metered, { from: warmUp, to: duration });
+  const observer = metered.length > 0 && usageObserver(world, metered, duration);
   return {
     observing: (wanted) =>
       observer
@@ -37,17 +40,40 @@ export function billingOf({ nodes, warmUp, duration }: Scenario, world: World): 
           }
         : wanted,
     billed(record) {
-      const period = Math.min(record.endedAt, duration) - warmUp;
+      const to = Math.min(record.endedAt, duration);
+      const period = to - warmUp;
       if (period <= 0) return record;
       const usage = observer ? resultOf(record, observer) : undefined;
       const costs = nodes.flatMap((group) => {
         const sizes = record.deployments?.find((each) => each.group === group.name)?.measured;
         const size = sizes === undefined ? group.count : sizes.billed / period;
-        return itemsOf(group, size, usage?.get(group.name), period / SECOND);
+        const from = metered.find((each) => each.group === group.name)?.from ?? warmUp;
+        const jobs = loading(group.name, record.schedules ?? [], scenario);
+        return itemsOf(group, size, usage?.get(group.name), Math.max(1, to - from) / SECOND).map((cost) => {
+          const isOfSize = OF_SIZE.includes(cost.item);
+          if (isOfSize && group.lifecycle === undefined) return cost;
+          const covers = coverageOf(jobs, { from: isOfSize || to <= from ? warmUp : from, to });
+          return covers.least < 1 || covers.most > 1 ? { ...cost, covers } : cost;
+        });
       });
       return { ...record, costs };
     },
   };
+}
+
+const OF_SIZE: readonly CostRecord['item'][] = ['nodes', 'cores', 'memory'];
+
+/**
+ * The usage of a group that does scheduled work is metered over the last whole cycles of the schedules, which contain
+ * the right share of all work that the operations cause. If the load changes, no part of it may be left out.
+ */
+function meteredFrom(group: string, scenario: Scenario): Instant {
+  const { warmUp, duration } = scenario;
+  const jobs = loading(group, schedulesOf(scenario), scenario);
+  if (jobs.length === 0 || (changeOf(scenario)?.last ?? 0) > warmUp) return warmUp;
+  const cycle = cycleOf(jobs);
+  const cycles = Math.floor((duration - Math.max(warmUp, ...jobs.map(settledAt))) / cycle);
+  return cycles < 1 ? warmUp : duration - cycles * cycle;
 }
 
 /** The costs that are known without a run: the prices of nodes, cores and memory in groups of a fixed size. */

@@ -27,8 +27,10 @@ import {
 } from '../../evaluate/evaluator.js';
 import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { lostWorkWarnings } from '../../evaluate/lost-work.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
+import { fewPeriodsWarnings } from '../../evaluate/schedules.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import { backlogReasons } from '../../evaluate/steadiness/result.js';
@@ -177,6 +179,8 @@ function evaluationOf(
     ...busiest(scenario, merged, isGrowing),
     warnings: [
       ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
+      ...lostWorkWarnings(scenario, runs),
+      ...fewPeriodsWarnings(scenario, evaluator),
       ...memoryWarnings(scenario, runs),
       ...warningsIn(families.notes()),
     ],

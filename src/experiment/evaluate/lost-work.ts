@@ -1,0 +1,71 @@
+/** Warns about work that was finally lost or failed, but for which no client waits. */
+
+import { sizeOf } from '../../analysis/metrics/sample.js';
+import { sumOf } from '../../kernel/collect.js';
+import { formatRatio } from '../../kernel/format.js';
+import { firstFew } from '../../kernel/text.js';
+import { END_TO_END } from '../../model/end-to-end.js';
+import { enqueues } from '../../model/extensions.js';
+import { groupsCalledBy } from '../../scenario/called-groups.js';
+import { type Expectation, groupOf, withoutWindow } from '../../scenario/expectations/index.js';
+import { modelOf } from '../../scenario/model-of.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { RunSummary } from '../run/summary.js';
+
+type Runs = readonly Pick<RunSummary, 'measures' | 'schedules'>[];
+
+interface LostWork {
+  /** A node group, or a scheduled operation such as `cron.report`. */
+  readonly of: string;
+  readonly share: number;
+  readonly items: string;
+  readonly fate: string;
+}
+
+const PLACES_MAX = 3;
+
+/** Returns one warning for all lost work, or none. */
+export function lostWorkWarnings(scenario: Scenario, runs: Runs): string[] {
+  const parts = lostWorkOf(scenario, runs).map(
+    ({ of, share, items, fate }) => `${formatRatio(share)} of the ${items} of ${of} ${fate}`,
+  );
+  return parts.length === 0 ? [] : [`No client or expectation sees that ${firstFew(parts, PLACES_MAX)}`];
+}
+
+/** Lists the losses that no expectation covers, the largest share first. */
+export const lostWorkOf = (scenario: Scenario, runs: Runs): readonly LostWork[] =>
+  [...scenario.nodes.flatMap((group) => lostMessages(group, scenario, runs)), ...failedRuns(scenario, runs)]
+    .filter(({ share }) => share > 0)
+    .sort((a, b) => b.share - a.share);
+
+function lostMessages(group: NodeGroup, scenario: Scenario, runs: Runs): LostWork[] {
+  const { name } = group;
+  return Object.entries(modelOf(scenario, group)?.measures ?? {}).flatMap(([key, { whenLost }]) => {
+    if (whenLost === undefined) return [];
+    // An expectation about a queue may name its consumers.
+    const names = enqueues.of(modelOf(scenario, group)) ? [name, ...groupsCalledBy(group)] : [name];
+    if (isCovered(scenario, names, [key, END_TO_END])) return [];
+    const samples = runs.flatMap(({ measures }) =>
+      measures.filter((each) => each.group === name && each.key === key),
+    );
+    const lost = sumOf(samples, ({ unfinished = 0 }) => unfinished);
+    return { of: name, share: lost / sumOf(samples, sizeOf), ...whenLost };
+  });
+}
+
+const failedRuns = (scenario: Scenario, runs: Runs): LostWork[] =>
+  (runs[0]?.schedules ?? []).flatMap(({ group, operation }, i) => {
+    if (isCovered(scenario, [group], [])) return [];
+    const total = (field: 'ended' | 'failed') => sumOf(runs, ({ schedules }) => schedules![i]![field]);
+    const share = total('failed') / total('ended');
+    return { of: `${group}.${operation}`, share, items: 'scheduled runs', fate: 'failed' };
+  });
+
+/** Whether an expectation is about one of the groups. A cost says nothing about losses, nor do most measures. */
+function isCovered({ expect, observe }: Scenario, groups: readonly string[], measures: readonly string[]) {
+  const seesLosses = (each: Expectation) =>
+    each.kind === 'measured' ? measures.includes(each.measure) : each.kind !== 'cost';
+  return [...expect, ...observe].some(
+    (each) => groups.includes(groupOf(each)) && seesLosses(withoutWindow(each)),
+  );
+}
