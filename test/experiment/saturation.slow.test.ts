@@ -67,6 +67,7 @@ test('a load is calculated only near saturation, and counts only if the measurem
     used: 4.8,
     utilisation: 1.2,
     mustQueue: true,
+    isScheduled: false,
     holders: [],
   }));
   const loads = new Map([['api', { load: undefined, bounded: false, next: undefined, saturation }]]);
