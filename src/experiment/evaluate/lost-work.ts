@@ -10,6 +10,7 @@ import { groupsCalledBy } from '../../scenario/called-groups.js';
 import { type Expectation, groupOf, withoutWindow } from '../../scenario/expectations/index.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import { measuresOfPart, WHOLE_GROUP } from '../../sim/world/part-measures.js';
 import type { RunSummary } from '../run/summary.js';
 
 type Runs = readonly Pick<RunSummary, 'measures' | 'schedules'>[];
@@ -63,8 +64,11 @@ const failedRuns = (scenario: Scenario, runs: Runs): LostWork[] =>
 
 /** Whether an expectation is about one of the groups. A cost says nothing about losses, nor do most measures. */
 function isCovered({ expect, observe }: Scenario, groups: readonly string[], measures: readonly string[]) {
+  const { errors, availability } = measuresOfPart(WHOLE_GROUP);
   const seesLosses = (each: Expectation) =>
-    each.kind === 'measured' ? measures.includes(each.measure) : each.kind !== 'cost';
+    each.kind === 'measured'
+      ? [...measures, errors, availability].includes(each.measure)
+      : each.kind !== 'cost';
   return [...expect, ...observe].some(
     (each) => groups.includes(groupOf(each)) && seesLosses(withoutWindow(each)),
   );
