@@ -1,6 +1,6 @@
 /** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
 
-import { formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
+import { formatBytes, formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
 import { leakText } from '../src/analysis/pod-text.js';
 import { warningsIn } from '../src/analysis/results/notes.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
@@ -21,6 +21,10 @@ export function reasonText(reason: Reason): string {
       return unclearTrendText(reason);
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. Increase the duration to see the effect`;
+    case 'pending':
+      return pendingText(reason);
+    case 'overcommitted':
+      return `the nodes on one machine of ${reason.machines} use up to ${formatBytes(reason.peak_bytes)} of memory, but it has ${formatBytes(reason.allocatable_bytes)}. Evictions are not simulated; raise the memory requests to what the nodes use`;
     case 'too short':
       return reason.needs_s === null
         ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
@@ -73,6 +77,16 @@ export const firstReasonText = ({ reasons }: { readonly reasons: readonly Reason
 
 const violationText = ({ group, rule, node, at_s, seeds, explanation }: ReasonOf<'violation'>): string =>
   `${group}.${rule} violated on ${node} at ${formatInstant(Math.round(at_s * SECOND))} (${seedList(seeds)}): ${explanation}`;
+
+const LACKS = {
+  cpu: 'has enough CPU left for the request',
+  memory: 'has enough memory left for the request',
+  pods: 'has fewer nodes than its maximum',
+  placement: 'is ready where the placement allows a node',
+};
+
+const pendingText = ({ group, count, stated, machines, lacks }: ReasonOf<'pending'>): string =>
+  `${group} has ${formatCount(count)} of ${formatCount(stated, 'node')} pending for the whole run, because no machine of ${machines} ${LACKS[lacks]}`;
 
 function failuresText({ failed, error, timeouts }: ReasonOf<'no success'>): string {
   const failures = `${formatCount(failed, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;

@@ -26,7 +26,7 @@ import {
 import { nodeReadings } from './autoscaler/readings.js';
 import { type Counts, largest, type Reading, recommend } from './autoscaler/recommend.js';
 import { beginWindow, endWindow, listen, type Sample, type Window } from './autoscaler/sample.js';
-import { isOfEachNode, outlastsNodes, type Signal } from './autoscaler/signal.js';
+import { isOfEachNode, type OF_EACH_NODE, outlastsNodes, type Signal } from './autoscaler/signal.js';
 import type { Tracked } from './autoscaler/spec.js';
 import { decide, emptyMemory, type Memory } from './autoscaler/stabilise.js';
 
@@ -175,6 +175,18 @@ function minAt(now: Instant, byDefault: number, { schedule = [] }: Params): numb
   return latest.min;
 }
 
+/** The rules that decide the size, as the trait `resizes` declares them. */
+function targetsOf(params: Params, group: string) {
+  const { tracked } = planOf(params, group, false);
+  if (tracked.length === 0 || params.schedule !== undefined) return ['other' as const];
+  // A target lacks its signal in parameters that are about to be refused.
+  return tracked.map(({ signal, target }) =>
+    signal !== undefined && isOfEachNode(signal, group)
+      ? { metric: signal.kind as (typeof OF_EACH_NODE)[number], resource: signal.part, value: target.value }
+      : ('other' as const),
+  );
+}
+
 function stepped(
   steps: readonly Step[],
   value: number,
@@ -211,7 +223,9 @@ export const autoscaler: Model<Autoscaler> = {
     resizes((given, groupOf) => {
       const own = given as Params;
       const { group, min, max } = own.spec ?? { ...own, group: groupOf('group') };
-      return group === undefined ? undefined : { group, min: minAt(0, min, own), max };
+      return group === undefined
+        ? undefined
+        : { group, min: minAt(0, min, own), max, targets: targetsOf(own, group) };
     }),
   ],
   init(_durable, ctx) {

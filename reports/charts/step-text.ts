@@ -1,7 +1,7 @@
 /** Says why a value or a design that a search has tested does not pass. */
 
 import type { Reason } from '../../src/analysis/results/reason.js';
-import { isOfInvalidRun, isOfSafety } from '../../src/analysis/results/reason-kinds.js';
+import { isOfInvalidRun, isOfSafety, isPending } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
 import { reasonText } from '../reason-text.js';
@@ -14,6 +14,7 @@ type Step = Pick<SizingStep, 'reasons' | 'observed' | 'expectations'>;
 const mainReason = ({ reasons }: Step): Reason | undefined =>
   reasons.find(isOfSafety) ??
   reasons.find(isOfInvalidRun) ??
+  reasons.find(isPending) ??
   reasons.find(({ kind }) => kind !== 'expectation') ??
   reasons[0];
 
@@ -47,6 +48,7 @@ export function briefReason(
 ): string | undefined {
   const main = mainReason(step);
   const shown = step.expectations.find(({ text }) => text === deciding);
+  if (main?.kind === 'pending') return `nodes of ${main.group} stay pending`;
   if (main === undefined || shown?.metric?.missing === 'growing') return undefined;
   if (isOverBudget(step)) return 'over budget';
   if (isOfSafety(main)) return reasonText(main);
@@ -54,6 +56,8 @@ export function briefReason(
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
+  if (main.kind === 'no success') return `no operation of ${main.client} succeeds`;
+  if (main.kind === 'overcommitted') return 'a machine runs out of memory';
   if (main.kind === 'leak') return 'runs end before a leak fills the memory';
   return main.kind === 'too short' ? 'runs too short' : 'invalid run';
 }

@@ -107,6 +107,7 @@ function searchText({ designs, grid }: CheapestResult): string {
     [grid.costMore, 'cannot cost less'],
     [grid.assumedToFail, 'should fail because a safer design fails'],
     [grid.assumedToCostMore, 'should cost more than a smaller design that passes'],
+    [grid.tooLarge ?? 0, 'cannot fit on the machines'],
   ] as const;
   const others = reasons.flatMap(([count, why]) => (count === 0 ? [] : `${count} ${why}`));
   return `${designs.length} of ${counted(grid.designs, 'design')} were tested${others.length === 0 ? '' : `. Of the others, ${listed(others)}`}`;

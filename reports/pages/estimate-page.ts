@@ -251,11 +251,18 @@ function cacheLines({ name, cache }: Group): Line[] {
   return [[name, `hit ratio ${percent(hitRatio)}${room}${needed}`]];
 }
 
-function costLines({ groups, currency }: EstimateResult): Line[] {
+const dependsOnSize = ({ item }: Group['costs'][number]): boolean =>
+  ['nodes', 'cores', 'memory'].includes(item);
+
+function costLines({ groups, currency, assumed }: EstimateResult): Line[] {
   if (currency === null) return [];
   const monthly = formatCost(currency);
   const costOf = ({ costs }: Group) => sumOf(costs, ({ perMonth }) => perMonth);
-  const priced = groups.filter((group) => costOf(group) > 0).sort((a, b) => costOf(b) - costOf(a));
+  // A group that starts without nodes costs nothing at first, but it will.
+  const isOpen = ({ sizedBy, costs }: Group) => sizedBy === 'initial size' && costs.some(dependsOnSize);
+  const priced = groups
+    .filter((group) => costOf(group) > 0 || isOpen(group))
+    .sort((a, b) => costOf(b) - costOf(a));
   const amountOf = ({ item, amount }: Group['costs'][number]) => {
     if (item.startsWith('transfer')) return `${bytes(amount)} of ${item}`;
     if (item === 'execution') return `${plain(amount)} s of ${item}`;
@@ -265,9 +272,26 @@ function costLines({ groups, currency }: EstimateResult): Line[] {
   };
   const itemsOf = ({ costs }: Group) =>
     costs.filter(({ perMonth }) => perMonth > 0).map((each) => `${amountOf(each)} × ${each.price}`);
+  const basisOf = ({ sizedBy, nodesMean, costs }: Group) => {
+    if (sizedBy === undefined || !costs.some(dependsOnSize)) return '';
+    const nodes = formatCount(nodesMean, 'node');
+    return {
+      target: `, for the ${nodes} at which its autoscaler settles`,
+      utilisation: `, for ${nodes} at a utilisation of up to ${percent(assumed.utilisation)}`,
+      'initial size': `, for its initial size of ${nodes}; its later size is not estimated`,
+    }[sizedBy];
+  };
+  const initial = priced.filter(isOpen);
+  const caveat =
+    initial.length === 0 ? '' : `, with the initial size of ${initial.map(({ name }) => name).join(', ')}`;
   return [
-    ['total', monthly(sumOf(groups, costOf))],
-    ...priced.map((group): Line => [group.name, `${itemsOf(group).join(' + ')} = ${monthly(costOf(group))}`]),
+    ['total', `${monthly(sumOf(groups, costOf))}${caveat}`],
+    ...priced.map(
+      (group): Line => [
+        group.name,
+        `${itemsOf(group).join(' + ') || 'no nodes'} = ${monthly(costOf(group))}${basisOf(group)}`,
+      ],
+    ),
   ];
 }
 

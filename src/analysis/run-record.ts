@@ -16,6 +16,7 @@ import type { Sample } from './metrics/sample.js';
 import type { Slices } from './metrics/slices.js';
 import type { StationAudit, StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { Misfit } from './results/machines.js';
 import type { PodUse } from './results/pods.js';
 
 export interface RunRecord extends Observed {
@@ -61,6 +62,8 @@ export interface RunRecord extends Observed {
   readonly audits: readonly StationAudit[];
   /** The groups that change size, if there are any. */
   readonly deployments?: readonly DeploymentRecord[];
+  /** Present if nodes did not fit on their machines. */
+  readonly misfits?: readonly Misfit[];
   /** The memory and the restarts of the groups that have any. */
   readonly pods?: readonly PodUse[];
   /** The items of the bill, if the scenario has prices. */

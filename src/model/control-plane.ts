@@ -20,14 +20,33 @@ export const scalable = defineTrait<true>('scalable');
  * receives the parameters as `checkParams` does, and `groupOf` returns the name of the group in a parameter. With
  * `isOnDemand`, the model alone decides which instances exist, and ends them without draining. With `isRollout`, it
  * decides which versions they run. With `min`, which is the minimum when the run begins, the initial size of the group is
- * kept between `min` and `max`.
+ * kept between `min` and `max`. `targets` lists what decides the size, so that an estimate can predict it. The model keeps
+ * the mean of each metric over the group's nodes at or below its `value`: a share of the request for `cpu` and `memory`, a
+ * share of the capacity of `resource` for `utilisation`, the requests at `resource` for `concurrency`, and requests per
+ * second for `rate`. An entry `'other'` stands for any other rule.
  */
 export const resizes =
   defineTrait<
     (
       params: Params,
       groupOf: (param: string) => string | undefined,
-    ) => { group: string; min?: number; max: number; isOnDemand?: true; isRollout?: true } | undefined
+    ) =>
+      | {
+          group: string;
+          min?: number;
+          max: number;
+          isOnDemand?: true;
+          isRollout?: true;
+          targets?: readonly (
+            | 'other'
+            | {
+                metric: 'cpu' | 'memory' | 'utilisation' | 'concurrency' | 'rate';
+                resource?: string | undefined;
+                value: number;
+              }
+          )[];
+        }
+      | undefined
   >('resizes');
 
 /** What one machine offers: CPU in cores, memory in bytes, and a number of nodes. An amount may be `Infinity`. */

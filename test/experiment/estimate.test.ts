@@ -283,6 +283,48 @@ test.each([4, 12])(
   },
 );
 
+describe('the size of pods', () => {
+  const pods = (base: string, more: object = {}) =>
+    service(
+      ['compute 4ms', 'wait 96ms'],
+      { cores: 2, threads: 10 },
+      { count: 2, runtime: { memory: { base, perRequest: '10Mi' } }, price: { node: '$1/h' }, ...more },
+    );
+
+  test.each([
+    ['0Mi', 1],
+    ['100Mi', 3],
+    ['141Mi', null],
+  ])('the base memory of %s does not shrink with more nodes', (base, needed) => {
+    // Requests hold 100 MiB in all, and 70 % of the limit is 140 MiB.
+    const { resources } = of({ api: pods(base, { resources: { limits: { memory: '200Mi' } } }) });
+    expect(resources.find(({ resource }) => resource === 'memory')!.nodesNeeded).toBe(needed);
+  });
+
+  test.each([
+    [{ target: '50%' }, 8, 'target'],
+    [{ target: '50%', max: 5 }, 5, 'target'],
+    [{ target: '50%', min: 9 }, 9, 'target'],
+    [{ metric: 'memory(api)', target: '60%' }, 5, 'target'],
+    [{ metric: 'utilisation(api.threads)', target: '25%' }, 4, 'target'],
+    [{ metric: 'concurrency(api.threads)', target: '3' }, 4, 'target'],
+    [{ metric: ['cpu(api)', 'rate(api)'], target: ['50%', '10/s'] }, 10, 'target'],
+    [{ metric: 'p99(users)', target: '200ms' }, 2, 'initial size'],
+    [{ adjustments: [{ above: '50%', add: 1 }] }, 2, 'initial size'],
+  ])('an autoscaler with %j is priced at %d nodes', (params, nodesMean, sizedBy) => {
+    const result = of({
+      api: pods('100Mi', { resources: { requests: { cpu: '100m', memory: '200Mi' } } }),
+      scaler: { model: 'scaling/autoscaler', params: { group: 'api', max: 20, ...params } },
+    });
+    expect(result.groups[0]).toMatchObject({
+      nodesMean,
+      sizedBy,
+      costs: [{ perMonth: near(730 * nodesMean) }],
+    });
+    expect(/total.*initial size/.test(textOf(result))).toBe(sizedBy === 'initial size');
+  });
+});
+
 describe('availability', () => {
   const db = service(['wait 1ms']);
   const totalOf = (steps: unknown, more: object = {}) =>

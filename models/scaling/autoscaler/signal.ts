@@ -154,8 +154,10 @@ export const UNIT_EXAMPLES: Readonly<Record<Unit, string>> = {
 export const outlastsNodes = ({ kind, group }: Signal, scaled: string): boolean =>
   group !== scaled || kind === 'machines' || kind === 'gauge';
 
+export const OF_EACH_NODE = ['cpu', 'memory', 'utilisation', 'rate', 'concurrency'] as const;
+
 /**
  * Whether the metric has a value for each node of the scaled group. The autoscaler then uses the mean of these values.
  */
 export const isOfEachNode = ({ kind, group }: Signal, scaled: string): boolean =>
-  group === scaled && ['cpu', 'memory', 'utilisation', 'rate', 'concurrency'].includes(kind);
+  group === scaled && OF_EACH_NODE.some((each) => each === kind);

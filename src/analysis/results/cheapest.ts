@@ -18,7 +18,9 @@ export const testedDesign = record('A design that was tested.', {
   text: text('The design, such as api count = 3, cores = 2.'),
   values: texts('The value of each parameter, as written.'),
 
-  cost: number('The mean cost of the whole system, in the unit given by costUnit.'),
+  cost: number(
+    'The mean cost of the whole system, in the unit given by costUnit. It includes assumed prices only if the scenario has no prices.',
+  ),
   costLow: numberOrNull('Lower end of the 95 % confidence interval of the cost.'),
   costHigh: numberOrNull('Upper end of the confidence interval.'),
 });
@@ -52,6 +54,7 @@ export const cheapestResult = record('Output of foretell size with several --var
     costMore: count('Number of designs whose fixed costs alone are at least the cost of the answer.'),
     assumedToFail: count('Number of designs that are less safe than a design that fails.'),
     assumedToCostMore: count('Number of designs that are larger than a design that passes.'),
+    tooLarge: count('Number of designs that are larger than one whose nodes stay pending.').exactOptional(),
   }),
   pods: record('Present with --pods.', {
     group: text('The node group that was sized.'),

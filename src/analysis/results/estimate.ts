@@ -73,6 +73,10 @@ const group = record('A node group.', {
     'For a group that is resized, the smallest number of nodes, but at least 1. Otherwise the same as nodes.',
   ),
   nodesMean: count('The number of nodes at the mean load, on which the cost is based.'),
+  sizedBy: oneOf(
+    'Present if the size can change. nodesMean is the size at which an autoscaler meets its targets, the size for the assumed utilisation, or the initial size because the estimate cannot predict another.',
+    ['target', 'utilisation', 'initial size'],
+  ).exactOptional(),
   isResized: flag('Whether the group is resized with its load.'),
   isEstimated: flag('Whether its model declares a demand. If not, its resources and calls are missing.'),
   operations: list(

@@ -8,3 +8,6 @@ export const isOfInvalidRun = ({ kind }: Reason): boolean =>
 /** Whether an invariant or an expectation without a metric is violated. */
 export const isOfSafety = (reason: Reason): boolean =>
   reason.kind === 'violation' || (reason.kind === 'expectation' && reason.expectation.metric === undefined);
+
+/** Whether nodes found no machine. Unlike other failures, this one is not helped by a larger group. */
+export const isPending = ({ kind }: Reason): boolean => kind === 'pending';

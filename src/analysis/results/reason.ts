@@ -14,6 +14,7 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
+import { overcommitted, pending } from './machines.js';
 import { leakFields } from './pods.js';
 import { growingBacklog, unclearTrend } from './steadiness.js';
 
@@ -44,6 +45,8 @@ export const reason = z
     }),
     worded('unclear backlog', 'Only longer runs can show whether a backlog grows.', unclearTrend.shape),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
+    pending,
+    overcommitted,
     worded('too short', 'A search could not make its runs long enough to reach a steady state.', {
       needs_s: numberOrNull('The duration that each run would need, or null if none is long enough.'),
     }),

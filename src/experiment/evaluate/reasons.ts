@@ -10,7 +10,7 @@ import { groupRepeated } from '../../analysis/results/repeated.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
-import { groupedBy } from '../../kernel/collect.js';
+import { greatest, groupedBy } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
@@ -23,6 +23,7 @@ export interface RunFacts {
   readonly stopped: string | undefined;
   readonly aborted?: RunRecord['aborted'];
   readonly pods?: RunRecord['pods'];
+  readonly misfits?: RunRecord['misfits'];
   readonly faults: readonly FaultRecord[];
   readonly violations: readonly ViolationRecord[];
 }
@@ -49,6 +50,7 @@ export function outcomeOf(
     // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...reasonsByCause('aborted', stopsOf(aborted)),
+    ...misfitsIn(ended),
     ...leakReasons(ended),
     ...expectations.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
@@ -71,7 +73,13 @@ export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<Lo
     seeds: alike.map(({ seed }) => seed),
   }));
 
-const FAILING: readonly Reason['kind'][] = ['violation', 'growing backlog', 'no success', 'idle fault'];
+const FAILING: readonly Reason['kind'][] = [
+  'violation',
+  'growing backlog',
+  'no success',
+  'idle fault',
+  'pending',
+];
 
 export function verdictOfReason(reason: Reason): Verdict {
   if (reason.kind === 'expectation') return reason.expectation.verdict;
@@ -106,6 +114,17 @@ export const isNamedBy = (expectations: readonly Expectation[], { group, rule }:
   expectations.some(
     (each) => each.kind === 'invariant' && each.group === group && (each.rule ?? rule) === rule,
   );
+
+/** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
+function misfitsIn(runs: readonly RunFacts[]): Reason[] {
+  const byGroup = groupedBy(
+    runs.flatMap(({ misfits = [] }) => misfits),
+    (each) => (each.kind === 'pending' ? each.group : each.machines),
+  );
+  return [...byGroup.values()].map(
+    (all) => greatest(all, (each) => (each.kind === 'pending' ? each.count : each.peak_bytes))!,
+  );
+}
 
 function idleFaults(runs: readonly RunFacts[]): Reason[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));

@@ -177,6 +177,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     ...(pods.length > 0 && { pods }),
     audits,
     ...(deployments.length > 0 && { deployments }),
+    ...control.misfits(),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
   };

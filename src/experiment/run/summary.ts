@@ -33,6 +33,7 @@ export interface RunSummary
     | 'violations'
     | 'prepared'
     | 'deployments'
+    | 'misfits'
     | 'pods'
     | 'aborted'
     | 'costs'
@@ -86,6 +87,7 @@ export function summarise(
     ...(record.aborted && { aborted: record.aborted }),
     ...(record.prepared && { prepared: record.prepared }),
     ...(record.deployments && { deployments: record.deployments }),
+    ...(record.misfits && { misfits: record.misfits }),
     ...(record.pods && { pods: record.pods }),
     ...(record.costs && { costs: record.costs }),
     metrics,

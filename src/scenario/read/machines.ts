@@ -13,6 +13,8 @@ interface Tenant extends PodSpec {
   readonly machines: Group | undefined;
 }
 
+const PARAMS = { cpu: 'allocatableCpu', memory: 'allocatableMemory' };
+
 /** Reports a node that fits on no machine, and `resources` on the machines themselves. */
 export function checkFit(
   context: ScenarioContext,
@@ -40,7 +42,7 @@ export function checkFit(
     context.report(at, `${path}.${stated}`, {
       expected: `a request of at most ${print(allocatable[key])}, which is what a machine of ${machines!.name} has`,
       received: received(at),
-      hint: `the node fits on no machine, and would stay pending; ${isStated ? 'lower the request' : 'state a lower request, which otherwise equals the limit'}, or raise nodes.${machines!.name}.params.${key}`,
+      hint: `the node fits on no machine, and would stay pending; ${isStated ? 'lower the request' : 'state a lower request, which otherwise equals the limit'}, or raise nodes.${machines!.name}.params.${PARAMS[key]}`,
     });
   }
 }

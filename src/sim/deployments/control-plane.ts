@@ -1,5 +1,5 @@
 /** Implements `ctx.controlPlane()`, and owns the groups that change size. It is created only in runs that need it. */
-import type { DeploymentRecord } from '../../analysis/run-record.js';
+import type { DeploymentRecord, RunRecord } from '../../analysis/run-record.js';
 import { pushTo, put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import {
@@ -86,6 +86,11 @@ export class Control implements ControlPlane, DeploymentPort {
 
   records(): readonly DeploymentRecord[] {
     return Array.from(this.deployments, ([name, { sizes, created }]) => sizes.record(name, created));
+  }
+
+  misfits(): Pick<RunRecord, 'misfits'> {
+    const misfits = [...this.deployments.values()].flatMap((each) => each.misfits());
+    return misfits.length === 0 ? {} : { misfits };
   }
 
   after(delay: Duration, run: () => void): void {

@@ -5,6 +5,7 @@
  * creation to its end, and a node without one is down. Memory therefore does not grow as instances come and go, and no
  * node of another group is affected.
  */
+import type { Misfit } from '../../analysis/results/machines.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import {
   type Allocatable,
@@ -31,7 +32,7 @@ import {
 import { type FailBy, type Group, type GroupChanges, isUpOrCollecting, type Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
-import { machinesNeeded } from './packing.js';
+import { lackOf, machinesNeeded } from './packing.js';
 import { Pod } from './pod.js';
 import { hostIn, isLost, type Pool, type Spread, schedule, surplusOf } from './scheduler.js';
 import { SizeRecorder } from './sizes.js';
@@ -63,6 +64,9 @@ export class GroupDeployment implements Deployment, GroupChanges {
   private isWatched = false;
   private readonly spread: Spread;
   private routed: string | undefined;
+  private initial: readonly Pod[] = [];
+  /** For machines, the most memory that the pods on one of them have used. */
+  private readonly memory = { peak: 0 };
 
   constructor(
     private readonly port: DeploymentPort,
@@ -101,6 +105,28 @@ export class GroupDeployment implements Deployment, GroupChanges {
     const first = this.world.nodes[this.group.members[0]!]!;
     if (!first.exists) this.world.stations.open(first, this.group.model!.resources?.(first.ctx.params) ?? {});
     this.scale(this.desired);
+    this.initial = this.instances();
+  }
+
+  /** The initial pods that have never had a machine or, for machines, a use of memory that exceeds one of them. */
+  misfits(): readonly Misfit[] {
+    const { machines, allocatable, memory, initial } = this;
+    const { name } = this.group;
+    const peak_bytes = Math.round(memory.peak);
+    if (allocatable !== undefined && peak_bytes > allocatable.memory)
+      return [{ kind: 'overcommitted', machines: name, peak_bytes, allocatable_bytes: allocatable.memory }];
+    const pending = initial.filter(({ host, phase }) => host === undefined && phase === 'pending');
+    if (machines === undefined || pending.length === 0) return [];
+    return [
+      {
+        kind: 'pending',
+        group: name,
+        count: pending.length,
+        stated: initial.length,
+        machines: machines.group.name,
+        lacks: lackOf(machines.live(), pending[0]!, machines.allocatable!) ?? 'placement',
+      },
+    ];
   }
 
   instances(): readonly Pod[] {
@@ -251,7 +277,11 @@ export class GroupDeployment implements Deployment, GroupChanges {
     const { host } = pod;
     if (host === undefined) return;
     host.guests.add(pod);
-    const { cpu: capacity } = this.machines!.allocatable!;
+    const { cpu: capacity, memory } = this.machines!.allocatable!;
+    if (memory < Infinity) {
+      host.memory ??= { used: 0, pool: this.machines!.memory };
+      this.nodeOf(pod).memory?.moveTo(host.memory);
+    }
     if (capacity === Infinity) return;
     host.cores ??= new Machine(
       capacity,

@@ -2,7 +2,7 @@
  * Packs pods onto machines by their requests. See "Resource Management for Pods and Containers" and "Node Autoscaling"
  * in the documentation of Kubernetes.
  */
-import { sumOf } from '../../kernel/collect.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Allocatable } from '../../model/control-plane.js';
 import type { Amounts } from '../pods/resources.js';
 import { inOrderOfRemoval, type Pod } from './pod.js';
@@ -19,13 +19,29 @@ const millicores = (cores = 0): number => Math.round(1000 * cores);
 export const podsPerMachine = ({ cpu, memory, pods }: Allocatable, requests: Amounts): number =>
   Math.floor(Math.min(pods, millicores(cpu) / millicores(requests.cpu), memory / (requests.memory ?? 0)));
 
-/** Returns the load of a machine with one more pod, or `undefined` if that pod does not fit. */
-function loadWith({ guests }: Bin, pod: Pod, allocatable: Allocatable) {
+/** The shares of a machine that its pods and one more pod request. */
+function sharesWith({ guests }: Bin, pod: Pod, allocatable: Allocatable) {
   const pods = [...guests, pod];
   const cpu = sumOf(pods, ({ requests }) => millicores(requests.cpu)) / millicores(allocatable.cpu);
   const memory = sumOf(pods, ({ requests }) => requests.memory ?? 0) / allocatable.memory;
-  const fits = cpu <= 1 && memory <= 1 && pods.length <= allocatable.pods;
-  return fits ? { share: cpu + memory, pods: pods.length } : undefined;
+  return { cpu, memory, pods: pods.length / allocatable.pods };
+}
+
+/** Returns the load of a machine with one more pod, or `undefined` if that pod does not fit. */
+function loadWith(machine: Bin, pod: Pod, allocatable: Allocatable) {
+  const { cpu, memory, pods } = sharesWith(machine, pod, allocatable);
+  return Math.max(cpu, memory, pods) <= 1 ? { share: cpu + memory, pods } : undefined;
+}
+
+const AMOUNTS = ['cpu', 'memory', 'pods'] as const;
+
+/** What the machine with the most room lacks for a pod, or `undefined` if the pod fits there or there is no machine. */
+export function lackOf(machines: readonly Bin[], pod: Pod, allocatable: Allocatable) {
+  const shares = greatest(
+    machines.map((machine) => sharesWith(machine, pod, allocatable)),
+    (each) => -Math.max(...Object.values(each)),
+  );
+  return shares && AMOUNTS.find((key) => shares[key] > 1);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Instant } from '../../kernel/time.js';
 import { FIRST_VERSION, type Instance, type Phase } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
 import type { Amounts } from '../pods/resources.js';
-import type { CpuHost, FailBy, Node, SlowBy } from '../world/node.js';
+import type { CpuHost, FailBy, MemoryHost, Node, SlowBy } from '../world/node.js';
 import type { Lifecycle } from './lifecycle.js';
 
 export class Pod implements Instance {
@@ -24,6 +24,8 @@ export class Pod implements Instance {
   readonly guests = new Set<Pod>();
   /** For a machine with limited CPU, the cores for which its pods compete. */
   cores: CpuHost | undefined;
+  /** For a machine with limited memory, what its pods use. */
+  memory: MemoryHost | undefined;
   site: Node['site'];
   isReachable = true;
   slowBy: SlowBy | undefined;

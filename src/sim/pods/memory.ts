@@ -6,7 +6,7 @@
 import type { Kill } from '../../analysis/results/pods.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Node, NodeMemory } from '../world/node.js';
+import type { MemoryHost, Node, NodeMemory } from '../world/node.js';
 import type { MemoryUsage } from './memory-usage.js';
 import { leakPerRequest, leakRate, type MemoryUse } from './memory-use.js';
 
@@ -38,6 +38,9 @@ export class Memory implements NodeMemory {
   /** The instant up to which `leaked` and the usage are up to date. */
   private at: Instant = 0;
   private timerAt: Instant = Infinity;
+  private host: MemoryHost | undefined = undefined;
+  /** The bytes that `host` counts for this process. */
+  private hosted = 0;
   /** Set when the process must end, with the work that it held at that moment. */
   private end: { readonly cause: Kill['cause']; readonly requests: number } | undefined = undefined;
 
@@ -70,6 +73,22 @@ export class Memory implements NodeMemory {
     this.open = this.buffered = this.leaked = this.overhead = this.residentHeap = this.received = 0;
     this.end = undefined;
     this.wakeAt(Infinity);
+    this.updateHost();
+  }
+
+  moveTo(host: MemoryHost): void {
+    this.host = host;
+    this.hosted = 0;
+    this.updateHost();
+  }
+
+  private updateHost(): void {
+    const { host } = this;
+    if (host === undefined) return;
+    const used = this.used();
+    host.used += used - this.hosted;
+    host.pool.peak = Math.max(host.pool.peak, host.used);
+    this.hosted = used;
   }
 
   setLeak(perNs: number, perRequest: number): void {
@@ -140,10 +159,12 @@ export class Memory implements NodeMemory {
     this.port.usage.add(this.at, now, before, grown === 0 ? 0 : (this.used() - before) / (now - this.at));
     this.leaked += grown;
     this.at = now;
+    if (grown > 0) this.updateHost();
   }
 
   private check(): void {
     if (!this.isRunning) return;
+    this.updateHost();
     const room = this.settings.limit - this.overhead - this.live();
     if (this.used() > this.settings.limit) this.doom('limit');
     else if (this.leakPerNs > 0) {

@@ -239,6 +239,14 @@ export interface NodeMemory {
   setLeak(perNs: number, perRequest: number): void;
   /** The node holds `open` more pieces of work, or fewer if it is negative, and has received this many new ones. */
   change(open: number, received: number): void;
+  /** Counts the use of the process towards this machine. Call it while the node is down, or before it has any work. */
+  moveTo(host: MemoryHost): void;
+}
+
+/** The bytes that the processes on one machine use. `pool` is shared by all machines of its group. */
+export interface MemoryHost {
+  used: number;
+  readonly pool: { peak: number };
 }
 
 /** The garbage collector of a node's process. Implemented in `sim/pods/gc.ts`. */

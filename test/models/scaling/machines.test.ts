@@ -202,6 +202,16 @@ test.each([
   [fileOf('count: 1').replace('params:', 'price: { core: $1/h }, params:'), '$1/h', /requests resources/],
 ])('error %#', expectProblemAt);
 
+test.each(['cpu: 3', 'memory: 5Gi'])(
+  'the hint for the request %s names a parameter that exists',
+  (request) => {
+    const text = fileOf(`${ON_POOL} { requests: { ${request} } }`);
+    const read = parsed(text);
+    const [path = ''] = (!read.ok && read.problems[0]!.hint?.match(/nodes\.pool\.\S+/)) || [];
+    expect(parsed(text, { [path]: request.split(': ')[1]! }).ok).toBe(true);
+  },
+);
+
 test('a limit may exceed the machine if the request fits', () => {
   expect(parsed(fileOf(`${ON_POOL} { requests: { cpu: 2 }, limits: { cpu: 8 } }`)).ok).toBe(true);
 });

@@ -11,12 +11,12 @@ import type { Usage } from '../../../sim/world/usage.js';
 import { itemsOf } from '../../run/simulate/costs.js';
 import { fewestNodes, type Member } from './groups.js';
 import { entriesFor } from './keys.js';
+import { meanSizeOf } from './mean-size.js';
 import type { Loaded } from './resources.js';
 import { totalOf } from './spread.js';
 import type { System } from './system.js';
 import type { Summed, Visit } from './visit.js';
 
-/** An autoscaler is assumed to keep its group at the target utilisation. */
 export function groupOf(
   member: Member,
   { visits, isRoot, kinds }: System,
@@ -35,15 +35,6 @@ export function groupOf(
         ratio *
         sumOf(tally.sums, ({ group, what, amount }) => (group === name && what === kind ? amount : 0)),
     );
-  const needs = loaded
-    .filter(({ nodesOf, memory }) => nodesOf === name && memory === undefined)
-    .map((each) => each.nodesFor(target, 'mean') ?? nodes);
-  // The number of machines follows requests rather than use, so low use does not shrink it.
-  if (hostsNodes.of(model) !== undefined) needs.push(stated!.count);
-  const nodesMean =
-    nodesMin === undefined
-      ? nodes
-      : Math.min(nodes, Math.max(nodesMin, ...(needs.length > 0 ? needs : [stated!.count])));
   const usage = {
     requests: sumOf(own, (visit) => rateOf(visit, 'mean')) + total('jobs', 'mean'),
     execution: sumOf(own, (visit) => rateOf(visit, 'mean') * visit.outcome.time) + total('jobTime', 'mean'),
@@ -51,6 +42,7 @@ export function groupOf(
     betweenZones: total('betweenZones', 'mean'),
     betweenRegions: total('betweenRegions', 'mean'),
   };
+  const size = meanSizeOf(member, loaded, usage.requests, target);
   const isStore = (typeof model!.kind === 'function' ? model!.kind(stated!.params) : model!.kind) === 'store';
   const declared = total('stored', 'mean');
   const isWrite = ({ operation, tally }: Visit) =>
@@ -79,8 +71,8 @@ export function groupOf(
         ? null
         : { writes, perDay: (stored * DAY) / SECOND, retained: finite(retained), hasReplicas: declared > 0 },
     cache: cacheOf(own, (visit) => rateOf(visit, 'peak')),
-    nodesMean,
-    costs: costsOf(stated!, nodesMean, usage),
+    ...size,
+    costs: costsOf(stated!, size.nodesMean, usage),
   };
 }
 

@@ -23,6 +23,8 @@ export interface Member extends Sized {
   readonly model?: AnyModel;
   /** The smallest size, if the group is resized. */
   readonly nodesMin?: number;
+  /** What decides the size, if the model that resizes the group declares it. */
+  readonly targets?: NonNullable<ReturnType<typeof resizedBy>>['targets'];
   /** The group of machines for whose cores the nodes compete, the cores of each, and the nodes of all groups on them. */
   readonly machines?: { readonly group: string; readonly cores: number; readonly guests: number } | undefined;
 }
@@ -61,7 +63,7 @@ export function membersOf(
       const sizes = {
         nodes: largest(stated),
         machines: sharedBy(stated),
-        ...(range && { nodesMin: range.min ?? 0 }),
+        ...(range && { nodesMin: range.min ?? 0, targets: range.targets }),
       };
       return [name, { name, placement, calls, stated, model, params: Object.fromEntries(means), ...sizes }];
     }),

@@ -199,7 +199,7 @@ function ofResized(
       .filter((each) => each.nodesOf === group && each.scope !== 'key')
       .map((each): Omission => ({ group: each.group, kind: 'resource', name: each.resource, reason })),
     ...costs
-      .filter(({ item }) => item === 'nodes' || item === 'cores')
+      .filter(({ item }) => item === 'nodes' || item === 'cores' || item === 'memory')
       .map(({ item }): Omission => ({ group, kind: 'cost', name: item, reason })),
   ];
 }

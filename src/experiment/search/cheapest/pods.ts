@@ -35,8 +35,10 @@ export interface SizedMemory {
 }
 
 export interface PodPlan {
-  /** Settings for all designs: the assumed prices. */
+  /** Settings for all designs: the assumed prices, if the scenario has none of its own. */
   readonly fixed: readonly Setting[];
+  /** What the assumed prices add to the rank of a design with these settings, beyond the bill of its runs. */
+  surchargeOf(settings: readonly Setting[], evaluation: SizeEvaluation): number;
   readonly axes: readonly GridAxis[];
   readonly designs: readonly Design[];
   readonly prior: Prior;
@@ -101,7 +103,12 @@ export function planPods(source: ScenarioFile, given: readonly Setting[], name: 
   const first =
     greatest(roomy, ({ costMin, at }) => -costMin * (1 + at[0]! / COUNTS.tried)) ?? designs.at(-1)!;
   return {
-    fixed: prices.settings,
+    fixed: prices.onlyRank ? [] : prices.settings,
+    surchargeOf: (settings, { billed }) =>
+      prices.onlyRank
+        ? costOfNodes(stated, [...prices.settings, ...settings], billed) -
+          costOfNodes(stated, settings, billed)
+        : 0,
     axes,
     designs,
     prior: { first, trends: axes.map(() => ({ safer: 1, costsMore: !stated.isResized })) },
@@ -160,8 +167,9 @@ function whyMemoryIsKept({ runtime, versions = [] }: NodeGroup): string | undefi
 
 /** Without a price for its cores, the largest pod would be as cheap as the smallest. */
 function assumedPrices({ source, fixed, name, group }: Subject, hasMemory: boolean) {
-  if (group.price?.core !== undefined) return { settings: [], text: null };
-  const currency = currencyIn(source.loadAgain(fixed).scenario.nodes) ?? '$';
+  if (group.price?.core !== undefined) return { settings: [], text: null, onlyRank: false };
+  const own = currencyIn(source.loadAgain(fixed).scenario.nodes);
+  const currency = own ?? '$';
   const keys =
     hasMemory && group.price?.memory === undefined ? (['core', 'memory'] as const) : (['core'] as const);
   const settings = keys.map((key) => ({
@@ -171,7 +179,22 @@ function assumedPrices({ source, fixed, name, group }: Subject, hasMemory: boole
   const [core, memory] = settings.map(({ value }) => value);
   const ratio = formatNumber(PRICES.core / PRICES.memory, 1);
   const ofMemory = memory ? ` and ${memory} per GiB, so a core costs as much as ${ratio} GiB` : '';
-  return { settings, text: `assumed to be ${core} per core${ofMemory}` };
+  const onlyRank = own !== undefined;
+  const use = onlyRank ? '. This only ranks the designs, and is not part of their costs' : '';
+  return { settings, text: `assumed to be ${core} per core${ofMemory}${use}`, onlyRank };
+}
+
+/** The cost of the group's nodes, cores and memory at the size that was billed. */
+function costOfNodes(
+  { source, fixed, names }: Subject,
+  settings: readonly Setting[],
+  billed: SizeEvaluation['billed'],
+): number {
+  const { nodes } = source.loadAgain([...fixed, ...settings]).scenario;
+  const items = nodes
+    .filter(({ name }) => names.includes(name))
+    .flatMap((group) => itemsOf(group, billed.get(group.name) ?? group.count));
+  return sumOf(items, ({ perMonth }) => perMonth);
 }
 
 const cpuText = (millicores: number): string => amountText('cpu', millicores);

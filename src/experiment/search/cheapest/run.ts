@@ -2,6 +2,7 @@
 import { costUnit, formatCost, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { CheapestResult, TestedDesign } from '../../../analysis/results/cheapest.js';
+import { isPending } from '../../../analysis/results/reason-kinds.js';
 import { meanInterval } from '../../../analysis/stats/interval.js';
 import { greatest } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
@@ -80,7 +81,8 @@ export async function findCheapest(
         ]).scenario;
       const tried = await evaluateValue(value, [], { ...evaluation, scenarioAt, loadsOf });
       if (tried === undefined) return undefined;
-      all.push(trialOf(design, tried, loss));
+      const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
+      all.push(trialOf(design, tried, loss, surcharge));
       if (tried.evaluation.verdict === 'fail') break;
     }
     return all;
@@ -127,12 +129,15 @@ export async function findCheapest(
   };
 }
 
-function trialOf(design: Design, tried: TestedValue, { place }: Loss): DesignTrial {
+function trialOf(design: Design, tried: TestedValue, { place }: Loss, surcharge: number): DesignTrial {
   const { evaluation } = tried;
   const costs = costsIn(evaluation.costs, WHOLE_SYSTEM);
-  const cost = costs.length === 0 ? design.costMin : estimateCost(costs).value;
+  const bill = costs.length === 0 ? Math.max(0, design.costMin - surcharge) : estimateCost(costs).value;
+  // Rounded as `costMin` is, so that designs of equal cost compare as equal.
+  const cost = surcharge === 0 ? bill : Number((bill + surcharge).toPrecision(12));
   const isOverBudget = overBudget(evaluation).length > 0;
-  return { ...tried, design, verdict: evaluation.verdict, cost, costs, isOverBudget, place };
+  const pending = evaluation.reasons.some(isPending) ? 'alone' : undefined;
+  return { ...tried, design, pending, verdict: evaluation.verdict, cost, bill, costs, isOverBudget, place };
 }
 
 /** Returns the worst trial over all losses. If memory is sized, a design that passes is tested again with its limit. */
@@ -143,7 +148,10 @@ async function testDesign(
 ): Promise<DesignTrial | undefined> {
   const worstOf = (all?: readonly DesignTrial[]) => all?.reduce((a, b) => (worseOf(b, a) > 0 ? b : a));
   const trials = await testLosses(design, []);
-  if (plan?.memory === undefined || worstOf(trials)?.verdict !== 'pass') return worstOf(trials);
+  const worst = worstOf(trials);
+  // More or larger pods do not fit either. With sized memory they might, because each of them may need less.
+  if (plan !== undefined && worst?.pending) return { ...worst, pending: 'larger' };
+  if (plan?.memory === undefined || worst?.verdict !== 'pass') return worst;
   const memory = plan.memory.sized(trials!.map(({ evaluation }) => evaluation));
   const limited = worstOf(await testLosses(design, memory.settings));
   return limited && { ...limited, memory };
@@ -163,6 +171,8 @@ const CLEARLY = 1.1;
 
 /** Compares two designs by their verdicts, else by the intervals of their metrics, else by the highest offered load. */
 function saferOf({ evaluation: a }: DesignTrial, { evaluation: b }: DesignTrial): number {
+  // The runs of a design with pending nodes are those of a smaller design.
+  if ([...a.reasons, ...b.reasons].some(isPending)) return 0;
   if (a.verdict === 'fail' && b.verdict === 'pass') return 1;
   if (a.verdict === 'pass' && b.verdict === 'fail') return -1;
   const signs = a.bounds.flatMap(({ metric: one }, i) => {
@@ -177,6 +187,8 @@ function saferOf({ evaluation: a }: DesignTrial, { evaluation: b }: DesignTrial)
 }
 
 interface DesignTrial extends Trial, TestedValue {
+  /** The mean of `costs`. Unlike `cost`, it lacks the prices that are assumed only to rank designs. */
+  readonly bill: number;
   /** The total cost of each run. */
   readonly costs: readonly number[];
   /** The zone or region that was lost in these runs. */
@@ -220,7 +232,7 @@ function outcomeOf(searched: Searched) {
       ...rest,
       ...(trial.memory && { text: `${rest.text}, memory = ${trial.memory.text}` }),
       values: [...valuesOf(axes, trial.design), ...(plan?.memory ? [trial.memory?.text ?? 'no limit'] : [])],
-      cost: trial.cost,
+      cost: trial.bill,
       ...ends,
     };
   };
@@ -249,6 +261,7 @@ function outcomeOf(searched: Searched) {
       costMore: count('costs more'),
       assumedToFail: count('assumed to fail'),
       assumedToCostMore: count('assumed to cost more'),
+      ...(count('too large') > 0 && { tooLarge: count('too large') }),
     },
     doubts: doubtsOf(searched),
     notes: [...warnings, ...lengthNote(trials, describe)],
@@ -259,7 +272,7 @@ function outcomeOf(searched: Searched) {
 function doubtsOf({ scenario, axes, trials, search, plan }: Searched): string[] {
   const best = search.best();
   const format = formatCost(currencyIn(scenario.nodes)!);
-  const name = ({ design, cost }: DesignTrial) => `${designName(axes, design)} (${format(cost)})`;
+  const name = ({ design, bill }: DesignTrial) => `${designName(axes, design)} (${format(bill)})`;
   const named = (lead: string, those: readonly DesignTrial[]) =>
     those.length === 0
       ? []
@@ -293,6 +306,9 @@ function doubtsOf({ scenario, axes, trials, search, plan }: Searched): string[] 
 
 /** Whether `other` may be cheaper than `best`, by the confidence interval of their cost difference (paired by seed). */
 function mayCostLess(other: DesignTrial, best: DesignTrial): boolean {
-  const differences = other.costs.slice(0, best.costs.length).map((cost, i) => cost - best.costs[i]!);
+  const assumed = other.cost - other.bill - (best.cost - best.bill);
+  const differences = other.costs
+    .slice(0, best.costs.length)
+    .map((cost, i) => cost - best.costs[i]! + assumed);
   return (meanInterval(differences)?.low ?? 0) < 0;
 }

@@ -21,10 +21,15 @@ export interface Trial {
   readonly verdict: SizeVerdict;
   readonly cost: number;
   readonly isOverBudget: boolean;
+  /**
+   * Set if nodes found no machine, which says nothing about less safe designs. With `larger`, all safer designs request
+   * more, and so do not fit either.
+   */
+  readonly pending?: 'alone' | 'larger' | undefined;
 }
 
 /** Why a design need not be tested. Only the first reason is certain. */
-export type Exclusion = 'costs more' | 'assumed to fail' | 'assumed to cost more';
+export type Exclusion = 'costs more' | 'assumed to fail' | 'assumed to cost more' | 'too large';
 
 interface Trend {
   /** 1 if higher values are safer, -1 if lower values are, and 0 if this is unknown. */
@@ -61,6 +66,7 @@ export function createDesignSearch<T extends Trial>(
   const ends = prior ? [] : endsOf(designs);
   const trends = prior?.trends.slice() ?? ends.map((): Trend => ({ safer: 0, costsMore: false }));
   const those = (verdict: SizeVerdict) => [...trials.values()].filter((each) => each.verdict === verdict);
+  const failures = () => those('fail').filter(({ pending }) => pending === undefined);
   const isAsSafe = (a: Design, b: Design) =>
     trends.every(({ safer }, i) => a.at[i] === b.at[i] || safer * (a.at[i]! - b.at[i]!) > 0);
   const isDearer = (a: Design, b: Design) =>
@@ -73,7 +79,9 @@ export function createDesignSearch<T extends Trial>(
     );
   const exclusionOf = (design: Design): Exclusion | undefined => {
     if (design.costMin >= (best()?.cost ?? Infinity)) return 'costs more';
-    if (those('fail').some((each) => isAsSafe(each.design, design) && !contradicting(each)))
+    if (those('fail').some((each) => each.pending === 'larger' && isAsSafe(design, each.design)))
+      return 'too large';
+    if (failures().some((each) => isAsSafe(each.design, design) && !contradicting(each)))
       return 'assumed to fail';
     return those('pass').some((each) => isDearer(design, each.design)) ? 'assumed to cost more' : undefined;
   };
@@ -104,7 +112,7 @@ export function createDesignSearch<T extends Trial>(
     best,
     exclusionOf,
     contradiction() {
-      const failed = those('fail').find(contradicting);
+      const failed = failures().find(contradicting);
       return failed && [contradicting(failed)!, failed];
     },
     edges() {

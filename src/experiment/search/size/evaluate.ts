@@ -11,8 +11,9 @@ import { warningsIn } from '../../../analysis/results/notes.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
+import { mean } from '../../../analysis/stats/interval.js';
 import { type Verdict, worst } from '../../../analysis/verdict.js';
-import { sumOf } from '../../../kernel/collect.js';
+import { put, sumOf } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { reachedFrom } from '../../../scenario/called-groups.js';
 import { isBounded, isStatistical } from '../../../scenario/expectations/bounded.js';
@@ -27,6 +28,7 @@ import {
 } from '../../evaluate/evaluator.js';
 import { type FamilyNotes, trackFamilyNotes } from '../../evaluate/family-notes.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
+import { neverSucceeded } from '../../evaluate/never-succeeded.js';
 import { memoryWarnings } from '../../evaluate/pods.js';
 import { outcomeOf, verdictOfReason } from '../../evaluate/reasons.js';
 import { isSteady } from '../../evaluate/statistics/shares.js';
@@ -71,6 +73,8 @@ export interface SizeEvaluation extends Busiest {
   readonly fingerprints: readonly string[];
   /** The bill of each run. */
   readonly costs: readonly RunSummary['costs'][];
+  /** The mean number of billed nodes of each group that can change its size. */
+  readonly billed: ReadonlyMap<string, number>;
   /** The memory and restarts of each group in each run. */
   readonly pods: NonNullable<RunSummary['pods']>;
   /** The nodes that are down for the whole of the last run. */
@@ -100,13 +104,23 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
   const evaluator = createEvaluator(scenario, { ...options, deciding, runsMax: options.seeds.length });
   const families = trackFamilyNotes(scenario);
   let last: SizeEvaluation | undefined;
-  const evaluation = () => (last ??= evaluationOf(scenario, deciding, evaluator, families));
+  const sizes = new Map<string, number[]>();
+  const evaluation = () =>
+    (last ??= {
+      ...evaluationOf(scenario, deciding, evaluator, families),
+      billed: new Map(Array.from(sizes, ([group, byRun]) => [group, mean(byRun)])),
+    });
   return {
     evaluation,
     add(outcome) {
       evaluator.add(outcome);
-      if (outcome.kind === 'finished') families.add(outcome.summary);
       last = undefined;
+      if (outcome.kind !== 'finished') return;
+      families.add(outcome.summary);
+      for (const { group, measured } of outcome.summary.deployments ?? [])
+        (sizes.get(group) ?? put(sizes, group, [])).push(
+          measured.billed / (scenario.duration - scenario.warmUp),
+        );
     },
     get wanted() {
       const { wanted } = evaluator;
@@ -128,7 +142,7 @@ function evaluationOf(
   deciding: readonly Expectation[],
   evaluator: Evaluator,
   families: FamilyNotes,
-): SizeEvaluation {
+): Omit<SizeEvaluation, 'billed'> {
   const { runs, lost, merged, steadiness } = evaluator;
   const goodput = goodputOf(merged, []);
   const offered = totalOf(goodput, 'offered');
@@ -146,9 +160,11 @@ function evaluationOf(
   const isGrowing = steadiness.steadiness.kind === 'growing';
   const growth = isGrowing ? backlogReasons(steadiness.steadiness, scenario) : [];
   const evaluated = own.filter((each) => !unevaluated.includes(each));
-  const reasons = outcomeOf(scenario, evaluated, runs, lost, growth).reasons.filter((each) =>
-    concernsValue(each, scenario),
-  );
+  // A violated bound or a growing backlog says more about a value than the lack of successes that goes with it.
+  const isExplained = isGrowing || own.some(({ verdict }) => verdict === 'fail');
+  const others = isExplained ? growth : neverSucceeded(scenario, all, merged);
+  const found = outcomeOf(scenario, evaluated, runs, lost, others).reasons;
+  const reasons = found.filter((each) => concernsValue(each, scenario));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);
   const verdict = isInvalid ? 'inconclusive' : worst(reasons.map(verdictOfReason));
   const longer = verdict === 'fail' || isInvalid ? undefined : longerRuns(scenario, evaluator);
@@ -178,6 +194,7 @@ function evaluationOf(
     warnings: [
       ...(isEmpty ? [] : unmeasuredWarnings(scenario, merged)),
       ...memoryWarnings(scenario, runs),
+      ...idleFaultWarnings(found, scenario),
       ...warningsIn(families.notes()),
     ],
     longer,
@@ -192,6 +209,13 @@ const concernsValue = (reason: Reason, { faults }: Scenario): boolean =>
   reason.kind === 'idle fault'
     ? faults.some((fault) => fault.text === reason.fault && isPermanent(fault) && !isOfPlace(fault))
     : reason.kind !== 'warm-up';
+
+const idleFaultWarnings = (reasons: readonly Reason[], { faults }: Scenario): readonly string[] =>
+  reasons.flatMap((each) =>
+    each.kind === 'idle fault' && faults.some((fault) => fault.text === each.fault && !isPermanent(fault))
+      ? `The fault "${each.fault}" affected nothing in some runs of this design, which foretell run reports as a failure`
+      : [],
+  );
 
 /** The duration that each run needs if starting with empty queues distorts the metrics, or `undefined` if it does not. */
 function longerRuns(

@@ -1,8 +1,9 @@
 /** Connects the search (`search.ts`) with the evaluation of single values (`evaluate.ts`). All use the same seeds. */
 
-import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
+import { isOfInvalidRun, isPending } from '../../../analysis/results/reason-kinds.js';
 import type { Duration } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { requestsOf } from '../../../sim/pods/resources.js';
 import { scaleOf } from '../../evaluate/bounds/finding.js';
 import { LONGER_RUNS } from '../../evaluate/steadiness/length.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
@@ -75,7 +76,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
       found = undefined;
       break;
     }
-    tried[scouted ? tried.indexOf(scouted) : tried.length] = value;
+    tried[scouted ? tried.indexOf(scouted) : tried.length] = marked(value, options);
     if (value.evaluation.verdict !== (scouted?.leaning ?? 'fail'))
       found = await follow(
         resumeSearch(range, found.goal, verdictsOf(tried), number, guide),
@@ -119,8 +120,21 @@ async function follow(
     const scouted = mayScout && isCostly(tried) ? await scoutValue(position, options) : undefined;
     const value = scouted ?? (await evaluateValue(position, tried, options));
     if (value === undefined) return undefined;
-    tried.push(value);
+    tried.push(marked(value, options));
   }
+}
+
+/** Marks a value whose nodes stay pending, if it requests more of the machines than the start of the range does. */
+function marked(value: TestedValue, { scenarioAt, range, goal }: SizingOptions): TestedValue {
+  if (goal === 'largest' || !value.evaluation.reasons.some(isPending)) return value;
+  const requestedAt = (number: number) =>
+    scenarioAt(number)
+      .nodes.filter(({ lifecycle }) => lifecycle?.machines !== undefined)
+      .flatMap((group) => [group.count, requestsOf(group).cpu ?? 0, requestsOf(group).memory ?? 0]);
+  const least = requestedAt(range.from);
+  return requestedAt(value.number).some((each, i) => each > least[i]!)
+    ? { ...value, isTooLarge: true }
+    : value;
 }
 
 /** A value on which the result rests, and which has only been scouted. */

@@ -43,6 +43,8 @@ export interface TestedValue {
   readonly isForShares?: boolean;
   /** Set if the value has only been scouted: the verdict that its first runs suggest. */
   readonly leaning?: 'pass' | 'fail';
+  /** Set if its nodes stay pending because it requests too much. The search continues below it, as if it had passed. */
+  readonly isTooLarge?: true;
 }
 
 /** Converts a candidate value to its text and to a number in the parameter's unit. */
@@ -63,7 +65,8 @@ export function outcomeOf(
   const { text, metric } = bounds[deciding] ?? {};
   const stepOf = (one: TestedValue | undefined) => (one === undefined ? null : step(one, deciding, describe));
   const smallest = at(found.answer);
-  const isAffordable = smallest === undefined || overBudget(smallest.evaluation).length === 0;
+  const isAffordable =
+    smallest === undefined || (!smallest.isTooLarge && overBudget(smallest.evaluation).length === 0);
   const answer = isAffordable ? smallest : undefined;
   const unevaluated = unevaluatedIn(answer);
   return {
@@ -92,7 +95,10 @@ export function outcomeOf(
 }
 
 export const verdictsOf = (tried: readonly TestedValue[]) =>
-  tried.map(({ number, evaluation, leaning }) => ({ number, verdict: leaning ?? evaluation.verdict }));
+  tried.map(({ number, evaluation, leaning, isTooLarge }) => ({
+    number,
+    verdict: isTooLarge ? ('pass' as const) : (leaning ?? evaluation.verdict),
+  }));
 
 /**
  * The value that shows which bound decides. A bound may be undecided at the next value only because its metric is noisy

@@ -1,0 +1,23 @@
+/** The ways in which the nodes of a run do not fit on their machines. */
+import { count, number, oneOf, type TypeOf, text, worded } from './definition.js';
+
+export const pending = worded('pending', 'Initial nodes found no machine during the whole run.', {
+  group: text('The node group.'),
+  count: count('Number of nodes that stayed pending.'),
+  stated: count('The initial number of nodes.'),
+  machines: text('The group of machines.'),
+  lacks: oneOf('What the emptiest machine has too little of. "placement" means that only zones forbid it.', [
+    'cpu',
+    'memory',
+    'pods',
+    'placement',
+  ]),
+});
+
+export const overcommitted = worded('overcommitted', 'The nodes on a machine used more memory than it has.', {
+  machines: text('The group of machines.'),
+  peak_bytes: number('The most memory that the nodes on one machine used together.'),
+  allocatable_bytes: number('The allocatable memory of a machine.'),
+});
+
+export type Misfit = TypeOf<typeof pending> | TypeOf<typeof overcommitted>;
