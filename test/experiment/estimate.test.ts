@@ -301,6 +301,11 @@ describe('the size of pods', () => {
     expect(resources.find(({ resource }) => resource === 'memory')!.nodesNeeded).toBe(needed);
   });
 
+  test('an autoscaler measures the CPU of nodes whose cores are unlimited', () => {
+    const scaler = { model: 'scaling/autoscaler', params: { group: 'api', target: '50%' } };
+    expect(of({ api: service(['compute 20ms']), scaler }).groups[0]!.nodesMean).toBe(4);
+  });
+
   test.each([
     [{ target: '50%' }, 8, 'target'],
     [{ target: '50%', max: 5 }, 5, 'target'],

@@ -107,7 +107,7 @@ function ranked(
     )
     .map(
       ({
-        each: { causedBy, meanUse, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
+        each: { causedBy, nodesFor, isHeld, waitsFor, waitsForGroup, serversPerQueue, ...shown },
         factor,
       }) => ({
         ...shown,

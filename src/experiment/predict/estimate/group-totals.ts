@@ -42,7 +42,7 @@ export function groupOf(
     betweenZones: total('betweenZones', 'mean'),
     betweenRegions: total('betweenRegions', 'mean'),
   };
-  const size = meanSizeOf(member, loaded, usage.requests, target);
+  const size = meanSizeOf(member, { visits, loaded, rate: usage.requests }, target);
   const isStore = (typeof model!.kind === 'function' ? model!.kind(stated!.params) : model!.kind) === 'store';
   const declared = total('stored', 'mean');
   const isWrite = ({ operation, tally }: Visit) =>

@@ -20,8 +20,6 @@ export interface Loaded extends Omit<EstimatedResource, 'saturatesAt' | 'nodesNe
   waitsForGroup(group: string): boolean;
   /** The part of the utilisation that these sources cause. */
   causedBy(isCounted: (source: Source) => boolean): number;
-  /** What the work of all nodes uses at the mean load, without the base memory. */
-  meanUse(): number;
   /** The smallest group whose utilisation is at most the target, or `null` if more nodes do not achieve it. */
   nodesFor(target: number, at: 'peak' | 'mean'): number | null;
 }
@@ -78,11 +76,6 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
           work((source) => (isCounted(source) ? source.peak : 0)),
           nodes,
         ) / capacity,
-      meanUse: () =>
-        totalOf(
-          work((source) => source.mean),
-          nodes,
-        ),
       nodesFor(target, when) {
         const busiest = (size: number) =>
           atBusiest(

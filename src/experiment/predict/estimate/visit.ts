@@ -33,6 +33,8 @@ export interface Visit {
 export interface Tally {
   readonly calls: { readonly to: Visit; readonly times: number }[];
   readonly uses: Usage[];
+  /** The uses of resources without a limit. They delay nothing, but an autoscaler can measure them. */
+  readonly unlimited: Usage[];
   /** Amounts that are summed for each group. */
   readonly sums: { readonly group: string; readonly what: Summed; readonly amount: number }[];
   readonly awaited: Awaited;
@@ -98,7 +100,14 @@ export interface Need {
 
 export const NOTHING: Outcome = { time: 0, going: 1, needs: [] };
 
-export const emptyTally = (): Tally => ({ calls: [], uses: [], sums: [], awaited: [], caches: [] });
+export const emptyTally = (): Tally => ({
+  calls: [],
+  uses: [],
+  unlimited: [],
+  sums: [],
+  awaited: [],
+  caches: [],
+});
 
 export const resourceKeyOf = ({ group, resource }: Pick<Usage, 'group' | 'resource'>): string =>
   `${group.name} ${resource}`;

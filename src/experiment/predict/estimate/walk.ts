@@ -243,15 +243,16 @@ export function noteRoughSpread(
     system.ignore('the uneven spread of keys over nodes', name, { resources: 'all' });
 }
 
-/** Tallies one use of a resource. Unlimited resources are left out. */
+/** Tallies one use of a resource. Nothing waits for an unlimited resource. */
 export function use(
   { visit, times, spread, busiest, awaited }: DemandPosition,
   usage: Omit<Usage, 'times' | 'spread'>,
 ): void {
   const share = usage.per === 'key' || usage.per === 'key at node' ? visit.source.hottest : 1;
-  if (!(usage.capacity < Infinity && times > 0)) return;
-  visit.tally.uses.push({ ...usage, spread, busiest, times: times * share });
-  awaited.push(resourceKeyOf(usage));
+  if (!(times > 0)) return;
+  const isLimited = usage.capacity < Infinity;
+  visit.tally[isLimited ? 'uses' : 'unlimited'].push({ ...usage, spread, busiest, times: times * share });
+  if (isLimited) awaited.push(resourceKeyOf(usage));
 }
 
 const flat = (node: Demand): readonly DemandNode[] =>
