@@ -180,6 +180,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     audits,
     ...(deployments.length > 0 && { deployments }),
     ...(scheduledRuns && { schedules: scheduledRuns() }),
+    ...control.misfits(),
     ...(preparation && { prepared: preparation.facts }),
     ...sliced?.finish(histories, faults.records(kernel.now), kernel.now),
   };

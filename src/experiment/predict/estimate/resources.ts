@@ -84,7 +84,7 @@ export function resourcesOf(visits: readonly Visit[], isRoot: (visit: Visit) => 
           );
         const isTooFew = (size: number) =>
           growsWith === undefined
-            ? busiest(size) > target * (capacity - idle) * SLACK
+            ? idle + busiest(size) > target * capacity * SLACK
             : busiest(nodes) > target * growsWith.servers(size) * SLACK;
         const small = numbersFrom(0, SIZES_TRIED).findIndex((i) => !isTooFew(i + 1));
         const tooFew = small >= 0 ? small : countHolding(MOST_NODES, (i) => isTooFew(i + 1));
