@@ -5,6 +5,7 @@ import {
   formatBeside,
   formatCount,
   formatInstant,
+  formatMebibytes,
   formatRate,
   seedList,
   trimZeros,
@@ -37,6 +38,10 @@ export function causeText({ reason, observed, verdict, metric }: ExpectationResu
       return `observed ${observed}, but the true share may be as ${reason.limit < metric!.bound ? 'low' : 'high'} as ${formatBeside(reason.limit, metric!.bound, formatRatio)} (one-sided 95 % limit)`;
     case 'too short':
       return `observed ${observed}, but the runs are too short; the steady-state value may be ${rangeText(reason, 2)}`;
+    case 'near limit':
+      return `observed ${observed}, but the ${reason.of === 'heap' ? 'live heap' : 'memory'} of ${reason.group} reaches ${formatMebibytes(reason.peak_bytes)} of ${formatMebibytes(reason.limit_bytes)} and varies so much that another run may have a kill`;
+    case 'rare pause':
+      return `observed ${observed}, but garbage collection stops each node of ${reason.group} for about ${formatDuration(reason.pause_s * SECOND, 2)} every ${formatDuration(reason.every_s * SECOND, 2)}, which is too rare for these runs`;
     case 'inputs':
       return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
     case 'backlog': {
@@ -73,6 +78,8 @@ const hasMargin = ({ value, bound, unit }: MetricResult): boolean =>
   Math.abs(value - bound) > MARGIN_CLEAR * Math.abs(unit === 'ratio' ? Math.min(bound, 1 - bound) : bound);
 
 function adviceText({ reason, metric }: ExpectationResult): string | undefined {
+  if (reason?.kind === 'near limit') return `Raise the limit, or use --runs ${reason.runsNeeded}`;
+  if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;
   if (kind === 'close' && (runsNeeded ?? Infinity) > RUNS_WORTHWHILE)

@@ -19,7 +19,7 @@ export const cachingService: Model<CachingService> = {
   name: 'caching/service',
   about: 'A service in which each node caches the responses of one upstream group in its own memory.',
   ...commonCacheFields,
-  leavesOut: 'the time that a cache lookup takes; garbage collection; value sizes that differ by key',
+  leavesOut: 'the time that a cache lookup takes; value sizes that differ by key',
   params,
   callees: ['named', 'peers'],
   follows: ['upstream'],

@@ -41,8 +41,7 @@ export const service: Model<Service> = {
   source:
     'Rolia and Sevcik, The Method of Layers, IEEE TSE 21(8), 1995, on software servers that hold one resource ' +
     'while they wait for another',
-  leavesOut:
-    'garbage collection, the cost of switching between threads, request content other than the key and the value',
+  leavesOut: 'the cost of switching between threads, request content other than the key and the value',
   params,
   kind: ({ kind }) => kind,
   callees: ['named'],

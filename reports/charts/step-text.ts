@@ -51,6 +51,8 @@ export function briefReason(
   if (isOverBudget(step)) return 'over budget';
   if (isOfSafety(main)) return reasonText(main);
   if (main.kind === 'expectation' && shown?.verdict !== step.verdict) return main.expectation.text;
+  if (shown?.reason?.kind === 'near limit') return 'memory is close to its limit';
+  if (shown?.reason?.kind === 'rare pause') return 'runs too short for garbage collection';
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;

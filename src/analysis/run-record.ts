@@ -18,6 +18,13 @@ import type { StationAudit, StationMetrics, VersionUsage } from './metrics/stati
 import type { Observed } from './observed.js';
 import type { PodUse } from './results/pods.js';
 
+/** A long pause of a node for garbage collection. */
+export interface GcPause {
+  readonly node: string;
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
 export interface RunRecord extends Observed {
   readonly seed: string;
   /** Digest of every event and every operation, 16 hex digits. */
@@ -63,6 +70,7 @@ export interface RunRecord extends Observed {
   readonly deployments?: readonly DeploymentRecord[];
   /** The memory and the restarts of the groups that have any. */
   readonly pods?: readonly PodUse[];
+  readonly pauses?: readonly GcPause[];
   /** The items of the bill, if the scenario has prices. */
   readonly costs?: readonly CostRecord[];
   /** The time slices for each bound that applies to every window, keyed by the text of the expectation. */

@@ -1,7 +1,19 @@
 /** Why an expectation does not pass, and what a passing bound hides. `reports/expectation-reason.ts` has the sentences. */
 
 import * as z from 'zod';
-import { count, flag, number, numberOrNull, record, type TypeOf, text, texts, worded } from './definition.js';
+import {
+  count,
+  flag,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  type TypeOf,
+  text,
+  texts,
+  worded,
+} from './definition.js';
+import { pauseFields } from './pods.js';
 import { growingBacklog } from './steadiness.js';
 
 const explanation = text('The explanation by the checker.');
@@ -40,6 +52,23 @@ export const expectationReason = z
       ...effort,
     }),
     worded('too short', 'The runs end before a steady state is reached.', { ...range }),
+    worded(
+      'near limit',
+      'No run has a kill, but the peaks of memory are so close to a limit that one is plausible.',
+      {
+        group: text('The node group.'),
+        of: oneOf('Whether the limit is that of the memory or of the heap.', ['memory', 'heap']),
+        peak_bytes: number('The highest peak of any run.'),
+        limit_bytes: number('The limit.'),
+        runs: count('The number of runs.'),
+        runsNeeded: count('The number of runs without a kill that suffices.'),
+      },
+    ),
+    worded('rare pause', 'A garbage collection that could break the bound is too rare for these runs.', {
+      group: text('The node group.'),
+      ...pauseFields,
+      durationNeeded_s: number('The duration with which the runs would contain enough of these pauses.'),
+    }),
     worded('inputs', 'The measured inputs are too uncertain.', { ...range }),
     worded('backlog', 'The metric depends on a growing backlog.', {
       backlog: growingBacklog,

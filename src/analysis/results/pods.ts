@@ -26,6 +26,20 @@ export const leakFields = {
 const values = (about: string) =>
   list(about, numberOrNull('The bytes in one window, or null if no node was running.'));
 
+export const pauseFields = {
+  pause_s: number('The estimated length of the longest pause in the cycle of the heap.'),
+  every_s: number('The time between two such pauses of one node, at the mean load.'),
+};
+
+const heap = record('Present if the nodes collect garbage.', {
+  limit_bytes: number('The heap limit of each node.'),
+  peaks: values('The most live data that one node had in each window.'),
+  longestPause: record('Present if the nodes did any work. The run need not contain this pause.', {
+    ...pauseFields,
+    nodes: count('The number of nodes that did any work.'),
+  }).exactOptional(),
+});
+
 const memory = record('Present if the scenario states how much memory the nodes use.', {
   limit_bytes: numberOrNull('The limit of each node, or null if there is none.'),
   peak_bytes: number('The most memory that one node used after the warm-up.'),
@@ -33,9 +47,10 @@ const memory = record('Present if the scenario states how much memory the nodes 
   peaks: values('The most memory that one node used in each window.'),
   means: values('The mean over the running nodes in each window.'),
   leak: record(
-    'The leak that ends first, among the nodes that are running at the end and have never been killed.',
+    'The leak that ends first, among the nodes that are running at the end and have never been killed. If there is none, a leak that a crash has interrupted.',
     leakFields,
   ).exactOptional(),
+  heap: heap.exactOptional(),
 });
 
 const podUse = record('One node group in one run.', {

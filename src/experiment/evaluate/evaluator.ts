@@ -31,6 +31,7 @@ import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } 
 import { poolObserved } from './bounds/informational.js';
 import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
+import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
 import { isNamedBy } from './reasons.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -208,7 +209,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           reason: undefined,
           test: undefined,
         };
-      return behindBacklog(expectation, found, all, scenario);
+      return withRareEvents(expectation, behindBacklog(expectation, found, all, scenario), runs, scenario);
     },
   };
 }

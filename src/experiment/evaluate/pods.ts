@@ -11,12 +11,12 @@ import { hostsNodes } from '../../model/control-plane.js';
 import { modelOf } from '../../scenario/model-of.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
-type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
+export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 
 /** A leak that needs longer than this to fill the limit only causes a warning, because a release will probably end it. */
 const LEAK_HORIZON_S = 30 * 86_400;
 
-const byGroup = (runs: Runs): readonly (readonly PodUse[])[] => [
+export const byGroup = (runs: Runs): readonly (readonly PodUse[])[] => [
   ...groupedBy(
     runs.flatMap(({ pods = [] }) => pods),
     ({ group }) => group,

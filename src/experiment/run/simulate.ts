@@ -143,7 +143,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   driver.runTo(scenario.duration);
   const audits = world.stations.audits();
   const counters = countersOf(world);
-  const { pods, resources } = recordPods(world, options.seed);
+  const { pods, resources, pauses } = recordPods(world, options.seed);
   world.stations.endMeasuring();
   awaitResponses(scenario, { driver, clients, stations });
   const contents = driver.finish();
@@ -175,6 +175,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     stations: metrics.length === 0 ? [] : withMoments(metrics, scenario, models),
     meters: [...world.meters.results(), ...resources],
     ...(pods.length > 0 && { pods }),
+    ...(pauses.length > 0 && { pauses }),
     audits,
     ...(deployments.length > 0 && { deployments }),
     ...(preparation && { prepared: preparation.facts }),

@@ -1,13 +1,14 @@
 /** Gives the nodes of a group their memory and their restarts, and collects what these have recorded. */
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import type { PodUse } from '../../analysis/results/pods.js';
+import type { GcPause } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import { scalable } from '../../model/control-plane.js';
 import type { Defects } from '../deployments/defects.js';
-import type { Group } from '../world/node.js';
+import type { Group, Node } from '../world/node.js';
 import type { World } from '../world/world.js';
-import { heapLimitOf } from './heap.js';
+import type { GroupHeaps } from './group-heaps.js';
 import { HeldWork } from './held-work.js';
 import { Memory } from './memory.js';
 import { MemoryUsage } from './memory-usage.js';
@@ -21,7 +22,7 @@ const hasRestarts = ({ runtime, versions = [] }: Spec): boolean =>
   runtime?.memory !== undefined || versions.some(({ defects }) => defects.crashAfter !== undefined);
 
 /** Call it before the nodes start. */
-export function attachMemory(world: World, group: Group, spec: Spec): void {
+export function attachMemory(world: World, group: Group, spec: Spec, heaps: GroupHeaps | undefined): void {
   if (!hasRestarts(spec)) return;
   const { kernel, nodes } = world;
   const use = spec.runtime?.memory;
@@ -38,7 +39,7 @@ export function attachMemory(world: World, group: Group, spec: Spec): void {
   const usage = new MemoryUsage(world.measures.timing!);
   const event = kernel.handler((id) => (nodes[id]!.memory as Memory).onTimer());
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} may run out of memory` });
-  const heapLimit = heapLimitOf(spec) ?? Infinity;
+  const heapLimit = heaps?.spec.limit ?? Infinity;
   const isLimited = Math.min(limit, heapLimit) < Infinity;
   const settings = { ...use, limit, heapLimit };
   const all = group.members.map((id) => {
@@ -49,30 +50,53 @@ export function attachMemory(world: World, group: Group, spec: Spec): void {
   });
   world.podRecorders.push((seed) => {
     for (const { memory } of all) memory.advance();
-    const leaking = all.flatMap(({ node, memory }) => {
-      const forecast = node.isListed && !restarts.wasKilled(node) ? memory.forecast() : undefined;
-      return forecast === undefined ? [] : { node, ...forecast };
-    });
+    for (const { node } of all) node.gc?.reportPause();
+    const leaking = leaksOf(all, restarts);
     const first = greatest(leaking, ({ exhaustedAt, rate }) => (isLimited ? -exhaustedAt : rate));
     const leak = first && {
       node: first.node.name,
-      ...(spec.versions && { version: first.node.version }),
+      ...(spec.versions && { version: first.version }),
       bytes_per_s: first.rate * SECOND,
       exhausted_s: isLimited ? first.exhaustedAt / SECOND : null,
     };
-    const memory = { limit_bytes: limit < Infinity ? limit : null, ...usage.course(), ...(leak && { leak }) };
+    const memory = {
+      limit_bytes: limit < Infinity ? limit : null,
+      ...usage.course(),
+      ...(leak && { leak }),
+      ...(heaps && { heap: heaps.record() }),
+    };
     return {
       use: { ...identity(seed), memory },
+      ...(heaps && { pauses: heaps.pauses }),
       ...(limit < Infinity && { resource: usage.resource(group.name, limit) }),
     };
   });
 }
 
+/** The leaks whose end the run has not shown. A crash ends a process, but not the leak of a version that is still deployed. */
+function leaksOf(all: readonly { node: Node; memory: Memory }[], restarts: Restarts) {
+  const running = all.flatMap(({ node, memory }) => {
+    const forecast = node.isListed && !restarts.wasKilled(node) ? memory.forecast() : undefined;
+    return forecast === undefined ? [] : { node, ...forecast };
+  });
+  if (running.length > 0 || restarts.record().kills.some(({ cause }) => cause !== 'defect')) return running;
+  const deployed = new Set(all.flatMap(({ node }) => (node.exists ? [node.version] : [])));
+  return all.flatMap(({ node, memory }) => {
+    const forecast = memory.interruptedForecast();
+    const isDeployed = forecast !== undefined && (deployed.size === 0 || deployed.has(forecast.version));
+    return isDeployed ? { node, ...forecast } : [];
+  });
+}
+
 /** Call it once, when the measured time ends. */
-export function recordPods(world: World, seed: string): { pods: PodUse[]; resources: ResourceMetrics[] } {
+export function recordPods(
+  world: World,
+  seed: string,
+): { pods: PodUse[]; resources: ResourceMetrics[]; pauses: GcPause[] } {
   const records = world.podRecorders.map((record) => record(seed));
   return {
     pods: records.map(({ use }) => use),
     resources: records.flatMap(({ resource }) => resource ?? []),
+    pauses: records.flatMap(({ pauses = [] }) => pauses),
   };
 }

@@ -4,23 +4,28 @@ import type { World } from '../world/world.js';
 import { attachMemory } from './attach-memory.js';
 import { Cpu } from './cpu.js';
 import { attachGc } from './gc.js';
+import { GroupHeaps } from './group-heaps.js';
 import { heapSpecOf } from './heap.js';
 import { CORES, CPU_LIMIT, type PodSpec, requestsOf, THROTTLED } from './resources.js';
 
 /** Call it before the nodes start. A node whose CPU is not limited, shared or used by a collector gets none, and costs nothing. */
 export function attachPods(world: World, group: Group, spec: PodSpec, sharesCores: boolean): void {
-  attachMemory(world, group, spec);
   const { kernel, nodes, meters, measures } = world;
   const limit = spec.resources?.limits.cpu ?? Infinity;
   const isTimeSliced = spec.runtime?.scheduling === 'time-slicing';
-  if (limit === Infinity && !isTimeSliced && !sharesCores && spec.runtime?.gc === undefined) return;
+  const first = nodes[group.members[0]!]!;
+  const hasCpu = limit < Infinity || isTimeSliced || sharesCores || spec.runtime?.gc !== undefined;
+  const servers =
+    (hasCpu ? group.model!.resources?.(first.ctx.params)[CORES]?.servers : undefined) ?? Infinity;
+  const heap = heapSpecOf(spec, servers);
+  const limits = { cpu: limit, memory: spec.resources?.limits.memory ?? Infinity };
+  const heaps = heap && new GroupHeaps(heap, limits, measures.timing!);
+  attachMemory(world, group, spec, heaps);
+  if (!hasCpu) return;
   const event = kernel.handler((id) => (nodes[id]!.cpu as Cpu).onTimer());
   kernel.describe(event, { describe: (id) => `the CPU of ${nodes[id]!.name} changes its speed` });
   const periodUsed = (isThrottled: boolean) => measures.note(group.name, THROTTLED, isThrottled);
-  const first = nodes[group.members[0]!]!;
-  const servers = group.model!.resources?.(first.ctx.params)[CORES]?.servers ?? Infinity;
-  const heap = heapSpecOf(spec, servers);
-  if (heap !== undefined) attachGc(world, group, heap);
+  if (heaps !== undefined) attachGc(world, group, heaps);
   for (const id of group.members) {
     const node = nodes[id]!;
     const meter = limit < Infinity ? meters.of(node, { name: CPU_LIMIT, capacity: limit }) : undefined;

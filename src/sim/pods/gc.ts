@@ -3,25 +3,30 @@
  *
  * Work allocates when it ends, so a backlog causes collections only as fast as it is served, and work that is rejected
  * causes none. Work that will not fit in the young generation starts the collection when it begins, and waits for it.
+ *
+ * A node that exists when the run begins stands for a process that has been running for long. Its heap has reached its
+ * resident size, and is at a random point of its cycle. A process that starts later has an empty heap.
  */
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import { pause, resume } from '../world/lifecycle.js';
 import type { Group, Node, NodeGc } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { gcMeasures } from './gc-settings.js';
+import type { GroupHeaps } from './group-heaps.js';
 import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
+import { heapAt, residentIn } from './heap-cycle.js';
 
 /** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
 const CPU_PER_SAMPLE: Duration = 10 * MILLISECOND;
 
 /** Call it before the nodes start. They need a CPU and a memory. */
-export function attachGc(world: World, group: Group, spec: HeapSpec): void {
+export function attachGc(world: World, group: Group, heaps: GroupHeaps): void {
   const { kernel, nodes } = world;
   const event = kernel.handler((id, incarnation) => {
     if (nodes[id]!.incarnation === incarnation) (nodes[id]!.gc as Gc).collect();
   });
   kernel.describe(event, { describe: (id) => `${nodes[id]!.name} collects garbage` });
-  for (const id of group.members) nodes[id]!.gc = new Gc(world, nodes[id]!, spec, event);
+  for (const id of group.members) nodes[id]!.gc = new Gc(world, nodes[id]!, heaps, event);
 }
 
 class Gc implements NodeGc {
@@ -35,6 +40,9 @@ class Gc implements NodeGc {
   private isDue = false;
   /** The most that the heap has held. The process does not return memory to the operating system. */
   private touched = 0;
+  /** Set if the steady state does not fit in the memory limit, so that the process must be killed. */
+  private isOutgrowing = false;
+  private readonly spec: HeapSpec;
   private pausedAt: Instant = 0;
   private pausedBefore: Duration = 0;
   private throttledAtPause: Duration = 0;
@@ -45,9 +53,11 @@ class Gc implements NodeGc {
   constructor(
     private readonly world: World,
     private readonly node: Node,
-    private readonly spec: HeapSpec,
+    private readonly heaps: GroupHeaps,
     private readonly event: number,
-  ) {}
+  ) {
+    this.spec = heaps.spec;
+  }
 
   pausedTime(): Duration {
     return this.pausedBefore + (this.isPausing ? this.world.kernel.now - this.pausedAt : 0);
@@ -64,6 +74,7 @@ class Gc implements NodeGc {
 
   ended(count: number): void {
     this.allocated += count * this.spec.allocation;
+    this.heaps.served(count, this.node.memory!.live());
     this.check(0);
     this.sampleCpu();
   }
@@ -74,6 +85,7 @@ class Gc implements NodeGc {
     this.isDue = false;
     this.allocated = 0;
     this.touched = 0;
+    this.isOutgrowing = false;
   }
 
   /** A node cannot stop in the middle of a handler, so the collection is a later event at the same instant. */
@@ -81,13 +93,37 @@ class Gc implements NodeGc {
     const { node } = this;
     if (node.mode === 'down') return;
     const live = node.memory!.live();
-    this.heap ??= new Heap(this.spec, live);
+    this.heap ??= this.firstHeap(live);
+    this.heaps.holds(live);
+    // A kill in the warm-up would not count, and the next process could outlast the run.
+    if (this.isOutgrowing && this.world.kernel.now >= this.world.measures.timing!.warmUp)
+      this.touch(this.room() + 1);
     const youngSize = this.heap.youngSize(live);
     this.touch(live + this.heap.garbage + Math.min(this.allocated, youngSize));
     if (this.isDue || (this.allocated + needed <= youngSize && !isExhausted(this.spec, live))) return;
     this.isDue = true;
     this.needed = needed;
     this.world.kernel.postNow(this.event, node.id, node.incarnation, undefined);
+  }
+
+  private firstHeap(live: number): Heap {
+    const { world, node, spec, heaps } = this;
+    heaps.started(node.name);
+    if (node.startedAt > 0 || node.incarnation > 0 || isExhausted(spec, live)) return new Heap(spec, live);
+    const cycle = heaps.steadyCycle(live);
+    const resident = Math.min(spec.limit, residentIn(cycle));
+    this.isOutgrowing = resident > this.room();
+    if (this.isOutgrowing) return new Heap(spec, live);
+    const draw = world.stream(`heap/${node.name}`);
+    const heap = heapAt(cycle, draw()).copy(spec);
+    this.allocated += draw() * heap.youngSize(live);
+    this.touch(resident);
+    return heap;
+  }
+
+  /** The bytes that the memory limit leaves for the heap. */
+  private room(): number {
+    return this.heaps.limits.memory - this.spec.collector.outsideHeap;
   }
 
   private touch(bytes: number): void {
@@ -131,7 +167,13 @@ class Gc implements NodeGc {
     resume(world, node);
   }
 
+  reportPause(): void {
+    if (this.isPausing)
+      this.heaps.paused({ node: this.node.name, from: this.pausedAt, to: this.world.kernel.now });
+  }
+
   private endPause(): void {
+    this.reportPause();
     this.pausedBefore = this.pausedTime();
     this.throttledBefore = this.throttledTime();
     this.isPausing = false;

@@ -72,6 +72,15 @@ export class Heap {
     private marked: number,
   ) {}
 
+  /** A heap with these settings in the same state. */
+  copy(spec: HeapSpec): Heap {
+    const heap = new Heap(spec, this.marked);
+    heap.garbage = this.garbage;
+    heap.found = this.found;
+    heap.marking = this.marking;
+    return heap;
+  }
+
   /** The bytes that can be allocated between two collections. */
   youngSize(live: number): number {
     const { collector, limit } = this.spec;

@@ -24,6 +24,13 @@ export interface MemorySettings extends MemoryUse {
   readonly heapLimit: number;
 }
 
+/** The rate of a leak in bytes per ns at the mean load so far, and the instant at which it alone fills the limit. */
+interface Forecast {
+  readonly version: Node['version'];
+  readonly rate: number;
+  readonly exhaustedAt: Instant;
+}
+
 export class Memory implements NodeMemory {
   private isRunning = false;
   /** The requests, records and jobs that the node has begun or queued, and those that its model has only fetched. */
@@ -40,6 +47,8 @@ export class Memory implements NodeMemory {
   private timerAt: Instant = Infinity;
   /** Set when the process must end, with the work that it held at that moment. */
   private end: { readonly cause: Kill['cause']; readonly requests: number } | undefined = undefined;
+  /** The forecast of the last process that leaked, at the instant when it ended. */
+  private interrupted: { readonly at: Instant; readonly forecast: Forecast } | undefined = undefined;
 
   constructor(
     private readonly port: MemoryPort,
@@ -66,6 +75,8 @@ export class Memory implements NodeMemory {
 
   stop(): void {
     this.advance();
+    const forecast = this.forecast();
+    if (forecast !== undefined) this.interrupted = { at: this.at, forecast };
     this.isRunning = false;
     this.open = this.buffered = this.leaked = this.overhead = this.residentHeap = this.received = 0;
     this.end = undefined;
@@ -119,16 +130,20 @@ export class Memory implements NodeMemory {
     this.node.group.restarts!.kill(this.node, cause, memory);
   }
 
-  /**
-   * The rate of the leak in bytes per ns at the mean load so far, and the instant at which the leak alone fills the limit.
-   * Returns `undefined` if nothing leaks.
-   */
-  forecast(): { readonly rate: number; readonly exhaustedAt: Instant } | undefined {
+  /** Returns `undefined` if nothing leaks. */
+  forecast(): Forecast | undefined {
     const { at, node, settings } = this;
     const rate = this.leakPerNs + (this.leakPerRequest * this.received) / Math.max(1, at - node.startedAt);
     if (!this.isRunning || rate === 0) return undefined;
     const limit = Math.min(settings.limit - this.overhead, settings.heapLimit);
-    return { rate, exhaustedAt: at + (limit - settings.base - this.leaked) / rate };
+    return { version: node.version, rate, exhaustedAt: at + (limit - settings.base - this.leaked) / rate };
+  }
+
+  /** The forecast of the last process that ended while it leaked, as if it continued now. */
+  interruptedForecast(): Forecast | undefined {
+    if (this.interrupted === undefined) return undefined;
+    const { at, forecast } = this.interrupted;
+    return { ...forecast, exhaustedAt: forecast.exhaustedAt + this.port.kernel.now - at };
   }
 
   /** Accounts for the time since the last change. */

@@ -251,6 +251,8 @@ export interface NodeGc {
   began(count: number): void;
   ended(count: number): void;
   crashed(): void;
+  /** Records the pause that is in progress when the run ends, if there is one. */
+  reportPause(): void;
 }
 
 /**

@@ -8,7 +8,7 @@
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
 import type { PodUse } from '../../analysis/results/pods.js';
-import type { SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
+import type { GcPause, SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
 import { numbersFrom, objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { createKernel, type Kernel } from '../../kernel/kernel.js';
@@ -77,7 +77,11 @@ export class World implements WorldCore {
   programs: ProgramHooks | undefined = undefined;
   control: WorldControl | undefined = undefined;
   /** Each returns what a group has recorded about its memory and restarts in the run with this seed. */
-  readonly podRecorders: ((seed: string) => { use: PodUse; resource?: ResourceMetrics })[] = [];
+  readonly podRecorders: ((seed: string) => {
+    use: PodUse;
+    resource?: ResourceMetrics;
+    pauses?: readonly GcPause[];
+  })[] = [];
   readonly freeze: boolean;
   operation: string | undefined = undefined;
   readonly byOperation: boolean;

@@ -101,8 +101,10 @@ describe('a pause', () => {
 });
 
 describe('a fault', () => {
-  // The first collection lasts from 2.2 s to 2.35 s.
-  const withFaults = (faults: string) => evaluated(SERVICE, { duration: '3.5s', faults: `[ ${faults} ]` });
+  // After a restart the heap is empty, so the first collection lasts from 2.2 s to 2.35 s.
+  const RESTART = '{ at: 1ms, for: 1ms, crash: api }';
+  const withFaults = (fault: string) =>
+    evaluated(SERVICE, { duration: '3.5s', faults: `[ ${fault}, ${RESTART} ]` });
   const longestMs = ({ evaluations }: Run) => evaluations[0]!.value! / MS;
 
   test('that pauses a collecting node outlasts the collection', () => {
@@ -118,7 +120,7 @@ describe('a fault', () => {
   });
 
   test('that crashes a collecting node ends the collection, and the next process has an empty heap', () => {
-    const faults = '[ { at: 2.25s, for: 10ms, crash: api } ]';
+    const faults = `[ { at: 2.25s, for: 10ms, crash: api }, ${RESTART} ]`;
     const run = evaluated(SERVICE, { duration: '5s', faults, expect: '[ availability(users) > 90% ]' });
     expect(pausesOf(run).map(Math.floor)).toEqual([Math.floor(FULL_MS)]);
     expect(run.evaluations[0]!.value).toBe(23 / 24);

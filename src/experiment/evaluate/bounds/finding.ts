@@ -39,6 +39,8 @@ export interface Finding {
   readonly interval?: Interval | undefined;
   /** Absent if more runs cannot change the verdict. */
   readonly test?: Test | undefined;
+  /** Why `test` is inconclusive, if the reason is not the width of the interval. */
+  readonly doubt?: ExpectationReason;
   /** The counts behind a share. */
   readonly sample?: ShareSample | undefined;
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;

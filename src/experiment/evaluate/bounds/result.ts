@@ -54,7 +54,7 @@ export function expectationResultOf(
     found.value !== undefined &&
     (runs > 1 || tested !== undefined);
   const reason = isOpen
-    ? whyOpen(expectation, found, runs, circumstances)
+    ? (found.doubt ?? whyOpen(expectation, found, runs, circumstances))
     : (found.reason ?? { kind: 'check', explanation: found.observed });
   const metric = boundedBy(expectation);
   // No sample proves a share of exactly 0 or 100 %.

@@ -1,9 +1,9 @@
-/** Describes the state of a run at one instant: the node concerned, its leader, and active faults. */
+/** Describes the state of a run at one instant: the node concerned, its leader, garbage collection, and active faults. */
 
-import { formatInstant } from '../../../analysis/format.js';
+import { formatDuration, formatInstant } from '../../../analysis/format.js';
 import { IN_CHARGE } from '../../../analysis/results/roles.js';
-import type { FaultRecord, RunRecord, SeriesPoint } from '../../../analysis/run-record.js';
-import { groupedBy } from '../../../kernel/collect.js';
+import type { FaultRecord, GcPause, RunRecord, SeriesPoint } from '../../../analysis/run-record.js';
+import { greatest, groupedBy } from '../../../kernel/collect.js';
 import { firstFew, listed } from '../../../kernel/text.js';
 import type { Instant } from '../../../kernel/time.js';
 import { aftermath, briefText } from './lasting-effects.js';
@@ -12,10 +12,10 @@ const FAULTS_REPORTED_MAX = 3;
 const NODES_REPORTED_MAX = 4;
 
 /**
- * Describes the state of the run around `node`, in sentences. The text is empty if the run has no series and no faults.
+ * Describes the state of the run around `node`, in sentences. The text is empty if the run has no series, pauses or faults.
  */
 export function circumstances(
-  { series, faults }: Pick<RunRecord, 'series' | 'faults'>,
+  { series, faults, pauses = [] }: Pick<RunRecord, 'series' | 'faults' | 'pauses'>,
   at: Instant,
   node: string | undefined,
 ): string {
@@ -33,9 +33,18 @@ export function circumstances(
         ? 'No node considered itself leader at that time.'
         : ''
       : `${leaders.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
+    pauseSentence(pauses, at),
     faultSentences(faults, at, node),
   ];
   return sentences.filter((sentence) => sentence !== '').join(' ');
+}
+
+/** Names the longest pause that is in progress, or that ended less than its own length ago. */
+function pauseSentence(pauses: readonly GcPause[], at: Instant): string {
+  const near = pauses.filter(({ from, to }) => from <= at && at - to <= to - from);
+  const pause = greatest(near, ({ from, to }) => to - from);
+  if (pause === undefined) return '';
+  return `Garbage collection stopped ${pause.node} for ${formatDuration(pause.to - pause.from)}, from ${formatInstant(pause.from)}.`;
 }
 
 /** Only a singular noun can stand before its value, as in `term 2`. */

@@ -1,0 +1,137 @@
+/** Withholds a pass while the runs may have missed a rare event that would break the bound: a kill, or a long pause. */
+import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
+import type { PodUse } from '../../../analysis/results/pods.js';
+import { mean } from '../../../analysis/stats/interval.js';
+import { studentCdf } from '../../../analysis/stats/student.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import { boundedBy, isLowerBetter, isStatistical } from '../../../scenario/expectations/bounded.js';
+import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { byGroup, type Runs } from '../pods.js';
+import { roundUp } from '../steadiness.js';
+import type { Finding } from './finding.js';
+
+type Uses = readonly PodUse[];
+type Peaks = readonly (number | null)[];
+
+export function withRareEvents(
+  expectation: Expectation,
+  found: Finding,
+  runs: Runs,
+  scenario: Scenario,
+): Finding {
+  const isExposed =
+    isStatistical(expectation) && expectation.kind !== 'cost' && expectation.kind !== 'memory';
+  if (found.verdict !== 'pass' || found.value === undefined || !isExposed) return found;
+  const groups = byGroup(runs);
+  const [pause] = groups.flatMap((uses) => rarePause(expectation, found.value!, uses, scenario) ?? []);
+  if (pause !== undefined) return { ...found, verdict: 'inconclusive', reason: pause, test: undefined };
+  const [kill] = groups.flatMap((uses) => plausibleKill(uses, scenario) ?? []);
+  if (kill === undefined) return found;
+  if (runs.length === 1) return { ...found, test: () => undefined };
+  return { ...found, test: () => 'inconclusive', doubt: kill };
+}
+
+/** A kill is plausible if the estimate of its probability in one run exceeds this. One kill can start a cascade. */
+const KILL_RISK_MAX = 0.001;
+/** So many runs without a kill show that fewer than 5 % have one, at 95 % confidence, however close the peaks are. */
+const RUNS_WITHOUT_KILL = 60;
+/** The peaks of neighbouring windows are correlated, so this many count as one observation of their spread. */
+const WINDOWS_PER_OBSERVATION = 4;
+
+/** If a run has a kill, the runs sample its effect, and the usual intervals apply. */
+function plausibleKill(uses: Uses, { warmUp }: Scenario): ExpectationReason | undefined {
+  const { group, memory } = uses[0]!;
+  if (memory === undefined || uses.length >= RUNS_WITHOUT_KILL || uses.some(({ restarts }) => restarts > 0))
+    return undefined;
+  const first = Math.floor(warmUp / SECOND / memory.step_s);
+  for (const of of ['memory', 'heap'] as const) {
+    const courses = uses.map((use) => (of === 'heap' ? use.memory!.heap : use.memory));
+    const limit_bytes = courses[0]?.limit_bytes ?? null;
+    if (limit_bytes === null) continue;
+    const peaks = courses.map((each) => each!.peaks.slice(first));
+    if (!mayExceed(peaks, limit_bytes)) continue;
+    const peak_bytes = greatest(peaks.flat(), (each) => each ?? 0)!;
+    const runs = uses.length;
+    return { kind: 'near limit', group, of, peak_bytes, limit_bytes, runs, runsNeeded: RUNS_WITHOUT_KILL };
+  }
+  return undefined;
+}
+
+/**
+ * Whether the peak of some window may exceed the limit in a further run.
+ *
+ * Each window is compared with the same window of the other runs, so that a rise during a fault does not count as spread.
+ * The variance is pooled over the fuller windows. The risk is the sum of their tails under Student's prediction interval.
+ */
+function mayExceed(runs: readonly Peaks[], limit: number): boolean {
+  const windows = runs[0]!
+    .map((_, i) => runs.flatMap((peaks) => peaks[i] ?? []))
+    .filter(({ length }) => length > 0)
+    .map((peaks) => ({ peaks, centre: mean(peaks) }));
+  const least = Math.min(...windows.map(({ peaks }) => Math.min(...peaks)));
+  const most = Math.max(...windows.map(({ centre }) => centre));
+  // One run has no spread, so only the range of its own peaks can show that there is room.
+  if (runs.length === 1) return most - least > (limit - most) / 2;
+  const full = windows.filter(({ centre }) => centre >= (least + most) / 2);
+  const squares = sumOf(full, ({ peaks, centre }) =>
+    sumOf(peaks, (each) => (each - centre) * (each - centre)),
+  );
+  if (squares === 0) return false;
+  const freedom = sumOf(full, ({ peaks }) => peaks.length - 1);
+  const spread = Math.sqrt((squares / freedom) * (1 + 1 / runs.length));
+  const independent = Math.max(runs.length - 1, freedom / WINDOWS_PER_OBSERVATION);
+  return sumOf(full, ({ centre }) => studentCdf((centre - limit) / spread, independent)) > KILL_RISK_MAX;
+}
+
+/** A maximum needs this many pauses in each run, unless the run spans a whole cycle. Other metrics need them in total. */
+const PAUSES_NEEDED = { perRun: 3, total: 10 };
+/** A pause delays work for longer than it lasts, because its backlog must be served. */
+const BACKLOG_FACTOR = 4;
+
+function rarePause(
+  expectation: Expectation,
+  value: number,
+  uses: Uses,
+  scenario: Scenario,
+): ExpectationReason | undefined {
+  const pauses = uses.flatMap(({ memory }) => memory?.heap?.longestPause ?? []);
+  if (pauses.length === 0) return undefined;
+  const pause_s = mean(pauses.map((each) => each.pause_s));
+  const every_s = 1 / mean(pauses.map((each) => 1 / each.every_s));
+  const nodes = mean(pauses.map((each) => each.nodes));
+  const needed = boundedBy(expectation)!.isMaximum
+    ? PAUSES_NEEDED.perRun
+    : PAUSES_NEEDED.total / pauses.length;
+  const span_s = every_s * Math.min(1, needed / nodes);
+  const { warmUp, duration } = scenario;
+  if (duration - warmUp >= span_s * SECOND) return undefined;
+  if (!mayBreak(expectation, value, pause_s * SECOND, pause_s / every_s, scenario)) return undefined;
+  // The margin covers a warm-up that grows with the duration, and another estimate of the cycle.
+  const durationNeeded_s = roundUp(Math.ceil(warmUp / SECOND + 1.25 * span_s));
+  return { kind: 'rare pause', group: uses[0]!.group, pause_s, every_s, durationNeeded_s };
+}
+
+/** Whether pauses of this length in ns, which take this share of the time, could move `value` beyond the bound. */
+function mayBreak(
+  expectation: Expectation,
+  value: number,
+  pause: number,
+  share: number,
+  { clients, nodes }: Scenario,
+): boolean {
+  const metric = boundedBy(expectation)!;
+  const margin = Math.abs(metric.bound - value);
+  const affected = BACKLOG_FACTOR * share;
+  if (metric.unit === 'ratio') {
+    if (!metric.isMaximum) return affected >= margin;
+    const policies = [...clients, ...nodes.flatMap(({ calls }) => Object.values(calls))];
+    return policies.some(({ timeout = Infinity }) => pause >= timeout);
+  }
+  if (metric.unit !== 'duration' || !isLowerBetter(metric) || pause < margin) return false;
+  if (metric.isMaximum || !isMetric(expectation)) return true;
+  return expectation.metric.kind === 'quantile'
+    ? affected >= 1 - expectation.metric.quantile
+    : affected * pause >= margin;
+}
