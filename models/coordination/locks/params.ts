@@ -80,12 +80,7 @@ const definitions = {
 
 export const params = withChanges(definitions, {
   replication: change.to('raft', 'safety'),
-  lease: [
-    ...FAILURE_TIMEOUT_CHANGES,
-    change.more('safety', {
-      givesUp: 'fast detection of failures, and a longer pause still outlasts the lease',
-    }),
-  ],
+  lease: FAILURE_TIMEOUT_CHANGES,
   renewEvery: change.less('errors'),
   onLoss: change.to('stop', 'safety'),
   releaseOnShutdown: change.to(true, 'latency'),

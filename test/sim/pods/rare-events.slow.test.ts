@@ -22,7 +22,7 @@ nodes:
       gc: { like: jvm-serial@17, heap: 512Mi, allocation: 5Mi, kept: 2% }
     params: { cores: 1, operations: [ compute 1ms ] }
 clients:
-  users: { target: api, arrivals: constant(2/s), history: false }
+  users: { target: api, arrivals: constant(2/s), timeout: 10s, history: false }
 `;
 
 /** The node holds 10 requests on average. */
