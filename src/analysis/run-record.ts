@@ -19,6 +19,13 @@ import type { Observed } from './observed.js';
 import type { Misfit } from './results/machines.js';
 import type { PodUse } from './results/pods.js';
 
+/** A long pause of a node for garbage collection. */
+export interface GcPause {
+  readonly node: string;
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
 export interface RunRecord extends Observed {
   readonly seed: string;
   /** Digest of every event and every operation, 16 hex digits. */
@@ -66,6 +73,7 @@ export interface RunRecord extends Observed {
   readonly misfits?: readonly Misfit[];
   /** The memory and the restarts of the groups that have any. */
   readonly pods?: readonly PodUse[];
+  readonly pauses?: readonly GcPause[];
   /** The items of the bill, if the scenario has prices. */
   readonly costs?: readonly CostRecord[];
   /** The scheduled operations, if there are any. */

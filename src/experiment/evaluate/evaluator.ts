@@ -31,6 +31,7 @@ import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } 
 import { poolObserved } from './bounds/informational.js';
 import { findPerRun, meanOverRuns, typicalRun } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
+import { withRareEvents } from './bounds/rare-events.js';
 import { expectationResultOf } from './bounds/result.js';
 import { isNamedBy } from './reasons.js';
 import { overWholePeriods } from './schedules.js';
@@ -209,7 +210,8 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker) {
           reason: undefined,
           test: undefined,
         };
-      return behindBacklog(expectation, overWholePeriods(expectation, found, scenario, runs), all, scenario);
+      const whole = overWholePeriods(expectation, found, scenario, runs);
+      return withRareEvents(expectation, behindBacklog(expectation, whole, all, scenario), runs, scenario);
     },
   };
 }
